@@ -3,7 +3,7 @@
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue';
-import { mainMessages } from '../src/contract/index.ts';
+import { mainMessages } from '#contract/index.ts';
 import { useActions } from './actions/actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';

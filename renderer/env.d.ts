@@ -1,4 +1,4 @@
-import type { SynodBridge } from '../src/contract/index.ts';
+import type { SynodBridge } from '#contract/index.ts';
 
 declare global {
   interface Window {

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
-import { systemCode, systemFault } from '../../src/host/system-errors.ts';
+import { systemCode, systemFault } from '#host/system-errors.ts';
 
 export const EXIT_FAILED = 1;
 export const EXIT_USAGE = 2;

@@ -3,9 +3,9 @@
  * request changes nothing and returns a readable message.
  */
 import type * as z from 'zod';
-import { windowRequests, type IpcResult, type WindowChannel, type WindowResults } from '../../src/contract/contract.ts';
-import { schemaProblems, problemText } from '../../src/engine/cluster/commands/schema-problems.ts';
-import { Refusal } from '../../src/util/refusal.ts';
+import { windowRequests, type IpcResult, type WindowChannel, type WindowResults } from '#contract/contract.ts';
+import { schemaProblems, problemText } from '#engine/cluster/commands/schema-problems.ts';
+import { Refusal } from '#util/refusal.ts';
 import { isAppUrl } from './security/asset.ts';
 
 export type RequestHandlers = {

@@ -1,8 +1,8 @@
 /** The application menu. Actions are forwarded to the page, which handles them like its own buttons. */
 import type { MenuItemConstructorOptions } from 'electron';
-import type { MenuAction } from '../../src/contract/contract.ts';
-import { dateText, recentText } from '../../src/util/format.ts';
-import type { RecentRun } from '../../src/engine/cluster/timeline.ts';
+import type { MenuAction } from '#contract/contract.ts';
+import { dateText, recentText } from '#util/format.ts';
+import type { RecentRun } from '#engine/cluster/timeline.ts';
 
 interface MenuOptions {
   act(action: MenuAction): void;

@@ -1,7 +1,7 @@
-import type { AppInfo, WindowOutput } from '../../src/contract/contract.ts';
-import { exercises } from '../../src/scenario/exercises.ts';
-import { library } from '../../src/scenario/library.ts';
-import { practiceKits } from '../../src/protocols/practice.ts';
+import type { AppInfo, WindowOutput } from '#contract/contract.ts';
+import { exercises } from '#scenario/exercises.ts';
+import { library } from '#scenario/library.ts';
+import { practiceKits } from '#protocols/practice.ts';
 import { Challenges } from './teaching/challenges.ts';
 import { practiceLesson, practiceSheet, sheetName } from './teaching/practice.ts';
 import type { ProgressFile } from './teaching/progress-file.ts';

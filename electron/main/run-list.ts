@@ -1,4 +1,4 @@
-import type { Finished, ListPlan } from '../../src/util/list-plan.ts';
+import type { Finished, ListPlan } from '#util/list-plan.ts';
 
 /** Runs a plan on threads. Resolves to false if it was aborted before its end. */
 export type RunList = <Piece extends object, Result>(

@@ -1,6 +1,6 @@
-import { CommandError } from '../../src/engine/cluster/commands/command-error.ts';
-import type { TaskProgress } from '../../src/engine/cluster/timeline.ts';
-import { CANCELLED } from '../../src/contract/contract.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { TaskProgress } from '#engine/cluster/timeline.ts';
+import { CANCELLED } from '#contract/contract.ts';
 
 export const TASK_SHOWN_AFTER_MS = 500;
 const PROGRESS_INTERVAL_MS = 50;

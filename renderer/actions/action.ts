@@ -1,6 +1,6 @@
 import type { Component } from 'vue';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import type { Feature } from '../../src/protocols/program/availability.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Feature } from '#protocols/program/availability.ts';
 import type { Chord } from './keys.ts';
 import type { useBranches } from '../stores/branches.ts';
 import type { useDatabase } from '../stores/database.ts';

@@ -1,5 +1,5 @@
 /** The registry of user actions, from which tooltips, menus, the `?` dialog and key bindings derive. */
-import type { NodeId } from '../../src/kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 import { databaseActions } from './database-actions.ts';
 import { labActions } from './lab-actions.ts';

@@ -1,6 +1,6 @@
 import { Database, Ticket } from '@lucide/vue';
-import { nameOf } from '../../src/kit/protocol.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { protocols } from '#protocols/kits.ts';
 import type { Action, ActionContext } from './action.ts';
 
 function databaseProtocol() {

@@ -1,7 +1,7 @@
 /** Actions that apply a fault to the current leader, which can differ between compared clusters and between seeds. */
 import { Skull, Unlink } from '@lucide/vue';
-import { leaderFault } from '../../src/contract/index.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
+import { leaderFault } from '#contract/index.ts';
+import { leaderOf } from '#view/model/leader.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action, ActionContext } from './action.ts';
 import { isAlone } from './partition.ts';

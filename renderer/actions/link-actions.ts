@@ -1,10 +1,10 @@
 import { Grid3x3, Link } from '@lucide/vue';
-import type { CommandPlace } from '../../src/contract/index.ts';
-import type { CutFault } from '../../src/engine/network/faults/fault.ts';
-import { cutFaults } from '../../src/engine/network/faults/registry.ts';
-import type { presets } from '../../src/engine/network/settings.ts';
-import type { Direction } from '../../src/engine/network/topology.ts';
-import { isClient, type NodeId } from '../../src/kit/protocol.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import type { CutFault } from '#engine/network/faults/fault.ts';
+import { cutFaults } from '#engine/network/faults/registry.ts';
+import type { presets } from '#engine/network/settings.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';
 

@@ -1,6 +1,6 @@
 /** Lets a view that covers the run override entries of the menu bar. */
 import { onUnmounted } from 'vue';
-import type { MenuAction } from '../../src/contract/index.ts';
+import type { MenuAction } from '#contract/index.ts';
 
 type MenuOverrides = { readonly [Id in MenuAction]?: () => unknown };
 

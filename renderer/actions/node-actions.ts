@@ -1,6 +1,6 @@
 import { CircleStop, Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
-import { isolate, type Groups } from '../../src/engine/network/topology.ts';
-import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import { isolate, type Groups } from '#engine/network/topology.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 import { isAlone, moveToIsland, partition, withCompanions } from './partition.ts';
 

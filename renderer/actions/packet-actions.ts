@@ -1,11 +1,11 @@
 import { Copy, Hand, Play, Send, Trash2 } from '@lucide/vue';
 import type { Component } from 'vue';
-import type { CommandPlace } from '../../src/contract/index.ts';
-import type { PacketAction } from '../../src/engine/cluster/commands/commands.ts';
-import type { PacketWorld, World } from '../../src/engine/cluster/world/world.ts';
-import { isClient, type AnyProtocol } from '../../src/kit/protocol.ts';
-import { capital } from '../../src/util/format.ts';
-import { isBlocked } from '../../src/view/model/links.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import type { PacketAction } from '#engine/cluster/commands/commands.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import { isClient, type AnyProtocol } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { isBlocked } from '#view/model/links.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';
 

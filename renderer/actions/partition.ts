@@ -1,11 +1,11 @@
 /**
  * Sends partition commands. If the main process refuses one, the nodes on the stage return to their previous islands.
  */
-import type { CommandPlace } from '../../src/contract/index.ts';
-import { join, sameGroups, type Groups } from '../../src/engine/network/topology.ts';
-import { nodeList } from '../../src/kit/face/listing.ts';
-import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { companionsOf } from '../../src/protocols/program/names.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import { join, sameGroups, type Groups } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { companionsOf } from '#protocols/program/names.ts';
 import type { RunStore } from '../stores/run.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { ListChecks, RefreshCw, Square, SquareTerminal } from '@lucide/vue';
-import { PROGRAM } from '../../src/protocols/program/config.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
 import type { Action } from './action.ts';
 
 const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>

@@ -3,10 +3,10 @@
  * regions.
  */
 import { CloudOff, RotateCcw, Unplug, ZapOff } from '@lucide/vue';
-import { regionText } from '../../src/contract/command-text.ts';
-import { LEADERS_REGION } from '../../src/engine/network/regions.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { regionStatuses, type RegionStatus } from '../../src/view/model/regions.ts';
+import { regionText } from '#contract/command-text.ts';
+import { LEADERS_REGION } from '#engine/network/regions.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { regionStatuses, type RegionStatus } from '#view/model/regions.ts';
 import type { Action, ActionContext } from './action.ts';
 import { needsTcp } from './node-actions.ts';
 

@@ -1,6 +1,6 @@
 import { CircleDashed, Hand, RotateCcw, Slice, Users } from '@lucide/vue';
-import { hasQuorums } from '../../src/kit/votes/quorum.ts';
-import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
+import { hasQuorums } from '#kit/votes/quorum.ts';
+import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action } from './action.ts';
 
 export const stageActions: readonly Action[] = [

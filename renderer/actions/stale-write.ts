@@ -1,12 +1,12 @@
 /** Sends a write to a leader that is cut off, so that it holds an entry which it cannot commit. */
 import { PenLine } from '@lucide/vue';
 import { computed, type ComputedRef } from 'vue';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { reachableVoters } from '../../src/view/model/cluster.ts';
-import { islandStatus } from '../../src/view/model/islands.ts';
-import { termOf } from '../../src/view/model/leader.ts';
-import { cutDirections, directionsOf } from '../../src/view/model/links.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { reachableVoters } from '#view/model/cluster.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { termOf } from '#view/model/leader.ts';
+import { cutDirections, directionsOf } from '#view/model/links.ts';
 import { useRun, type RunStore } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 import type { Action } from './action.ts';

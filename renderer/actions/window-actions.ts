@@ -20,10 +20,10 @@ import {
   ZoomIn,
   ZoomOut,
 } from '@lucide/vue';
-import { unpartitioned } from '../../src/engine/network/topology.ts';
-import { latestSlot, slotInFocus } from '../../src/view/model/slots.ts';
-import { isStuck } from '../../src/view/model/why/stuck.ts';
-import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
+import { unpartitioned } from '#engine/network/topology.ts';
+import { latestSlot, slotInFocus } from '#view/model/slots.ts';
+import { isStuck } from '#view/model/why/stuck.ts';
+import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action } from './action.ts';
 import { partition } from './partition.ts';
 

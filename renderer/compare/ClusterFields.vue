@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { SlidersHorizontal, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { mutantsOf, protocolNamed, protocols } from '../../src/protocols/kits.ts';
-import { systemNamed, systems } from '../../src/protocols/systems.ts';
+import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
+import { systemNamed, systems } from '#protocols/systems.ts';
 import UiSelect from '../components/UiSelect.vue';
 import UiTip from '../components/UiTip.vue';
 import type { DeploymentPlan } from '../dialogs/deployment/deployment.ts';

@@ -2,14 +2,14 @@
 /** One compared cluster: its title, its leader, the votes in the latest round or term, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
-import type { ComparisonInfo } from '../../src/contract/index.ts';
-import { nameOf } from '../../src/kit/protocol.ts';
-import { capital } from '../../src/util/format.ts';
+import type { ComparisonInfo } from '#contract/index.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import RealityChip from '../components/RealityChip.vue';
 import UiTip from '../components/UiTip.vue';
-import { slotWord } from '../../src/view/model/words.ts';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import { slotWord } from '#view/model/words.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import { throttled } from '../lib/throttle.ts';

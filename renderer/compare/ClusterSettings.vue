@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The settings of a cluster that has not started yet. The model holds only those that differ from its presets. */
 import { computed } from 'vue';
-import { applyPresets, type PresetChoice } from '../../src/engine/cluster/presets.ts';
-import { effectiveConfig, withEngineDefaults } from '../../src/kit/config/engines.ts';
-import type { SettingGroup } from '../../src/kit/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { systemNamed } from '../../src/protocols/systems.ts';
+import { applyPresets, type PresetChoice } from '#engine/cluster/presets.ts';
+import { effectiveConfig, withEngineDefaults } from '#kit/config/engines.ts';
+import type { SettingGroup } from '#kit/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
 import UiSwitch from '../components/UiSwitch.vue';
 import type { DeploymentPlan } from '../dialogs/deployment/deployment.ts';
 import ChoiceSetting from '../panels/settings/ChoiceSetting.vue';

@@ -2,14 +2,8 @@
 import { Columns3, Download, FolderOpen, X } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
-import {
-  tableCsv,
-  singleRunNotes,
-  tableSvg,
-  type TitledMeasurement,
-  type ComparisonInfo,
-} from '../../src/contract/index.ts';
-import { clockText } from '../../src/util/format.ts';
+import { tableCsv, singleRunNotes, tableSvg, type TitledMeasurement, type ComparisonInfo } from '#contract/index.ts';
+import { clockText } from '#util/format.ts';
 import MenuButton from '../components/MenuButton.vue';
 import UiSegments from '../components/UiSegments.vue';
 import UiTip from '../components/UiTip.vue';

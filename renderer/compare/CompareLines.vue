@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Leader timelines of all clusters on one time axis, with leaderless gaps, decisions and faults. Drag to seek. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { ComparisonStatus } from '../../src/contract/index.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { Face } from '../../src/kit/face/face.ts';
-import { nameOf } from '../../src/kit/protocol.ts';
-import { latencyText } from '../../src/util/format.ts';
-import { shortened } from '../../src/util/graphemes.ts';
+import type { ComparisonStatus } from '#contract/index.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Face } from '#kit/face/face.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
+import { shortened } from '#util/graphemes.ts';
 import { useSize } from '../lib/use-size.ts';
 import { faultText } from './headline.ts';
 import {

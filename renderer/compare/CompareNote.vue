@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Pencil, X } from '@lucide/vue';
 import { ref } from 'vue';
-import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
-import { clockText } from '../../src/util/format.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { clockText } from '#util/format.ts';
 import UiTip from '../components/UiTip.vue';
 import { useComparisonNotes } from './notes.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A comparison's metrics: as a table, over time, or across seeds. The leaders' bars, in the slot, come first. */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { TitledMeasurement, ServiceSeries } from '../../src/contract/index.ts';
+import type { TitledMeasurement, ServiceSeries } from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
 import { onDemand } from '../lib/on-demand.ts';

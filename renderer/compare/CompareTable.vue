@@ -11,7 +11,7 @@ import {
   type MeasureColumn,
   type TitledMeasurement,
   type RepeatedComparison,
-} from '../../src/contract/index.ts';
+} from '#contract/index.ts';
 import UiTip from '../components/UiTip.vue';
 import { MAIN_COLUMNS, tableCell } from './table.ts';
 import { useComparison } from './store.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ChevronsRight, Pause, Play, Redo2, StepBack, StepForward, StickyNote, Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { commandText } from '../../src/contract/command-text.ts';
-import { speeds, type Speed } from '../../src/engine/cluster/events/frames.ts';
-import { clockText } from '../../src/util/format.ts';
+import { commandText } from '#contract/command-text.ts';
+import { speeds, type Speed } from '#engine/cluster/events/frames.ts';
+import { clockText } from '#util/format.ts';
 import UiSelect from '../components/UiSelect.vue';
 import UiTip from '../components/UiTip.vue';
 import { speedText } from '../panels/timeline/speed-text.ts';

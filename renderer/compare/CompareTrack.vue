@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import type { ComparisonStatus } from '../../src/contract/index.ts';
-import { clockText } from '../../src/util/format.ts';
+import type { ComparisonStatus } from '#contract/index.ts';
+import { clockText } from '#util/format.ts';
 import { useSize } from '../lib/use-size.ts';
 import { faultText } from './headline.ts';
 

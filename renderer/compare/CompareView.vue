@@ -2,16 +2,16 @@
 /** Shows several clusters under the same faults: their stages, leader timelines and metrics. */
 import { Repeat2, X } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '../../src/contract/index.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { Face } from '../../src/kit/face/face.ts';
-import { faceOf } from '../../src/protocols/kits.ts';
-import { latencyText } from '../../src/util/format.ts';
+import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '#contract/index.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Face } from '#kit/face/face.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { latencyText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import NoteDialog from '../dialogs/NoteDialog.vue';
 import UiSegments from '../components/UiSegments.vue';
 import UiTip from '../components/UiTip.vue';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { stableList } from '../lib/stable.ts';
 import type { useRun } from '../stores/run.ts';
 import ClusterPane from './ClusterPane.vue';

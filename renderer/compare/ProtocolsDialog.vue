@@ -2,9 +2,9 @@
 import { ChartLine, Plus } from '@lucide/vue';
 import { storeToRefs } from 'pinia';
 import { computed, onMounted, ref, shallowRef } from 'vue';
-import { COMPARED_MAX, COMPARED_MIN, type ComparisonStory } from '../../src/contract/index.ts';
-import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '../../src/kit/protocol.ts';
-import { protocolNamed, protocols } from '../../src/protocols/kits.ts';
+import { COMPARED_MAX, COMPARED_MIN, type ComparisonStory } from '#contract/index.ts';
+import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '#kit/protocol.ts';
+import { protocolNamed, protocols } from '#protocols/kits.ts';
 import UiDialog from '../components/UiDialog.vue';
 import CountField from '../dialogs/CountField.vue';
 import DeploymentFields from '../dialogs/deployment/DeploymentFields.vue';

@@ -1,8 +1,8 @@
-import type { WindowArgument } from '../../src/contract/index.ts';
-import type { AnyProtocol } from '../../src/kit/protocol.ts';
-import type { Setting } from '../../src/kit/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { systemNamed } from '../../src/protocols/systems.ts';
+import type { WindowArgument } from '#contract/index.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import type { Setting } from '#kit/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
 import { withUnit } from '../panels/settings/fault-fields.ts';
 
 type ConfigValues = { readonly [field: string]: unknown };

@@ -1,7 +1,7 @@
 /** Each cluster of a comparison is a Vue app with stores of its own, which reach that cluster through its bridge. */
 import { createPinia, disposePinia } from 'pinia';
 import { createApp, shallowReactive } from 'vue';
-import type { SynodBridge } from '../../src/contract/index.ts';
+import type { SynodBridge } from '#contract/index.ts';
 import { bridgeKey } from '../run/bridge.ts';
 import { comparisonHostKey, type ComparisonHost } from '../run/comparison-host.ts';
 import { useRun } from '../stores/run.ts';

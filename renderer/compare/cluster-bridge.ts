@@ -1,6 +1,6 @@
 /** An IPC bridge for one compared cluster: maps single-run requests to their `compare:` equivalents. */
-import type { IpcResult, ComparedCommandResult, SynodBridge, WindowArgument } from '../../src/contract/index.ts';
-import type { Frame } from '../../src/engine/cluster/events/frames.ts';
+import type { IpcResult, ComparedCommandResult, SynodBridge, WindowArgument } from '#contract/index.ts';
+import type { Frame } from '#engine/cluster/events/frames.ts';
 
 interface ClusterBridgeHost {
   together(): boolean;

@@ -1,8 +1,8 @@
 /** The form of a new comparison. It outlives the dialog, so that a deployment is entered only once. */
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
-import { COMPARED_MAX, COMPARED_MIN } from '../../src/contract/index.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import { COMPARED_MAX, COMPARED_MIN } from '#contract/index.ts';
+import { protocols } from '#protocols/kits.ts';
 import { DEFAULT_DEPLOYMENT } from '../dialogs/deployment/deployment.ts';
 import { defaultClusterChoice, type ClusterChoice } from './choice.ts';
 

@@ -1,12 +1,12 @@
-import { commandText } from '../../src/contract/command-text.ts';
-import { namesRole, type ComparisonStatus } from '../../src/contract/index.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { listText, nodeList } from '../../src/kit/face/listing.ts';
-import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
-import { isClient } from '../../src/kit/protocol.ts';
-import { capital, latencyText } from '../../src/util/format.ts';
-import { islandStatus } from '../../src/view/model/islands.ts';
+import { commandText } from '#contract/command-text.ts';
+import { namesRole, type ComparisonStatus } from '#contract/index.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { listText, nodeList } from '#kit/face/listing.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { isClient } from '#kit/protocol.ts';
+import { capital, latencyText } from '#util/format.ts';
+import { islandStatus } from '#view/model/islands.ts';
 
 export interface ClusterAvailability {
   readonly title: string;

@@ -2,14 +2,14 @@
  * A protocol-neutral summary of the votes in the latest rank, in the terms of Lamport's *Voting* spec. A log entry
  * accepted from a leader counts as a vote at that leader's rank.
  */
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { Face } from '../../src/kit/face/face.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import { smallestQuorum } from '../../src/kit/votes/quorum.ts';
-import { compareRanks, type Rank } from '../../src/kit/votes/rank.ts';
-import { clusterOf, faceIn } from '../../src/view/model/cluster.ts';
-import { islandStatus } from '../../src/view/model/islands.ts';
-import { quorumsOf, votersOf } from '../../src/view/model/voters.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { smallestQuorum } from '#kit/votes/quorum.ts';
+import { compareRanks, type Rank } from '#kit/votes/rank.ts';
+import { clusterOf, faceIn } from '#view/model/cluster.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { quorumsOf, votersOf } from '#view/model/voters.ts';
 
 export interface LatestVotes {
   readonly voters: readonly NodeId[];

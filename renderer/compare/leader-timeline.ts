@@ -1,7 +1,7 @@
-import type { ComparisonStatus, LeaderlessGap } from '../../src/contract/index.ts';
-import type { Term, World } from '../../src/engine/cluster/world/world.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import { compareRanks } from '../../src/kit/votes/rank.ts';
+import type { ComparisonStatus, LeaderlessGap } from '#contract/index.ts';
+import type { Term, World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
 
 export const SPAN_US = 30_000_000;
 

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import { useBridge } from '../run/bridge.ts';
 import type { useNotes } from '../stores/notes.ts';
 import { useRun } from '../stores/run.ts';

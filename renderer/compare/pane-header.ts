@@ -1,10 +1,10 @@
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { shortList } from '../../src/kit/face/phrases.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import { faceIn } from '../../src/view/model/cluster.ts';
-import { islandStatus, leaderObstacle } from '../../src/view/model/islands.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { votersOf } from '../../src/view/model/voters.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { islandStatus, leaderObstacle } from '#view/model/islands.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { votersOf } from '#view/model/voters.ts';
 
 export function leaderIn(world: World): {
   readonly node: NodeId | null;

@@ -1,7 +1,7 @@
 /** The store of the open comparison. Each cluster also has its own set of run stores. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { commandText } from '../../src/contract/command-text.ts';
+import { commandText } from '#contract/command-text.ts';
 import {
   mainMessages,
   type IpcResult,
@@ -13,8 +13,8 @@ import {
   type FrameNumber,
   type RepeatedComparison,
   type WindowArgument,
-} from '../../src/contract/index.ts';
-import type { Frame, SessionInfo, Playback } from '../../src/engine/cluster/events/frames.ts';
+} from '#contract/index.ts';
+import type { Frame, SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
 import { useBridge } from '../run/bridge.ts';
 import { commitTyping } from '../actions/commit-typing.ts';
 import { useRun } from '../stores/run.ts';

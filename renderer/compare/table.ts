@@ -1,4 +1,4 @@
-import { cellText, type MeasureColumn, type TitledMeasurement } from '../../src/contract/index.ts';
+import { cellText, type MeasureColumn, type TitledMeasurement } from '#contract/index.ts';
 
 export const MAIN_COLUMNS: readonly string[] = ['decisions', 'latency', 'outage', 'messages'];
 

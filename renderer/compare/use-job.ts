@@ -1,7 +1,7 @@
 /** Polls a background job of the main process while its view is shown. */
 import { onUnmounted, shallowRef } from 'vue';
-import type { IpcResult, JobState } from '../../src/contract/index.ts';
-import type { SessionInfo } from '../../src/engine/cluster/events/frames.ts';
+import type { IpcResult, JobState } from '#contract/index.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
 import { useComparison } from './store.ts';
 
 const POLL_MS = 300;

@@ -3,7 +3,7 @@
  * A node's marker: a numbered disc for a server, a square for a client. `hollow` draws only the outline, for example
  * for a node that is down or outside a quorum.
  */
-import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 
 defineProps<{ node: NodeId; hollow?: boolean; small?: boolean }>();
 </script>

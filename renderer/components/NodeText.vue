@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Renders a sentence with node names in their colours, and tooltips on ranks and slots. */
-import { actorNamed } from '../../src/kit/protocol.ts';
+import { actorNamed } from '#kit/protocol.ts';
 import { useRun } from '../stores/run.ts';
 
 defineProps<{ text: string }>();

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Stands in for a panel of verdicts while a question is open. */
-import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
+import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import UiEmpty from './UiEmpty.vue';
 </script>
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Compares two branches at the same time: first difference, state, chosen values and packet counts. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Comparison } from '../../src/engine/cluster/timeline.ts';
-import { clockText } from '../../src/util/format.ts';
+import type { Comparison } from '#engine/cluster/timeline.ts';
+import { clockText } from '#util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
-import { decisionsText, slotWord } from '../../src/view/model/words.ts';
-import { countText } from '../../src/view/model/moment-text.ts';
+import { decisionsText, slotWord } from '#view/model/words.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useBranches } from '../stores/branches.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Explains exact replay, and shows how many events were verified or where the replay diverged. */
 import { computed } from 'vue';
-import { nameOf } from '../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import UiDialog from '../components/UiDialog.vue';
-import { countText } from '../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
 import { differingParts } from './differing-parts.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import type { ExportFormat } from '../../src/contract/index.ts';
+import type { ExportFormat } from '#contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';

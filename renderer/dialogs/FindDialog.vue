@@ -2,7 +2,7 @@
 /** The "Find or do" command palette. */
 import { Search } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue';
-import type { LibraryListing } from '../../src/contract/index.ts';
+import type { LibraryListing } from '#contract/index.ts';
 import { useActions } from '../actions/actions.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiDialog from '../components/UiDialog.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Search } from '@lucide/vue';
 import { computed, onMounted, ref, shallowRef } from 'vue';
-import type { LibraryListing } from '../../src/contract/index.ts';
+import type { LibraryListing } from '#contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { useFiles } from '../stores/files.ts';
 

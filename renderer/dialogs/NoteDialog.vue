@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue';
 import UiDialog from '../components/UiDialog.vue';
-import { preciseTime } from '../../src/view/model/moment-text.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import type { useNotes } from '../stores/notes.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from './use-dialog-draft.ts';

@@ -2,7 +2,7 @@
 /** Picks one of the user's programs. The main process asks for the file and for consent; the renderer sees only IDs. */
 import { FolderOpen, X } from '@lucide/vue';
 import { shallowRef } from 'vue';
-import type { KnownProgram } from '../../src/contract/index.ts';
+import type { KnownProgram } from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from '../stores/run.ts';
 

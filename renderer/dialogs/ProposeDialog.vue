@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '../../src/kit/protocol.ts';
-import { capital } from '../../src/util/format.ts';
-import { slotWord } from '../../src/view/model/words.ts';
+import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { slotWord } from '#view/model/words.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { useOwnValue } from '../stores/own-value.ts';

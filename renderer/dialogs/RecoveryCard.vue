@@ -2,8 +2,8 @@
 /** A non-modal card that offers to restore runs that were not closed properly. */
 import { ArchiveRestore, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { RecentRun } from '../../src/engine/cluster/timeline.ts';
-import { dateText, recentText } from '../../src/util/format.ts';
+import type { RecentRun } from '#engine/cluster/timeline.ts';
+import { dateText, recentText } from '#util/format.ts';
 import UiTip from '../components/UiTip.vue';
 import { useFiles } from '../stores/files.ts';
 

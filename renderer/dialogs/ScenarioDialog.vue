@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Saves the run as a scenario, with a title, a description, and expectations suggested from the run. */
 import { computed, ref } from 'vue';
-import { ABOUT_MAX } from '../../src/engine/cluster/run-file/schema.ts';
-import { latencyText } from '../../src/util/format.ts';
+import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
+import { latencyText } from '#util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
-import { slotWord } from '../../src/view/model/words.ts';
+import { slotWord } from '#view/model/words.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';

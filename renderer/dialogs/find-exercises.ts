@@ -1,7 +1,7 @@
 /** Command palette entries that open a lesson, a challenge or a practice set. */
-import type { LearnEntry } from '../../src/contract/index.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { capital } from '../../src/util/format.ts';
+import type { LearnEntry } from '#contract/index.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
 import { newPracticeSeed, type useLesson } from '../stores/lesson.ts';
 import type { PaletteEntry } from './find.ts';
 

@@ -1,8 +1,8 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times. */
-import type { TimelineMark } from '../../src/engine/cluster/timeline.ts';
-import { capital } from '../../src/util/format.ts';
-import { preciseTime } from '../../src/view/model/moment-text.ts';
-import { slotWord, withoutClient } from '../../src/view/model/words.ts';
+import type { TimelineMark } from '#engine/cluster/timeline.ts';
+import { capital } from '#util/format.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
+import { slotWord, withoutClient } from '#view/model/words.ts';
 import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';

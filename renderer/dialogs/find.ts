@@ -1,16 +1,16 @@
 /** Builds and searches the command palette's entries: actions, views, nodes, protocols, scenarios and settings. */
-import type { LibraryListing } from '../../src/contract/index.ts';
-import { speeds } from '../../src/engine/cluster/events/frames.ts';
-import { nodeFaults } from '../../src/engine/network/faults/registry.ts';
-import { presets } from '../../src/engine/network/settings.ts';
-import { gossipIn, nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import type { LibraryListing } from '#contract/index.ts';
+import { speeds } from '#engine/cluster/events/frames.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import { presets } from '#engine/network/settings.ts';
+import { gossipIn, nameOf, type NodeId } from '#kit/protocol.ts';
+import { protocols } from '#protocols/kits.ts';
 import type { useActions } from '../actions/actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
 import { findableEntries } from '../actions/findable.ts';
-import { activeFaults } from '../../src/view/model/freeze.ts';
-import { slotWord } from '../../src/view/model/words.ts';
+import { activeFaults } from '#view/model/freeze.ts';
+import { slotWord } from '#view/model/words.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
 import { speedText } from '../panels/timeline/speed-text.ts';

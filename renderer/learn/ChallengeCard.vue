@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed } from 'vue';
-import { moveTexts, type ChallengeMove } from '../../src/engine/cluster/commands/moves.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { scoreText } from '../../src/teaching/challenge/verdict.ts';
-import { capital, latencyText } from '../../src/util/format.ts';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import { moveTexts, type ChallengeMove } from '#engine/cluster/commands/moves.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { scoreText } from '#teaching/challenge/verdict.ts';
+import { capital, latencyText } from '#util/format.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useChallenge } from './use-challenge.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Check } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, shallowRef } from 'vue';
-import type { LearnEntry } from '../../src/contract/index.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import type { LearnEntry } from '#contract/index.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { useFiles } from '../stores/files.ts';

@@ -2,9 +2,9 @@
 /** The current lesson step. It has a separate column, so that it never covers the elements it highlights. */
 import { ArrowLeft, ArrowRight, Check, Play, RotateCcw, X } from '@lucide/vue';
 import { computed, nextTick, onMounted, onUnmounted, ref, watch } from 'vue';
-import { commandText } from '../../src/contract/command-text.ts';
-import type { LessonView } from '../../src/contract/index.ts';
-import { nameOf } from '../../src/kit/protocol.ts';
+import { commandText } from '#contract/command-text.ts';
+import type { LessonView } from '#contract/index.ts';
+import { nameOf } from '#kit/protocol.ts';
 import HistorySteps from '../components/HistorySteps.vue';
 import NodeText from '../components/NodeText.vue';
 import UiTip from '../components/UiTip.vue';

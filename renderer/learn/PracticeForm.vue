@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Starts a practice set, or saves it for printing. Without a seed the set is new; its title shows the seed that repeats it. */
 import { computed, onMounted, ref, shallowRef } from 'vue';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
 import { parseSeedText } from '../dialogs/seed.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The end of a practice set: the score, and the misconception that explains the wrong answers. */
 import { computed, ref } from 'vue';
-import type { Diagnosis } from '../../src/contract/index.ts';
-import { listText } from '../../src/kit/face/listing.ts';
+import type { Diagnosis } from '#contract/index.ts';
+import { listText } from '#kit/face/listing.ts';
 import { newPracticeSeed, useLesson } from '../stores/lesson.ts';
 
 const props = defineProps<{ result: Diagnosis; protocol: string }>();

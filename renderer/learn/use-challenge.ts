@@ -1,5 +1,5 @@
 import { computed, shallowRef, watch } from 'vue';
-import type { ChallengeStatus } from '../../src/teaching/challenge/verdict.ts';
+import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useBranches } from '../stores/branches.ts';
 import { useProgress } from '../stores/progress.ts';

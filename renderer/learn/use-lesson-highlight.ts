@@ -1,6 +1,6 @@
 /** Highlights the elements that a lesson step refers to, by setting `data-pointed`. */
 import { onUnmounted, watch } from 'vue';
-import { actorNamed } from '../../src/kit/protocol.ts';
+import { actorNamed } from '#kit/protocol.ts';
 
 const selectors: Readonly<Record<string, string>> = {
   headline: '#stage .headline .now',

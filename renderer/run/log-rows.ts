@@ -2,10 +2,10 @@
  * The latest log rows of a live run, packed in pages and unpacked on demand. As objects, they would take most of the
  * renderer's memory.
  */
-import { rowWith, type LogRow } from '../../src/contract/index.ts';
-import { readEvent } from '../../src/engine/cluster/events/packed-events.ts';
-import type { PacketWorld } from '../../src/engine/cluster/world/world.ts';
-import { Reader, Writer } from '../../src/util/codec.ts';
+import { rowWith, type LogRow } from '#contract/index.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import { Reader, Writer } from '#util/codec.ts';
 import type { RetainedList } from './retained-list.ts';
 
 const PAGE_ROWS = 256;

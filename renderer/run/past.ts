@@ -1,8 +1,8 @@
 /** A past moment of the run, built by folding the events around it as for the live run. */
-import { lossIn, type LogRow } from '../../src/contract/index.ts';
-import type { TimelineMoment } from '../../src/engine/cluster/timeline.ts';
-import { applyView, forkWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import { partitionPoint } from '../../src/util/bisect.ts';
+import { lossIn, type LogRow } from '#contract/index.ts';
+import type { TimelineMoment } from '#engine/cluster/timeline.ts';
+import { applyView, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { partitionPoint } from '#util/bisect.ts';
 import { foldRows, type RecentArrival, type RecentLoss } from './feed.ts';
 import { retainAll, type RetainedList } from './retained-list.ts';
 

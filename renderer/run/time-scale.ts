@@ -1,5 +1,5 @@
 /** An approximate mapping between event counts and virtual times. Use it for labels, not for exact seeks. */
-import { countUpTo } from '../../src/util/bisect.ts';
+import { countUpTo } from '#util/bisect.ts';
 
 /** Above this number of samples, every second one is dropped. */
 const POINTS_MAX = 8192;

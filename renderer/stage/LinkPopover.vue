@@ -3,8 +3,8 @@
 import { Grid3x3, X } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
-import type { Direction } from '../../src/engine/network/topology.ts';
-import { nameOf } from '../../src/kit/protocol.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nameOf } from '#kit/protocol.ts';
 import LinkEditor from '../panels/settings/LinkEditor.vue';
 import { useStage } from '../stores/stage.ts';
 import { pointReference } from './point-reference.ts';

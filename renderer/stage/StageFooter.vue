@@ -7,7 +7,7 @@ import { useUi } from '../stores/ui.ts';
 import HoldBar from './packets/HoldBar.vue';
 import StageLegend from './packets/StageLegend.vue';
 import StageTools from './StageTools.vue';
-import { cutLinkCount } from '../../src/view/model/links.ts';
+import { cutLinkCount } from '#view/model/links.ts';
 
 const props = defineProps<{ held: number }>();
 

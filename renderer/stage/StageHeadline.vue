@@ -2,11 +2,11 @@
 /** The stage's headline: the situation or a failure in one line and, while paused, the detail below it. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
-import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
-import { breachText } from '../../src/view/model/disaster.ts';
-import { headlineOf } from '../../src/view/model/headline.ts';
-import { detailOf, HEADLINE_MAX } from '../../src/view/model/situation.ts';
-import { questionHeadline } from '../../src/view/model/withheld.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { breachText } from '#view/model/disaster.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
+import { questionHeadline } from '#view/model/withheld.ts';
 import { onDemand } from '../lib/on-demand.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The tooltip of a packet, a link or a node on the stage. */
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { shortened } from '../../src/util/graphemes.ts';
-import { fateOf } from '../../src/view/model/words.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { shortened } from '#util/graphemes.ts';
+import { fateOf } from '#view/model/words.ts';
 import { useRun } from '../stores/run.ts';
-import { rowTexts, type NodeCard } from '../../src/view/stage/nodes/cards.ts';
-import type { NodePlace } from '../../src/view/stage/layout/layout.ts';
-import { directionTexts } from '../../src/view/model/links.ts';
+import { rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
+import type { NodePlace } from '#view/stage/layout/layout.ts';
+import { directionTexts } from '#view/model/links.ts';
 import { arrivalText, packetText, packetTitle } from './packets/packet-text.ts';
 import type { LinkTip, PacketTip } from './scene.ts';
 import type { ElementSize } from '../lib/use-size.ts';

@@ -2,8 +2,8 @@
 import { Camera } from '@lucide/vue';
 import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { inject, ref } from 'vue';
-import { resolveColours } from '../../src/view/stage/svg/markup.ts';
-import { drawStill } from '../../src/view/stage/svg/draw-scene.ts';
+import { resolveColours } from '#view/stage/svg/markup.ts';
+import { drawStill } from '#view/stage/svg/draw-scene.ts';
 import ActionItem from '../components/ActionItem.vue';
 import TextMenu from '../components/TextMenu.vue';
 import { usePictureOffers } from '../components/use-picture-offers.ts';

@@ -1,17 +1,17 @@
 /**
  * Builds screen reader announcements of violations, decisions, leaders, network faults, crashes and membership changes.
  */
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { sameGroups, type Groups } from '../../src/engine/network/topology.ts';
-import { nodeList } from '../../src/kit/face/listing.ts';
-import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
-import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { capital } from '../../src/util/format.ts';
-import { chosenStatement, isDecided } from '../../src/view/model/chosen.ts';
-import { faceIn } from '../../src/view/model/cluster.ts';
-import { islandStatus } from '../../src/view/model/islands.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { fateOf, rankPhrase, slotWord } from '../../src/view/model/words.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { sameGroups, type Groups } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { chosenStatement, isDecided } from '#view/model/chosen.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { fateOf, rankPhrase, slotWord } from '#view/model/words.ts';
 
 /** With more decisions than this at once, only their number is announced. */
 const DECISIONS_MAX = 3;

@@ -1,8 +1,8 @@
 import type { InjectionKey } from 'vue';
-import type { StageScene } from '../../src/view/stage/scene.ts';
-import type { PacketWorld } from '../../src/engine/cluster/world/world.ts';
-import type { IslandStatus } from '../../src/kit/face/face.ts';
-import type { LinkPair } from '../../src/view/model/links.ts';
+import type { StageScene } from '#view/stage/scene.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import type { IslandStatus } from '#kit/face/face.ts';
+import type { LinkPair } from '#view/model/links.ts';
 import type { ShownIsland } from './islands/shores.ts';
 
 /** Injects a function that returns the stage's current scene. */

@@ -1,6 +1,6 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import { drawLatency } from '../../src/engine/network/faults/latency.ts';
-import { situationOf, stillHolds, type Situation } from '../../src/view/model/situation.ts';
+import { drawLatency } from '#engine/network/faults/latency.ts';
+import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
 import { useRun } from '../stores/run.ts';
 import { throttledTogether } from '../lib/throttle.ts';
 

@@ -1,13 +1,13 @@
 /** By hand: time stands still, every message waits, and the user takes the steps of a trace. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { stepText } from '../../src/engine/cluster/hand/step-text.ts';
-import { stepForPacket, whyNotStep } from '../../src/engine/cluster/hand/world-view.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import type { TraceStep } from '../../src/kit/trace.ts';
-import { kitNamed } from '../../src/protocols/kits.ts';
-import { inboxesOf } from '../../src/view/model/inboxes.ts';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { TraceStep } from '#kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { inboxesOf } from '#view/model/inboxes.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { useBridge } from '../run/bridge.ts';
 import { usePacketKinds } from './packet-kinds.ts';
 import { useRun } from './run.ts';

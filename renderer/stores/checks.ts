@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { GroupedCheck } from '../../src/contract/index.ts';
-import type { ViolationWorld } from '../../src/engine/cluster/world/world.ts';
+import type { GroupedCheck } from '#contract/index.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
-import { isHarm } from '../../src/view/model/disaster.ts';
+import { isHarm } from '#view/model/disaster.ts';
 
 export interface CheckState extends GroupedCheck {
   /** The check's violations up to the shown moment, in order. */

@@ -1,9 +1,9 @@
 /** What the right column holds. An exercise or a finding takes the story's place, in any window. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { FINDING_TITLE } from '../../src/contract/index.ts';
-import { missingIndexIn } from '../../src/check/incident/laggard.ts';
-import { RECOVERY } from '../../src/explore/fuzz/checks.ts';
+import { FINDING_TITLE } from '#contract/index.ts';
+import { missingIndexIn } from '#check/incident/laggard.ts';
+import { RECOVERY } from '#explore/fuzz/checks.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';

@@ -4,11 +4,11 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DecisionPoint } from '../../src/contract/index.ts';
-import { isSafe } from '../../src/kit/votes/quorum.ts';
+import type { DecisionPoint } from '#contract/index.ts';
+import { isSafe } from '#kit/votes/quorum.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
-import { quorumsOf, votersOf } from '../../src/view/model/voters.ts';
+import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import { useRun } from './run.ts';
 import { useWhy } from './why.ts';
 

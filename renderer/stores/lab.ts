@@ -7,7 +7,7 @@ import {
   type LabKind,
   type LabUpdate,
   type WindowArgument,
-} from '../../src/contract/index.ts';
+} from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import { persistedRef } from './persisted-ref.ts';
 import { useRun } from './run.ts';

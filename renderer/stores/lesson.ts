@@ -3,7 +3,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import type { Diagnosis, LessonView, WindowArgument } from '../../src/contract/index.ts';
+import type { Diagnosis, LessonView, WindowArgument } from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useFuture } from './future.ts';
 import { useProgress } from './progress.ts';

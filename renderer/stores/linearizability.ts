@@ -4,12 +4,12 @@
  */
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, watch } from 'vue';
-import type { LinearizabilityVerdict } from '../../src/check/linearizability/check.ts';
-import type { FaultSpan } from '../../src/check/linearizability/faults.ts';
-import type { Call } from '../../src/check/linearizability/history.ts';
-import type { Linearization } from '../../src/check/linearizability/linearization.ts';
-import { layOut, type HistoryPicture } from '../../src/check/linearizability/picture/layout.ts';
-import type { IpcResult } from '../../src/contract/index.ts';
+import type { LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import type { FaultSpan } from '#check/linearizability/faults.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import { layOut, type HistoryPicture } from '#check/linearizability/picture/layout.ts';
+import type { IpcResult } from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';

@@ -1,12 +1,12 @@
 /** The store for adding, removing and replacing servers. The engine carries out the steps. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { CommandPlace } from '../../src/contract/index.ts';
-import { foundersOf } from '../../src/engine/cluster/deployment.ts';
-import type { Membership } from '../../src/engine/cluster/members/membership.ts';
-import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { membershipOf, nextServerNumber } from '../../src/view/model/members.ts';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import type { Membership } from '#engine/cluster/members/membership.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { membershipOf, nextServerNumber } from '#view/model/members.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

@@ -1,9 +1,9 @@
 /** The store of timeline notes. A note appears when its time is reached; a question also pauses the run. */
 import { defineStore } from 'pinia';
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
-import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import { useBridge } from '../run/bridge.ts';
-import { noteReached } from '../../src/view/model/notes.ts';
+import { noteReached } from '#view/model/notes.ts';
 import { eventsUpTo } from '../run/past.ts';
 import { useTimeline } from './timeline.ts';
 import { useRun } from './run.ts';

@@ -1,17 +1,11 @@
 /** The user's values and writes: where a new one goes, and how each has ended at the shown moment. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { UserRequest } from '../../src/engine/cluster/world/world.ts';
-import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
-import { isScripted, ownValueOf, rivalsOfLatest, type OwnValue } from '../../src/view/model/own-value.ts';
-import {
-  freshSlot,
-  hasRivals,
-  pendingRequests,
-  proposalSlot,
-  standingSlot,
-} from '../../src/view/model/proposal-slot.ts';
-import { slotWord } from '../../src/view/model/words.ts';
+import type { UserRequest } from '#engine/cluster/world/world.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { isScripted, ownValueOf, rivalsOfLatest, type OwnValue } from '#view/model/own-value.ts';
+import { freshSlot, hasRivals, pendingRequests, proposalSlot, standingSlot } from '#view/model/proposal-slot.ts';
+import { slotWord } from '#view/model/words.ts';
 import { pickProposalSender } from './proposal.ts';
 import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';

@@ -8,7 +8,7 @@ import {
   PRACTICE_ID,
   type ProgressEntry,
   type SavedProgress,
-} from '../../src/contract/progress.ts';
+} from '#contract/progress.ts';
 
 type ExerciseProgress = Omit<ProgressEntry, 'id' | 'changed'>;
 

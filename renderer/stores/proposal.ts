@@ -1,11 +1,11 @@
 /** Turns a typed value into a proposal, or into a client's write if the protocol serves a database. */
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '../../src/kit/protocol.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '../../src/service/operation.ts';
-import { faceIn } from '../../src/view/model/cluster.ts';
-import { islandStatus } from '../../src/view/model/islands.ts';
-import { rolesOf } from '../../src/view/model/voters.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '#service/operation.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { rolesOf } from '#view/model/voters.ts';
 
 /** Parses `y = 5`, or a bare value for `usualKey`. Returns the write or an error message. */
 export function parseWriteText(text: string, usualKey = 'x'): Operation | string {

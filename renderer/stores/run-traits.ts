@@ -1,11 +1,11 @@
 /** The capabilities of the shown run. A built-in protocol declares them; a program's are inferred from its reports. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { SessionInfo } from '../../src/engine/cluster/events/frames.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { AnyProtocol } from '../../src/kit/protocol.ts';
-import { whyUnavailable, type Feature } from '../../src/protocols/program/availability.ts';
-import { programOf } from '../../src/protocols/program/config.ts';
-import { asSentences } from '../../src/view/model/moment-text.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 
 export function runTraits(
   session: Ref<SessionInfo | null>,

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
-import type { Direction } from '../../src/engine/network/topology.ts';
+import type { Direction } from '#engine/network/topology.ts';
 import { useRun } from './run.ts';
 
 /** A point in the window, CSS px. */

@@ -1,9 +1,9 @@
 /** The step buttons while the cluster runs by itself: each press moves to a step that shows something new. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { LogRow } from '../../src/contract/index.ts';
-import { partitionPoint } from '../../src/util/bisect.ts';
-import { newsIn, phaseText, stepText, type StepRows } from '../../src/view/model/step-text.ts';
+import type { LogRow } from '#contract/index.ts';
+import { partitionPoint } from '#util/bisect.ts';
+import { newsIn, phaseText, stepText, type StepRows } from '#view/model/step-text.ts';
 import { useBridge } from '../run/bridge.ts';
 import { usePacketKinds } from './packet-kinds.ts';
 import { useRun } from './run.ts';

@@ -4,12 +4,12 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { Incident } from '../../src/check/incident/incident.ts';
-import { mainMessages } from '../../src/contract/index.ts';
-import { STRETCH_EVENTS } from '../../src/engine/cluster/events/overview.ts';
-import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
-import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '../../src/engine/cluster/timeline.ts';
-import { countUpTo } from '../../src/util/bisect.ts';
+import type { Incident } from '#check/incident/incident.ts';
+import { mainMessages } from '#contract/index.ts';
+import { STRETCH_EVENTS } from '#engine/cluster/events/overview.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import { countUpTo } from '#util/bisect.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { eventsUpTo, pastOf } from '../run/past.ts';

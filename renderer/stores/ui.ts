@@ -1,9 +1,9 @@
 /** The window's UI state: theme, toasts, panels and dialogs. Preferences persist in localStorage. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { CheckedFile } from '../../src/check/linearizability/check-file.ts';
-import type { MainProblem, WindowArgument } from '../../src/contract/index.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
+import type { CheckedFile } from '#check/linearizability/check-file.ts';
+import type { MainProblem, WindowArgument } from '#contract/index.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';
 

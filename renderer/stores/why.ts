@@ -1,17 +1,17 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DisagreementForecast, FutureAnswer } from '../../src/contract/index.ts';
-import type { ViolationWorld } from '../../src/engine/cluster/world/world.ts';
-import type { Flight } from '../../src/picture/diagram/trace.ts';
+import type { DisagreementForecast, FutureAnswer } from '#contract/index.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import type { Flight } from '#picture/diagram/trace.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
-import { slotInFocus, urgentSlot } from '../../src/view/model/slots.ts';
-import { whyChosen } from '../../src/view/model/why/choice.ts';
-import { whyLost } from '../../src/view/model/why/loss.ts';
-import type { Explanation } from '../../src/view/model/why/reason.ts';
-import { isStuck, whyStuck } from '../../src/view/model/why/stuck.ts';
-import { whyWaiting } from '../../src/view/model/why/waiting.ts';
-import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
+import { slotInFocus, urgentSlot } from '#view/model/slots.ts';
+import { whyChosen } from '#view/model/why/choice.ts';
+import { whyLost } from '#view/model/why/loss.ts';
+import type { Explanation } from '#view/model/why/reason.ts';
+import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
+import { whyWaiting } from '#view/model/why/waiting.ts';
+import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import { useCone } from './cone.ts';
 import { useFuture } from './future.ts';
 import { useTimeline } from './timeline.ts';
@@ -19,8 +19,8 @@ import { useRun } from './run.ts';
 import { useSelection } from './selection.ts';
 import { useTrace } from './trace.ts';
 import { useUi } from './ui.ts';
-import { campaignsOf, currentCampaign, type Campaign } from '../../src/view/model/why/campaigns.ts';
-import { campaignResult, isElectionHeadline, whyElection } from '../../src/view/model/why/election.ts';
+import { campaignsOf, currentCampaign, type Campaign } from '#view/model/why/campaigns.ts';
+import { campaignResult, isElectionHeadline, whyElection } from '#view/model/why/election.ts';
 
 /** `waits` asks why the whole cluster cannot decide. */
 export type WhyQuestion =

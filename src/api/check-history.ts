@@ -1,10 +1,10 @@
-import { judgeHistory, saveHistorySvg } from '../cli/check/check.ts';
-import { checkCommand } from '../cli/check/options.ts';
-import { checkSummary } from '../cli/check/report.ts';
-import { historyInStore } from '../cli/check/store.ts';
-import { readRun } from '../cli/clusters.ts';
-import { guardOutputs } from '../cli/output-guard.ts';
-import { Refusal } from '../util/refusal.ts';
+import { judgeHistory, saveHistorySvg } from '#cli/check/check.ts';
+import { checkCommand } from '#cli/check/options.ts';
+import { checkSummary } from '#cli/check/report.ts';
+import { historyInStore } from '#cli/check/store.ts';
+import { readRun } from '#cli/clusters.ts';
+import { guardOutputs } from '#cli/output-guard.ts';
+import { Refusal } from '#util/refusal.ts';
 import { argumentsOf, optionsOf, signalOf } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { pathOf, textOf } from './source.ts';

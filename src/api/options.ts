@@ -1,13 +1,13 @@
 /** Validates the options of a call with the command line's parsers, so that both have the same defaults and limits. */
 import { resolve } from 'node:path';
 import { inspect } from 'node:util';
-import { STDIO } from '../cli/argument-values.ts';
-import { flagOf, type CommandDeclaration } from '../cli/declare.ts';
-import { pathKind } from '../host/path-kind.ts';
-import { TIME_MAX_US, timeUs } from '../scenario/quantity.ts';
-import { isPlain } from '../scenario/units.ts';
-import { Refusal } from '../util/refusal.ts';
-import { didYouMean } from '../util/spelling.ts';
+import { STDIO } from '#cli/argument-values.ts';
+import { flagOf, type CommandDeclaration } from '#cli/declare.ts';
+import { pathKind } from '#host/path-kind.ts';
+import { TIME_MAX_US, timeUs } from '#scenario/quantity.ts';
+import { isPlain } from '#scenario/units.ts';
+import { Refusal } from '#util/refusal.ts';
+import { didYouMean } from '#util/spelling.ts';
 
 /** The options that have no flag. */
 const OWN: Record<string, readonly [expected: string, isValid: (value: unknown) => boolean]> = {

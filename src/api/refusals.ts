@@ -1,9 +1,9 @@
-import { HistoryFileError } from '../check/linearizability/read-file.ts';
-import { UsageError } from '../cli/argument-values.ts';
-import { problemsText, RunFileError } from '../engine/cluster/run-file/error.ts';
-import { WriteError } from '../host/write-file.ts';
-import { ScenarioError } from '../scenario/parse.ts';
-import { Refusal } from '../util/refusal.ts';
+import { HistoryFileError } from '#check/linearizability/read-file.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { problemsText, RunFileError } from '#engine/cluster/run-file/error.ts';
+import { WriteError } from '#host/write-file.ts';
+import { ScenarioError } from '#scenario/parse.ts';
+import { Refusal } from '#util/refusal.ts';
 import { SynodError } from './error.ts';
 
 /**

@@ -1,13 +1,13 @@
-import { conclude } from '../cli/command.ts';
-import type { DriveListener, DriveResult } from '../cli/drive.ts';
-import { RunReport } from '../cli/report.ts';
-import type { RunOptions } from '../cli/run/options.ts';
-import { endingOf, savedRunText } from '../cli/run/play.ts';
-import type { PackedEvents } from '../engine/cluster/events/packed-events.ts';
-import { saveText } from '../host/write-file.ts';
-import { EXIT_OK, EXIT_UNKNOWN } from '../launch/exit-codes.ts';
-import { DigestWatch } from '../scenario/digest-watch.ts';
-import type { ScenarioRun } from '../scenario/start.ts';
+import { conclude } from '#cli/command.ts';
+import type { DriveListener, DriveResult } from '#cli/drive.ts';
+import { RunReport } from '#cli/report.ts';
+import type { RunOptions } from '#cli/run/options.ts';
+import { endingOf, savedRunText } from '#cli/run/play.ts';
+import type { PackedEvents } from '#engine/cluster/events/packed-events.ts';
+import { saveText } from '#host/write-file.ts';
+import { EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
+import { DigestWatch } from '#scenario/digest-watch.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
 import type { RunEvent, RunResult } from './types.ts';
 
 /** Feeds a run to the report of `synod run --json`, and returns as values what that would print. */

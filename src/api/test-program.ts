@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { testCommand } from '../cli/test/options.ts';
-import { findingSummary } from '../cli/test/report.ts';
-import { runTest, type TestListener } from '../cli/test/test.ts';
+import { testCommand } from '#cli/test/options.ts';
+import { findingSummary } from '#cli/test/report.ts';
+import { runTest, type TestListener } from '#cli/test/test.ts';
 import { argumentsOf, optionsOf, refuseValue, signalOf } from './options.ts';
 import { publicError } from './refusals.ts';
 import type { TestOptions, TestResult } from './types.ts';

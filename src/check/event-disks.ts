@@ -2,12 +2,12 @@
  * Reconstructs each node's disk from a run's events: the disk's contents whenever the node starts, and when each save
  * was synced.
  */
-import { conditionsOf } from '../engine/network/faults/conditions.ts';
-import type { FaultSettings } from '../engine/network/faults/fault.ts';
-import { Disk, diskWith, type DiskData } from '../engine/cluster/disk/disk.ts';
-import type { DiskAtStart } from '../engine/cluster/events/events.ts';
-import { Reader } from '../util/codec.ts';
-import type { NodeId, Saved } from '../kit/protocol.ts';
+import { conditionsOf } from '#engine/network/faults/conditions.ts';
+import type { FaultSettings } from '#engine/network/faults/fault.ts';
+import { Disk, diskWith, type DiskData } from '#engine/cluster/disk/disk.ts';
+import type { DiskAtStart } from '#engine/cluster/events/events.ts';
+import { Reader } from '#util/codec.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import { SaveJournal, writesIn } from './save-journal.ts';
 
 interface Storage {

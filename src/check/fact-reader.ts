@@ -1,7 +1,7 @@
 /** Decodes the messages, saves, requests and texts in events, with a cache (byte-table.ts). */
-import { Reader } from '../util/codec.ts';
-import { skipDeletion, textIn } from '../util/packed.ts';
-import type { AnyProtocol, Saved } from '../kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
+import { skipDeletion, textIn } from '#util/packed.ts';
+import type { AnyProtocol, Saved } from '#kit/protocol.ts';
 import { ByteTable } from './byte-table.ts';
 
 /** A message or request of up to this many bytes is faster to decode than to look up in the cache. */

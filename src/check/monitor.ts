@@ -3,18 +3,18 @@
  * order. Facts are node starts (with the disk's contents), synced saves, requests, and the messages and effects that a
  * checker subscribes to, except timers and notes. A broadcast of identical messages is one fact.
  */
-import type { Monitor } from '../engine/cluster/scheduler/monitor.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import { eventTypes, type RunEvent } from '../engine/cluster/events/events.ts';
-import { readEvent } from '../engine/cluster/events/packed-events.ts';
-import type { AnyChecker, AnyShortcut, Fact, Violation } from '../kit/proofs/checker.ts';
-import { Reader } from '../util/codec.ts';
-import { textIn } from '../util/packed.ts';
-import { messageOf } from '../kit/protocol.ts';
-import type { AnyProtocol, NodeId } from '../kit/protocol.ts';
-import { ENGINE_ALL_VIOLATIONS } from '../kit/engine.ts';
-import { eachOf } from '../kit/proofs/violation.ts';
-import { checkersOf, disasterOf, shortcutOf, wellFormed } from '../protocols/proofs.ts';
+import type { Monitor } from '#engine/cluster/scheduler/monitor.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { eventTypes, type RunEvent } from '#engine/cluster/events/events.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import type { AnyChecker, AnyShortcut, Fact, Violation } from '#kit/proofs/checker.ts';
+import { Reader } from '#util/codec.ts';
+import { textIn } from '#util/packed.ts';
+import { messageOf } from '#kit/protocol.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
+import { eachOf } from '#kit/proofs/violation.ts';
+import { checkersOf, disasterOf, shortcutOf, wellFormed } from '#protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
 import { FactReader, recordsIn } from './fact-reader.ts';
 import {
@@ -30,7 +30,7 @@ import {
   STEP,
   treatmentsFor,
 } from './subscriptions.ts';
-import { foundersOf } from '../engine/cluster/deployment.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
 
 /** After so many violations, a run reports only the first of each check that has not failed yet. */
 export const VIOLATIONS_MAX = 100;

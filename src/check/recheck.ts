@@ -2,16 +2,16 @@
  * Checks a run of a released engine again. Those engines recorded only the first violation of a step, and their events
  * cannot change, so verdicts take the others from here.
  */
-import { EventLog } from '../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import { rewriteEvent } from '../engine/cluster/events/rewrite.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import type { FoundViolation, Monitor } from '../engine/cluster/scheduler/monitor.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '../kit/engine.ts';
-import type { Violation } from '../kit/proofs/checker.ts';
-import type { AnyProtocol } from '../kit/protocol.ts';
-import { PROGRAM } from '../protocols/program/config.ts';
-import { shortcutOf } from '../protocols/proofs.ts';
+import { EventLog } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { rewriteEvent } from '#engine/cluster/events/rewrite.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { FoundViolation, Monitor } from '#engine/cluster/scheduler/monitor.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '#kit/engine.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { shortcutOf } from '#protocols/proofs.ts';
 import { createMonitor } from './monitor.ts';
 
 type CheckedRun = Omit<RunHeader, 'script'>;

@@ -3,9 +3,9 @@
  * overwritten or deleted before they need decoding. The journal is compacted whenever it doubles, which keeps it
  * proportional to the disk's contents.
  */
-import type { Disk, DiskWrite } from '../engine/cluster/disk/disk.ts';
-import { Reader, Writer } from '../util/codec.ts';
-import { skipDeletion, textIn } from '../util/packed.ts';
+import type { Disk, DiskWrite } from '#engine/cluster/disk/disk.ts';
+import { Reader, Writer } from '#util/codec.ts';
+import { skipDeletion, textIn } from '#util/packed.ts';
 
 /** The least growth in bytes between compactions. */
 const GROWTH_MIN = 128 * 1024;

@@ -1,6 +1,6 @@
-import { eventTypes, type EventType } from '../engine/cluster/events/events.ts';
-import type { AnyChecker } from '../kit/proofs/checker.ts';
-import type { Effect } from '../kit/protocol.ts';
+import { eventTypes, type EventType } from '#engine/cluster/events/events.ts';
+import type { AnyChecker } from '#kit/proofs/checker.ts';
+import type { Effect } from '#kit/protocol.ts';
 
 /**
  * How the monitor handles each event type. It ignores a PASS event. On a STEP event it only forgets the last sent

@@ -1,11 +1,11 @@
 import { parseDocument } from 'yaml';
-import { noFileText, localPathOf } from '../host/file-address.ts';
-import { ProtocolError } from '../kit/protocol.ts';
-import { timeUs } from '../scenario/quantity.ts';
-import { respell } from '../scenario/respell.ts';
-import { isPlain, type Plain } from '../scenario/units.ts';
-import { Refusal } from '../util/refusal.ts';
-import { ambiguity, didYouMean, matchName, parseCount, parseDecimal } from '../util/spelling.ts';
+import { noFileText, localPathOf } from '#host/file-address.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { timeUs } from '#scenario/quantity.ts';
+import { respell } from '#scenario/respell.ts';
+import { isPlain, type Plain } from '#scenario/units.ts';
+import { Refusal } from '#util/refusal.ts';
+import { ambiguity, didYouMean, matchName, parseCount, parseDecimal } from '#util/spelling.ts';
 
 export class UsageError extends Refusal {
   override name = 'UsageError';

@@ -1,8 +1,8 @@
-import { didYouMean, matchName } from '../util/spelling.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
 import { flag, helpOf, type CommandDeclaration, type RequestOf } from './declare.ts';
-import { allStoryNames } from '../launch/stories.ts';
+import { allStoryNames } from '#launch/stories.ts';
 import { appCommand } from './app/options.ts';
 import { atlasCommand } from './atlas/options.ts';
 import { checkCommand } from './check/options.ts';

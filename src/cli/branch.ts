@@ -1,6 +1,6 @@
-import type { OpenedRun } from '../scenario/run-file.ts';
+import type { OpenedRun } from '#scenario/run-file.ts';
 import { UsageError } from './argument-values.ts';
-import { matchName } from '../util/spelling.ts';
+import { matchName } from '#util/spelling.ts';
 
 /** Returns the file with the named branch as its current run. @throws UsageError if there is no such branch. */
 export function selectBranch(file: OpenedRun, name: string | null): OpenedRun {

@@ -7,7 +7,7 @@ import {
   EXIT_PROGRAM,
   EXIT_UNKNOWN,
   EXIT_VIOLATION,
-} from '../launch/exit-codes.ts';
+} from '#launch/exit-codes.ts';
 import { onOutputEnd } from './output.ts';
 import type { RunEnding, RunReport } from './report.ts';
 

@@ -1,6 +1,6 @@
 /** A command declares each option once. Its type, parsing, help and completion all follow from the declaration. */
 import { Command, CommanderError, Option } from 'commander';
-import { kebabCase, matchName, parseSwitch } from '../util/spelling.ts';
+import { kebabCase, matchName, parseSwitch } from '#util/spelling.ts';
 import { refuse, UsageError, type ValueParser } from './argument-values.ts';
 import { expandWildcards } from './wildcards.ts';
 

@@ -1,8 +1,8 @@
-import type { Speed } from '../engine/cluster/events/frames.ts';
-import type { PackedEvents } from '../engine/cluster/events/packed-events.ts';
-import type { RunPlace, Run, RunHeader } from '../engine/cluster/run.ts';
-import type { ScriptProgress } from '../engine/cluster/script/script.ts';
-import type { ProgramWarning } from '../simulator/program/link.ts';
+import type { Speed } from '#engine/cluster/events/frames.ts';
+import type { PackedEvents } from '#engine/cluster/events/packed-events.ts';
+import type { RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
+import type { ScriptProgress } from '#engine/cluster/script/script.ts';
+import type { ProgramWarning } from '#simulator/program/link.ts';
 
 /** Wall time between steps of a paced run, ms. */
 export const TURN_MS = 16;

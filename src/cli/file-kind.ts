@@ -1,4 +1,4 @@
-import { kindOf } from '../engine/cluster/run-file/kind.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { STDIO, UsageError } from './argument-values.ts';
 
 const uses = {

@@ -1,17 +1,17 @@
 import { basename } from 'node:path';
-import { runFileText } from '../engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../simulator/inline.ts';
-import { readRunText, readStreamText } from '../host/run-file.ts';
-import { saveText } from '../host/write-file.ts';
-import { parseScenario, readScenarioSource } from '../scenario/parse.ts';
-import { writtenExpectations } from '../scenario/run-file.ts';
-import { scenarioRun } from '../scenario/start.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { readRunText, readStreamText } from '#host/run-file.ts';
+import { saveText } from '#host/write-file.ts';
+import { parseScenario, readScenarioSource } from '#scenario/parse.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import { scenarioRun } from '#scenario/start.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { STDIO } from './argument-values.ts';
 import { write } from './output.ts';
-import { printable } from '../util/printable.ts';
-import { findStory } from '../launch/file-or-story.ts';
-import { storyText } from '../launch/stories.ts';
+import { printable } from '#util/printable.ts';
+import { findStory } from '#launch/file-or-story.ts';
+import { storyText } from '#launch/stories.ts';
 
 export function inputName(file: string): string {
   return file === STDIO ? 'standard input' : basename(file);

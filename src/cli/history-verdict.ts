@@ -1,9 +1,9 @@
 /** Judges the clients' history for the summary of a run of a built-in protocol. */
-import { countAnswers } from '../check/linearizability/answered.ts';
-import { checkHistory, type LinearizabilityVerdict } from '../check/linearizability/check.ts';
-import { HistoryRecorder } from '../check/linearizability/history.ts';
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import { plural } from '../util/plural.ts';
+import { countAnswers } from '#check/linearizability/answered.ts';
+import { checkHistory, type LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import { HistoryRecorder } from '#check/linearizability/history.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { plural } from '#util/plural.ts';
 
 /** Longer histories are left to `synod check`, so that a long run still ends at once. */
 export const SUMMARY_CALLS_MAX = 10_000;

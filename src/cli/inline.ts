@@ -1,7 +1,7 @@
 import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises';
-import { refusalText } from '../engine/cluster/script/script.ts';
-import { InlineCluster } from '../simulator/inline.ts';
-import { replayTo } from '../simulator/replay.ts';
+import { refusalText } from '#engine/cluster/script/script.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
 import {
   TURN_MS,
   type ReplayRequest,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { shellWord } from '../util/shell-word.ts';
+import { shellWord } from '#util/shell-word.ts';
 
 /** Returns the words that start Synod in the user's shell, from any folder. A checkout has no `synod` on the path. */
 export function invocation(): string {

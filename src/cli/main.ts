@@ -1,10 +1,10 @@
 import { commands, readArguments, type CliRequest } from './arguments.ts';
-import { EXIT_OK } from '../launch/exit-codes.ts';
+import { EXIT_OK } from '#launch/exit-codes.ts';
 import { failureOf } from './failure.ts';
 import { write } from './output.ts';
 import { guardOutputs } from './output-guard.ts';
 import { extensionWarnings } from './output-names.ts';
-import { printable } from '../util/printable.ts';
+import { printable } from '#util/printable.ts';
 import { app } from './app/app.ts';
 import { scripts } from './completion/completion.ts';
 

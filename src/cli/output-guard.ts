@@ -1,7 +1,7 @@
 /** Refuses a command whose outputs would replace one of its inputs, or each other, before it starts. */
 import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { filesNamedBy } from '../host/program/shell-command.ts';
+import { filesNamedBy } from '#host/program/shell-command.ts';
 import { STDIO, UsageError } from './argument-values.ts';
 import type { CliRequest } from './arguments.ts';
 import { JOURNAL_NAME } from './jobs/resume.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
-import { systemCode, systemFault } from '../host/system-errors.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '../launch/exit-codes.ts';
-import { printable } from '../util/printable.ts';
+import { systemCode, systemFault } from '#host/system-errors.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
+import { printable } from '#util/printable.ts';
 
 /** Error codes of a closed pipe (`synod run | head`) or terminal. */
 const CLOSED = new Set(['EPIPE', 'EIO', 'ECONNRESET']);

@@ -3,22 +3,22 @@ import {
   programVerdict,
   type AnswerCounts,
   type ProgramVerdict,
-} from '../check/linearizability/answered.ts';
-import { incidentLines } from '../check/incident/incident.ts';
-import { noServiceIn } from '../check/incident/no-service.ts';
-import { Trail } from '../check/incident/trail.ts';
-import { wrongReplyIn } from '../check/incident/wrong-reply.ts';
-import { checkHistory } from '../check/linearizability/check.ts';
-import { HistoryRecorder } from '../check/linearizability/history.ts';
-import { failureText } from '../check/linearizability/sentences.ts';
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import { programExactness, type ProgramExactness } from '../engine/cluster/program.ts';
-import type { Run } from '../engine/cluster/run.ts';
-import { rulesOf } from '../explore/judge/rules.ts';
-import type { ProgramWarning } from '../simulator/program/link.ts';
-import { nameOf, type NodeId } from '../kit/protocol.ts';
-import { programOf, type ProgramMode } from '../protocols/program/config.ts';
-import { clockText } from '../util/format.ts';
+} from '#check/linearizability/answered.ts';
+import { incidentLines } from '#check/incident/incident.ts';
+import { noServiceIn } from '#check/incident/no-service.ts';
+import { Trail } from '#check/incident/trail.ts';
+import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { HistoryRecorder } from '#check/linearizability/history.ts';
+import { failureText } from '#check/linearizability/sentences.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { programExactness, type ProgramExactness } from '#engine/cluster/program.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { rulesOf } from '#explore/judge/rules.ts';
+import type { ProgramWarning } from '#simulator/program/link.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { programOf, type ProgramMode } from '#protocols/program/config.ts';
+import { clockText } from '#util/format.ts';
 import { lastStderr } from './program-stderr.ts';
 import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';

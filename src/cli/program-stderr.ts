@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { JournalEntry } from '../engine/cluster/commands/commands.ts';
-import type { Run } from '../engine/cluster/run.ts';
-import { saveText } from '../host/write-file.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { clockText } from '../util/format.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { saveText } from '#host/write-file.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { clockText } from '#util/format.ts';
 import { warn } from './output.ts';
-import { printableLine } from '../util/printable.ts';
+import { printableLine } from '#util/printable.ts';
 
 const LAST_LINES = 6;
 export const LOG_NAME = /^n\d+\.log$/i;

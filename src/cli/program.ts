@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { removeFolder } from '../host/busy-files.ts';
-import { probeProgram } from '../host/program/probe.ts';
-import type { ProgramOptions } from '../host/program/processes.ts';
-import { anchorPaths } from '../host/program/shell-command.ts';
-import { makeWorkFolder } from '../host/work-folder.ts';
-import type { ProgramMode } from '../protocols/program/config.ts';
-import { Refusal } from '../util/refusal.ts';
-import { shellWord } from '../util/shell-word.ts';
+import { removeFolder } from '#host/busy-files.ts';
+import { probeProgram } from '#host/program/probe.ts';
+import type { ProgramOptions } from '#host/program/processes.ts';
+import { anchorPaths } from '#host/program/shell-command.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import { Refusal } from '#util/refusal.ts';
+import { shellWord } from '#util/shell-word.ts';
 import { STDIO } from './argument-values.ts';
 import { inputName } from './files.ts';
 import { clearProgress, showProgress } from './jobs/run.ts';
-import { printableLine } from '../util/printable.ts';
+import { printableLine } from '#util/printable.ts';
 
 export type ProgramLaunch = Pick<ProgramOptions, 'command' | 'cwd'>;
 

@@ -1,10 +1,10 @@
 /** The verdict of `synod run --require-recovery`, which tells whether a `Recovery` finding still occurs. */
-import { secondsText } from '../check/incident/incident.ts';
-import { isWritten } from '../check/incident/no-service.ts';
-import type { Call } from '../check/linearizability/history.ts';
-import type { EventType, RunEvent } from '../engine/cluster/events/events.ts';
-import { FIRST_PROBE_US, type ProgramRules } from '../explore/judge/rules.ts';
-import { nameOf, type NodeId } from '../kit/protocol.ts';
+import { secondsText } from '#check/incident/incident.ts';
+import { isWritten } from '#check/incident/no-service.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import type { EventType, RunEvent } from '#engine/cluster/events/events.ts';
+import { FIRST_PROBE_US, type ProgramRules } from '#explore/judge/rules.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 
 const CHANGES: readonly EventType[] = [
   'start',

@@ -1,10 +1,10 @@
 /** The stricter verdict of `synod run --require-service`, which tells whether a finding of `synod test` still occurs. */
-import { incidentLines, secondsText } from '../check/incident/incident.ts';
-import { noServiceIn, SILENCE_US, unservedIn } from '../check/incident/no-service.ts';
-import type { Trail } from '../check/incident/trail.ts';
-import type { Call } from '../check/linearizability/history.ts';
-import type { EventPlace, RunEvent } from '../engine/cluster/events/events.ts';
-import { nameOf, type NodeId } from '../kit/protocol.ts';
+import { incidentLines, secondsText } from '#check/incident/incident.ts';
+import { noServiceIn, SILENCE_US, unservedIn } from '#check/incident/no-service.ts';
+import type { Trail } from '#check/incident/trail.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import type { EventPlace, RunEvent } from '#engine/cluster/events/events.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 
 /** Returns null if the clients were served. */
 export function lackOfService(calls: readonly Call[], trail: Trail, end: EventPlace) {

@@ -1,10 +1,10 @@
 import { lstat, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { runFileText, type RunFile } from '../engine/cluster/run-file/run-file.ts';
-import { withFolderLock } from '../host/folder-lock.ts';
-import { makeFolder } from '../host/make-folder.ts';
-import { systemCode } from '../host/system-errors.ts';
-import { saveText } from '../host/write-file.ts';
+import { runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { withFolderLock } from '#host/folder-lock.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { systemCode } from '#host/system-errors.ts';
+import { saveText } from '#host/write-file.ts';
 import { warn } from './output.ts';
 
 export interface ResultFile {

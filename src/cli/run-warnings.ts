@@ -1,13 +1,13 @@
 /** Collects what a run left untested. With `--strict`, any such warning fails the run. */
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import type { Pattern } from '../engine/cluster/script/patterns.ts';
-import type { ExpectationState } from '../engine/cluster/timeline.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { programOf } from '../protocols/program/config.ts';
-import type { Expected } from '../scenario/expect.ts';
-import { timeText } from '../scenario/quantity.ts';
-import type { UnrunCommands } from '../scenario/waiting.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { programOf } from '#protocols/program/config.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { timeText } from '#scenario/quantity.ts';
+import type { UnrunCommands } from '#scenario/waiting.ts';
 import type { HistoryVerdict } from './history-verdict.ts';
 
 const GOAL_NOT_JUDGED = 'The goal of this challenge was not judged. To grade a saved run, use synod grade';

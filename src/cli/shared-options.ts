@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
-import { logGroups } from '../contract/log.ts';
-import { fileConflict, goLabCommand, launchOptions, programConflict, valueProblem } from '../launch/options.mjs';
-import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
-import { matchProtocol, mutants, mutantsOf, protocols } from '../protocols/kits.ts';
-import { storyNames } from '../scenario/library.ts';
-import { validNamesText } from '../util/listed.ts';
-import { didYouMean, matchName } from '../util/spelling.ts';
+import { logGroups } from '#contract/log.ts';
+import { fileConflict, goLabCommand, launchOptions, programConflict, valueProblem } from '#launch/options.mjs';
+import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
+import { matchProtocol, mutants, mutantsOf, protocols } from '#protocols/kits.ts';
+import { storyNames } from '#scenario/library.ts';
+import { validNamesText } from '#util/listed.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
 import {
   choice,
   count,
@@ -19,8 +19,8 @@ import {
   type ValueParser,
 } from './argument-values.ts';
 import { flag, option } from './declare.ts';
-import { systemNames } from '../protocols/systems.ts';
-import { transports } from '../engine/cluster/deployment.ts';
+import { systemNames } from '#protocols/systems.ts';
+import { transports } from '#engine/cluster/deployment.ts';
 
 const SEED_MAX = launchOptions.seed.range[1];
 const SHARDS_MAX = 10_000;

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { removeFolder } from '../host/busy-files.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import type { FollowBatch, FollowCredit } from '../host/replayer/messages.ts';
-import type { RunMark } from '../host/thread/messages.ts';
-import { ThreadCluster } from '../host/thread/thread-cluster.ts';
-import { makeWorkFolder } from '../host/work-folder.ts';
+import { removeFolder } from '#host/busy-files.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { FollowBatch, FollowCredit } from '#host/replayer/messages.ts';
+import type { RunMark } from '#host/thread/messages.ts';
+import { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
 import { TURN_MS, type DriveRequest, type DriveResult, type DriveListener } from './drive.ts';
 
 /** Virtual time of the first step, µs. Later steps adapt to the event rate. */

@@ -1,12 +1,12 @@
 /** Prints the steps of a run By hand: a row for each, with every voter's promise and vote, and then its outcome. */
-import { stepText } from '../engine/cluster/hand/step-text.ts';
-import type { PlayedStep, World } from '../engine/cluster/world/world.ts';
-import { RANK_FIELD } from '../exports/event-line.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { namer, valueText, type VoterState } from '../kit/trace.ts';
-import { formatRank } from '../kit/votes/rank.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { VOTERS_FIELD } from '../protocols/roles.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import type { PlayedStep, World } from '#engine/cluster/world/world.ts';
+import { RANK_FIELD } from '#exports/event-line.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { namer, valueText, type VoterState } from '#kit/trace.ts';
+import { formatRank } from '#kit/votes/rank.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { VOTERS_FIELD } from '#protocols/roles.ts';
 
 const GAP = '   ';
 

@@ -1,6 +1,6 @@
-import type { Mutant } from '../kit/mutants/mutant.ts';
-import type { GroupedCheck } from '../kit/proofs/proofs.ts';
-import { mutantNamed } from '../protocols/kits.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
+import type { GroupedCheck } from '#kit/proofs/proofs.ts';
+import { mutantNamed } from '#protocols/kits.ts';
 
 export const groupsOfChecks: readonly CheckGroup[] = ['invariant', 'conformance'];
 export type CheckGroup = GroupedCheck['group'];

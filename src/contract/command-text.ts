@@ -1,11 +1,11 @@
-import { nodeFaultNamed } from '../engine/network/faults/conditions.ts';
-import type { Direction } from '../engine/network/topology.ts';
-import { nameOf as actorName, type NodeId } from '../kit/protocol.ts';
-import type { Command } from '../engine/cluster/commands/commands.ts';
-import { FOLLOWER, LEADER } from '../engine/cluster/script/leader.ts';
-import { stepText } from '../engine/cluster/hand/step-text.ts';
-import { listText } from '../kit/face/listing.ts';
-import { LEADERS_REGION } from '../engine/network/regions.ts';
+import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nameOf as actorName, type NodeId } from '#kit/protocol.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { FOLLOWER, LEADER } from '#engine/cluster/script/leader.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { listText } from '#kit/face/listing.ts';
+import { LEADERS_REGION } from '#engine/network/regions.ts';
 
 /** A scripted command may target whichever node leads when it runs. */
 function nameOf(node: NodeId): string {

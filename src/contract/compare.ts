@@ -1,26 +1,21 @@
 import * as z from 'zod';
-import type { ServiceSeries } from '../check/service/series.ts';
-import { commandSchema, type Command } from '../engine/cluster/commands/commands.ts';
-import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '../engine/cluster/events/frames.ts';
-import { noteSchema, RUN_NOTES_MAX, type RunNote } from '../engine/cluster/run-file/notes.ts';
-import { stageSchema } from '../engine/cluster/run-file/stage.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '../engine/cluster/run.ts';
-import type { World } from '../engine/cluster/world/world.ts';
-import type { ClusterFrame, ComparisonStatus, ComparedCommandResult } from '../experiments/compare/live.ts';
-import { ACTORS_MAX } from '../kit/protocol.ts';
-import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '../scenario/compared.ts';
-import { deploymentShape } from '../engine/cluster/deployment.ts';
-import type { RepeatSummary } from '../experiments/compare/summary.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
+import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
+import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '#engine/cluster/events/frames.ts';
+import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#engine/cluster/run-file/notes.ts';
+import { stageSchema } from '#engine/cluster/run-file/stage.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#engine/cluster/run.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { ClusterFrame, ComparisonStatus, ComparedCommandResult } from '#experiments/compare/live.ts';
+import { ACTORS_MAX } from '#kit/protocol.ts';
+import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
+import { deploymentShape } from '#engine/cluster/deployment.ts';
+import type { RepeatSummary } from '#experiments/compare/summary.ts';
 
 export { COMPARED_MAX, COMPARED_MIN };
-export type {
-  ComparisonStatus,
-  ComparedFault,
-  ComparedCommandResult,
-  FrameNumber,
-} from '../experiments/compare/live.ts';
-export type { LeaderlessGap, Measured } from '../experiments/compare/measured.ts';
-export { medianText, type Spread, type Spreads } from '../experiments/compare/spread.ts';
+export type { ComparisonStatus, ComparedFault, ComparedCommandResult, FrameNumber } from '#experiments/compare/live.ts';
+export type { LeaderlessGap, Measured } from '#experiments/compare/measured.ts';
+export { medianText, type Spread, type Spreads } from '#experiments/compare/spread.ts';
 export {
   cellText,
   columns,
@@ -28,14 +23,14 @@ export {
   sweepColumns,
   type MeasureColumn,
   type TitledMeasurement,
-} from '../experiments/compare/columns.ts';
-export { unchosenSettings } from '../experiments/compare/fairness.ts';
-export { singleRunNotes } from '../experiments/compare/summary.ts';
-export type { ServiceSeries } from '../check/service/series.ts';
-export { serviceFacts } from '../check/service/text.ts';
-export { leaderFault } from '../engine/cluster/script/leader-faults.ts';
-export { namesRole } from '../engine/cluster/script/leader-placeholder.ts';
-export { tableCsv, tableSvg } from '../experiments/compare/table.ts';
+} from '#experiments/compare/columns.ts';
+export { unchosenSettings } from '#experiments/compare/fairness.ts';
+export { singleRunNotes } from '#experiments/compare/summary.ts';
+export type { ServiceSeries } from '#check/service/series.ts';
+export { serviceFacts } from '#check/service/text.ts';
+export { leaderFault } from '#engine/cluster/script/leader-faults.ts';
+export { namesRole } from '#engine/cluster/script/leader-placeholder.ts';
+export { tableCsv, tableSvg } from '#experiments/compare/table.ts';
 
 export const REPEAT_SEEDS = 200;
 

@@ -3,21 +3,21 @@
  * it receives.
  */
 import * as z from 'zod';
-import type { CheckedFile } from '../check/linearizability/check-file.ts';
-import { HISTORY_LENGTH_MAX } from '../check/linearizability/file.ts';
-import type { ChallengeStatus } from '../teaching/challenge/verdict.ts';
-import type { Overview } from '../engine/cluster/events/overview.ts';
-import type { Linearization } from '../check/linearizability/linearization.ts';
-import { commandSchema } from '../engine/cluster/commands/commands.ts';
-import { clientSchema } from '../engine/cluster/client/client-settings.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '../engine/cluster/run.ts';
-import { noteSchema, RUN_NOTES_MAX } from '../engine/cluster/run-file/notes.ts';
-import { ABOUT_MAX, RUN_TITLE_MAX } from '../engine/cluster/run-file/schema.ts';
-import { stageSchema } from '../engine/cluster/run-file/stage.ts';
-import { ACTORS_MAX, TEXT_LENGTH_MAX } from '../kit/protocol.ts';
+import type { CheckedFile } from '#check/linearizability/check-file.ts';
+import { HISTORY_LENGTH_MAX } from '#check/linearizability/file.ts';
+import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
+import type { Overview } from '#engine/cluster/events/overview.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import { commandSchema } from '#engine/cluster/commands/commands.ts';
+import { clientSchema } from '#engine/cluster/client/client-settings.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#engine/cluster/run.ts';
+import { noteSchema, RUN_NOTES_MAX } from '#engine/cluster/run-file/notes.ts';
+import { ABOUT_MAX, RUN_TITLE_MAX } from '#engine/cluster/run-file/schema.ts';
+import { stageSchema } from '#engine/cluster/run-file/stage.ts';
+import { ACTORS_MAX, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
 import { exportFormats, type ExportResult } from './exports.ts';
-import { protocols } from '../protocols/kits.ts';
-import { SPEED_MAX, SPEED_MIN, type Frame, type SessionInfo } from '../engine/cluster/events/frames.ts';
+import { protocols } from '#protocols/kits.ts';
+import { SPEED_MAX, SPEED_MIN, type Frame, type SessionInfo } from '#engine/cluster/events/frames.ts';
 import type {
   Branch,
   Comparison,
@@ -26,7 +26,7 @@ import type {
   RecentRun,
   TaskProgress,
   TimelineUpdate,
-} from '../engine/cluster/timeline.ts';
+} from '#engine/cluster/timeline.ts';
 import { experimentRequests, type ExperimentResults } from './experiments.ts';
 import { advanceSchema, compareMessages, compareRequests, type CompareResults } from './compare.ts';
 import {
@@ -39,8 +39,8 @@ import {
 import { labUpdateShape, labRequests, type LabUpdate } from './lab.ts';
 import { learnRequests, type LearnResults } from './learn.ts';
 import { programRequests, type ProgramResults } from './programs.ts';
-import { deploymentShape } from '../engine/cluster/deployment.ts';
-import type { ServiceSeries } from '../check/service/series.ts';
+import { deploymentShape } from '#engine/cluster/deployment.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
 
 /** The result of a request. A failed request has changed nothing. */
 export type IpcResult<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };

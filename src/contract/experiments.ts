@@ -1,10 +1,10 @@
 /** The IPC requests for sweeps and the atlas. Both are background jobs whose results the window polls for. */
 import * as z from 'zod';
-import type { AtlasCell } from '../experiments/atlas/atlas.ts';
-import type { SessionInfo } from '../engine/cluster/events/frames.ts';
-import { seedSchema } from '../engine/cluster/run.ts';
-import { sweepSchema, type SweepSpec } from '../scenario/sweep.ts';
-import type { SweepReport } from '../experiments/sweep/sweep.ts';
+import type { AtlasCell } from '#experiments/atlas/atlas.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { seedSchema } from '#engine/cluster/run.ts';
+import { sweepSchema, type SweepSpec } from '#scenario/sweep.ts';
+import type { SweepReport } from '#experiments/sweep/sweep.ts';
 
 export const ATLAS_SEED = 1;
 

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { TEXT_LENGTH_MAX } from '../kit/protocol.ts';
+import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
 import { clusterSchema } from './compare.ts';
 
 export {
@@ -10,7 +10,7 @@ export {
   paperText,
   type FutureAnswer,
   type FutureOutcome,
-} from '../explore/answer.ts';
+} from '#explore/answer.ts';
 
 const count = z.int().min(0);
 /** Targets a cluster of the comparison instead of the current run. */

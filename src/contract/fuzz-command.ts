@@ -1,6 +1,6 @@
-import { extraFaults, usualFaults, type ProgramTarget } from '../explore/fuzz/program/target.ts';
-import type { FuzzPlanName } from '../explore/job.ts';
-import { shellWord } from '../util/shell-word.ts';
+import { extraFaults, usualFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
+import type { FuzzPlanName } from '#explore/job.ts';
+import { shellWord } from '#util/shell-word.ts';
 
 interface FuzzCommandOptions {
   readonly protocol: string;

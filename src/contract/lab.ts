@@ -1,12 +1,12 @@
 import * as z from 'zod';
-import { seedSchema } from '../engine/cluster/run.ts';
-import { programFaults } from '../explore/fuzz/program/target.ts';
-import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '../explore/job.ts';
-import { EXPLORE_NODES_MAX } from '../explore/job.ts';
-import type { Violation } from '../kit/proofs/checker.ts';
-import { protocols } from '../protocols/kits.ts';
-import { TEST_SECONDS } from '../explore/test/stages.ts';
-import type { TestRequest } from '../explore/test/test.ts';
+import { seedSchema } from '#engine/cluster/run.ts';
+import { programFaults } from '#explore/fuzz/program/target.ts';
+import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '#explore/job.ts';
+import { EXPLORE_NODES_MAX } from '#explore/job.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { protocols } from '#protocols/kits.ts';
+import { TEST_SECONDS } from '#explore/test/stages.ts';
+import type { TestRequest } from '#explore/test/test.ts';
 
 export type LabKind = 'test' | 'fuzz' | 'explore';
 

@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import type { SessionInfo } from '../engine/cluster/events/frames.ts';
-import type { StepView } from '../teaching/lesson/view.ts';
-import type { Diagnosis } from '../teaching/practice/diagnosis.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { StepView } from '#teaching/lesson/view.ts';
+import type { Diagnosis } from '#teaching/practice/diagnosis.ts';
 import { progressSchema, type SavedProgress } from './progress.ts';
 
 export type { Diagnosis };

@@ -1,7 +1,7 @@
 /** The window's requests about the user's own programs. The page names a program by ID; it never supplies a command. */
 import * as z from 'zod';
-import type { SessionInfo } from '../engine/cluster/events/frames.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema } from '../engine/cluster/run.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
 
 /** A command that the user has allowed in a folder. */
 export interface KnownProgram {

@@ -4,13 +4,13 @@
  * An outcome is shown to be possible by delivering only one proposer's packets until a value is chosen. If that finds
  * only one outcome, a state search looks for two.
  */
-import { readEvents } from '../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../simulator/inline.ts';
-import { Reader } from '../util/codec.ts';
-import type { NodeId } from '../kit/protocol.ts';
-import { faceOf, protocolOf } from '../protocols/kits.ts';
-import { Refusal } from '../util/refusal.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#simulator/inline.ts';
+import { Reader } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { faceOf, protocolOf } from '#protocols/kits.ts';
+import { Refusal } from '#util/refusal.ts';
 import { futureFinding } from './future-finding.ts';
 import type { AdversaryRequest, Job } from './job.ts';
 import { futureFrom, shortestPath, quickPath, stateBudget, type OutcomePath } from './outlook.ts';

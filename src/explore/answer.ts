@@ -1,9 +1,9 @@
 /** The answer to *Can it still change?* as data and text, shared by the window and `synod why`. */
-import { rankPhrase, type Face } from '../kit/face/face.ts';
-import { nodeList } from '../kit/face/listing.ts';
-import type { PaperDifference } from '../kit/proofs/exact.ts';
-import { nameOf, type NodeId } from '../kit/protocol.ts';
-import type { Rank } from '../kit/votes/rank.ts';
+import { rankPhrase, type Face } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { PaperDifference } from '#kit/proofs/exact.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
 
 /** An outcome that is already decided, or was reached in a simulated continuation of the run (a future). */
 export interface FutureOutcome {

@@ -2,14 +2,14 @@
  * Answers *Can it still change?* *No* comes from the protocol's safety argument or from the exact analysis; *Yes* comes
  * from futures that were played. Where the analysis does not apply, a bounded search looks for those futures.
  */
-import type { Command } from '../engine/cluster/commands/commands.ts';
-import { slotWord } from '../kit/face/face.ts';
-import type { Outside } from '../kit/proofs/exact.ts';
-import { TEXT_LENGTH_MAX } from '../kit/protocol.ts';
-import { sameRank } from '../kit/votes/rank.ts';
-import { Refusal } from '../util/refusal.ts';
-import { faceOf } from '../protocols/kits.ts';
-import { exactKitOf } from '../protocols/proofs.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { slotWord } from '#kit/face/face.ts';
+import type { Outside } from '#kit/proofs/exact.ts';
+import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import { Refusal } from '#util/refusal.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { exactKitOf } from '#protocols/proofs.ts';
 import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
 import { Witnesses, whyUnplayed } from './exact/witnesses.ts';

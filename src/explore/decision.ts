@@ -2,11 +2,11 @@
  * Finds a slot's decision point by bisection: the first moment from which no other outcome is found. It can precede the
  * deciding vote, but is proven only from that vote on. Bisection works because an impossible outcome stays impossible.
  */
-import { readEvents } from '../engine/cluster/events/event-log.ts';
-import type { RunPlace } from '../engine/cluster/run.ts';
-import { applyEvent, createUnshownWorld } from '../engine/cluster/world/world.ts';
-import { isClient } from '../kit/protocol.ts';
-import { Refusal } from '../util/refusal.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
+import { applyEvent, createUnshownWorld } from '#engine/cluster/world/world.ts';
+import { isClient } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 import { witnessOf } from './can-change.ts';
 import { exactOutcomes } from './exact/analysis.ts';
 import { Witnesses } from './exact/witnesses.ts';

@@ -1,6 +1,6 @@
-import type { JournalEntry } from '../engine/cluster/commands/commands.ts';
-import type { Run } from '../engine/cluster/run.ts';
-import type { InlineCluster } from '../simulator/inline.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
 import type { Finding } from './job.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { Violation } from '../kit/proofs/checker.ts';
-import type { RunPlace, Run } from '../engine/cluster/run.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
 import type { FutureAnswer } from './answer.ts';
 import type { ProgramTarget } from './fuzz/program/target.ts';
 import type { TestReport } from './test/report.ts';

@@ -1,11 +1,11 @@
 /** A run paused on the real engine, with its `World`. Fork it to simulate continuations. */
-import { readEvents, type LogMark } from '../engine/cluster/events/event-log.ts';
-import { chosenValues } from '../engine/cluster/world/credits.ts';
-import { applyEvent, createUnshownWorld, forkWorld, type World } from '../engine/cluster/world/world.ts';
-import { InlineCluster } from '../simulator/inline.ts';
-import { finish, replayTo } from '../simulator/replay.ts';
-import type { Rank } from '../kit/votes/rank.ts';
-import { faceOf } from '../protocols/kits.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import { applyEvent, createUnshownWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { faceOf } from '#protocols/kits.ts';
 import type { RunPrefix, Finding } from './job.ts';
 import { FIRST_LOG_MARK, startFrom } from './search/replay-path.ts';
 

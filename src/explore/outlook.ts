@@ -1,5 +1,5 @@
-import { CommandError } from '../engine/cluster/commands/command-error.ts';
-import type { InlineCluster } from '../simulator/inline.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
 import { futureFinding } from './future-finding.ts';
 import type { RunPrefix, Finding, Job, JobUpdate, JobResult, OutlookRequest } from './job.ts';
 import { ConnectedLocals } from './search/connected-locals.ts';

@@ -3,13 +3,13 @@
  * at first hears only the quorum with the oldest votes, which is least likely to overrule it. Unlike the state search,
  * trials handle several elections, restarts, membership changes and any number of servers.
  */
-import type { Command } from '../engine/cluster/commands/commands.ts';
-import { readerOf } from '../engine/cluster/world/votes.ts';
-import { FRESH_VALUE } from '../kit/proofs/exact.ts';
-import { isClient, type NodeId } from '../kit/protocol.ts';
-import { isQuorum } from '../kit/votes/quorum.ts';
-import { compareRanks } from '../kit/votes/rank.ts';
-import { outlookOf } from '../protocols/proofs.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { readerOf } from '#engine/cluster/world/votes.ts';
+import { FRESH_VALUE } from '#kit/proofs/exact.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
+import { outlookOf } from '#protocols/proofs.ts';
 import type { Decided, RunMoment } from './moment.ts';
 import { clearNodeFaults, deliverablePackets, settleConnections, takeOverNetwork } from './search/replay-path.ts';
 

@@ -1,12 +1,12 @@
-import { CHOSEN_KEPT_MAX, type ChosenWorld } from '../engine/cluster/world/world.ts';
-import { logGroups, type LogGroup, type LogRow } from '../contract/log.ts';
-import { gossipIn, type NodeId } from '../kit/protocol.ts';
-import { drawDiagram, LIMITS } from '../picture/diagram/draw.ts';
-import { Trace, type Sign } from '../picture/diagram/trace.ts';
-import { AXIS, NAMES, type DiagramView } from '../picture/diagram/view.ts';
-import { lightInk, svgOf } from '../picture/svg.ts';
-import { faceOf } from '../protocols/kits.ts';
-import { tickText } from '../util/format.ts';
+import { CHOSEN_KEPT_MAX, type ChosenWorld } from '#engine/cluster/world/world.ts';
+import { logGroups, type LogGroup, type LogRow } from '#contract/log.ts';
+import { gossipIn, type NodeId } from '#kit/protocol.ts';
+import { drawDiagram, LIMITS } from '#picture/diagram/draw.ts';
+import { Trace, type Sign } from '#picture/diagram/trace.ts';
+import { AXIS, NAMES, type DiagramView } from '#picture/diagram/view.ts';
+import { lightInk, svgOf } from '#picture/svg.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { tickText } from '#util/format.ts';
 import { cutText, type Exporter, type ExportSubject } from './format.ts';
 
 /** The width of the median packet's arrow and the height of a lane, px. */

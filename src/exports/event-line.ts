@@ -1,5 +1,5 @@
-import type { RunEvent } from '../engine/cluster/events/events.ts';
-import type { AnyProtocol } from '../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 
 /** The `--json` field name for a term, epoch or proposal number in every protocol, kept from the first release. */
 export const RANK_FIELD = 'ballot';

@@ -1,8 +1,8 @@
-import { plainSentence, type LogRow } from '../contract/log.ts';
-import { stepText } from '../engine/cluster/hand/step-text.ts';
-import { animationOf } from '../view/stage/film/animation.ts';
-import type { Film, Reel } from '../view/stage/film/film.ts';
-import { Recorder } from '../view/stage/film/recorder.ts';
+import { plainSentence, type LogRow } from '#contract/log.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { animationOf } from '#view/stage/film/animation.ts';
+import type { Film, Reel } from '#view/stage/film/film.ts';
+import { Recorder } from '#view/stage/film/recorder.ts';
 import { hiddenKinds } from './diagram.ts';
 import { cutText, type Exporter, type RunWriter, type ExportSubject } from './format.ts';
 

@@ -1,8 +1,8 @@
-import type { RunNote } from '../engine/cluster/run-file/notes.ts';
-import type { World } from '../engine/cluster/world/world.ts';
-import type { StagePlaces } from '../engine/cluster/run-file/stage.ts';
-import type { LogGroup, LogRow } from '../contract/log.ts';
-import type { AnyProtocol } from '../kit/protocol.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
+import type { LogGroup, LogRow } from '#contract/log.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 
 /** A range of virtual time, both ends included, µs. */
 export interface ExportRange {

@@ -1,4 +1,4 @@
-import type { ExportFormat } from '../contract/exports.ts';
+import type { ExportFormat } from '#contract/exports.ts';
 import type { Exporter } from './format.ts';
 import { csv, jsonl } from './log-formats.ts';
 import { mermaid, plantuml } from './sequence.ts';

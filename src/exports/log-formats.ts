@@ -1,8 +1,8 @@
-import { logGroups, sentence } from '../contract/log.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { csvOf } from '../util/csv.ts';
+import { logGroups, sentence } from '#contract/log.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { csvOf } from '#util/csv.ts';
 import { eventLine } from './event-line.ts';
-import { printableLine } from '../util/printable.ts';
+import { printableLine } from '#util/printable.ts';
 import type { Exporter } from './format.ts';
 
 export const jsonl: Exporter = {

@@ -1,4 +1,4 @@
-import type { LossCause } from '../engine/network/packet.ts';
+import type { LossCause } from '#engine/network/packet.ts';
 
 /** Each phrase follows the word "lost". */
 export const lossTexts: { readonly [cause in LossCause]: string } = {

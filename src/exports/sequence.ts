@@ -1,8 +1,8 @@
-import { logGroups, packetText, sentence, type LogGroup, type LogRow } from '../contract/log.ts';
-import { nameOf, type NodeId } from '../kit/protocol.ts';
-import { countText } from '../view/model/moment-text.ts';
-import { textWidth } from '../picture/shapes.ts';
-import { printableLine } from '../util/printable.ts';
+import { logGroups, packetText, sentence, type LogGroup, type LogRow } from '#contract/log.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { countText } from '#view/model/moment-text.ts';
+import { textWidth } from '#picture/shapes.ts';
+import { printableLine } from '#util/printable.ts';
 import { lossTexts } from './loss-texts.ts';
 import type { Exporter } from './format.ts';
 

@@ -2,9 +2,9 @@
  * Exports ShiViz's default log format: a description line, then a line with the host and its vector clock. Cluster-wide
  * events get a separate host on which no node depends.
  */
-import { logGroups, sentence, type LogRow } from '../contract/log.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { printableLine } from '../util/printable.ts';
+import { logGroups, sentence, type LogRow } from '#contract/log.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { printableLine } from '#util/printable.ts';
 import type { Exporter } from './format.ts';
 
 type Clock = { readonly [host: string]: number };

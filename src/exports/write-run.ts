@@ -1,19 +1,19 @@
 /** Replays a run and writes it in one of the formats, for `synod export` and for the window. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { firstEvents, readEvents } from '../engine/cluster/events/packed-events.ts';
-import { replayWindows } from '../engine/cluster/replay.ts';
-import { applyEvent, applyView, createWorld } from '../engine/cluster/world/world.ts';
-import type { ExportFormat } from '../contract/exports.ts';
-import { logRow, type LogGroup } from '../contract/log.ts';
-import { InlineCluster } from '../simulator/inline.ts';
-import type { NodeId } from '../kit/protocol.ts';
-import { protocolOf } from '../protocols/kits.ts';
-import type { OpenedRun } from '../scenario/run-file.ts';
-import type { Reel } from '../view/stage/film/film.ts';
-import { handoutPage } from '../view/stage/film/page.ts';
-import { Refusal } from '../util/refusal.ts';
-import { watchOf } from '../scenario/digest-watch.ts';
-import { printable } from '../util/printable.ts';
+import { firstEvents, readEvents } from '#engine/cluster/events/packed-events.ts';
+import { replayWindows } from '#engine/cluster/replay.ts';
+import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
+import type { ExportFormat } from '#contract/exports.ts';
+import { logRow, type LogGroup } from '#contract/log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { OpenedRun } from '#scenario/run-file.ts';
+import type { Reel } from '#view/stage/film/film.ts';
+import { handoutPage } from '#view/stage/film/page.ts';
+import { Refusal } from '#util/refusal.ts';
+import { watchOf } from '#scenario/digest-watch.ts';
+import { printable } from '#util/printable.ts';
 import type { ExportRange } from './format.ts';
 import { formats } from './formats.ts';
 

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { comparisonRecordText, type ComparisonRecord } from '../engine/cluster/run-file/comparison-record.ts';
+import { comparisonRecordText, type ComparisonRecord } from '#engine/cluster/run-file/comparison-record.ts';
 import { removeFile } from './busy-files.ts';
 import { ownIdentity } from './process-identity.ts';
 import { openJournals } from './session-journal.ts';

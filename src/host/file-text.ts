@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { Refusal } from '../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 export class EncodingError extends Refusal {
   /** 1-based; null for the whole file. */

@@ -2,8 +2,8 @@
  * Builds frames for a run's viewer from new events and changed views. A viewer that stops acknowledging gets no frames,
  * and later gets a snapshot with the latest events.
  */
-import { applyEvent, applyView, createWorld, type World } from '../engine/cluster/world/world.ts';
-import { splitEvents, type LogMark } from '../engine/cluster/events/event-log.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { splitEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
 import {
   FRAME_EVENTS_MAX,
   FRAMES_UNACKNOWLEDGED_MAX,
@@ -13,10 +13,10 @@ import {
   type Frame,
   type PackedEvents,
   type Playback,
-} from '../engine/cluster/events/frames.ts';
-import type { NodeOutput } from '../engine/cluster/scheduler/batch.ts';
-import type { Scheduler } from '../engine/cluster/scheduler/scheduler.ts';
-import type { NodeId, NodeView } from '../kit/protocol.ts';
+} from '#engine/cluster/events/frames.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import type { NodeId, NodeView } from '#kit/protocol.ts';
 
 /** The interval between frames. It doubles at slow speeds, where packets stay in flight long enough to be seen. */
 const FRAME_MS = 16;

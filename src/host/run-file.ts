@@ -1,8 +1,8 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { runFileError, RunFileError } from '../engine/cluster/run-file/error.ts';
-import { runFileText, type RunFile } from '../engine/cluster/run-file/run-file.ts';
-import { bytesMaxOf, FILE_START_BYTES, RUN_FILE_BYTES_MAX, tooLargeText } from '../engine/cluster/run-file/size.ts';
+import { runFileError, RunFileError } from '#engine/cluster/run-file/error.ts';
+import { runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { bytesMaxOf, FILE_START_BYTES, RUN_FILE_BYTES_MAX, tooLargeText } from '#engine/cluster/run-file/size.ts';
 import { EncodingError, fileText } from './file-text.ts';
 import { systemCode, systemFault } from './system-errors.ts';
 import { saveText } from './write-file.ts';

@@ -7,7 +7,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { JournalEntry } from '../engine/cluster/commands/commands.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
 import {
   closedText,
   entriesText,
@@ -16,8 +16,8 @@ import {
   type ProgressMark,
   type RecordPosition,
   type JournalSession,
-} from '../engine/cluster/run-file/journal.ts';
-import type { ProcessIdentity } from '../engine/cluster/run-file/journal.ts';
+} from '#engine/cluster/run-file/journal.ts';
+import type { ProcessIdentity } from '#engine/cluster/run-file/journal.ts';
 import { removeFile } from './busy-files.ts';
 import { ownIdentity } from './process-identity.ts';
 import { systemFault } from './system-errors.ts';

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from './actors.ts';
 import type { Rank } from './votes/rank.ts';
-import { CodecError, type Reader, type Writer } from '../util/codec.ts';
+import { CodecError, type Reader, type Writer } from '#util/codec.ts';
 
 export const valueSorts = ['command', 'no-op', 'members'] as const;
 export type ValueSort = (typeof valueSorts)[number];

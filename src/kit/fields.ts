@@ -1,5 +1,5 @@
 /** Input validation. Each function returns the checked value, or throws an error that names the field. */
-import { validNamesText } from '../util/listed.ts';
+import { validNamesText } from '#util/listed.ts';
 import { ProtocolError } from './protocol-error.ts';
 
 type Fields = { readonly [key: string]: unknown };

@@ -1,6 +1,6 @@
 /** Initial disk contents for a run, such as a figure from a paper (docs/guide/given.md). */
-import { didYouMean, matchName } from '../util/spelling.ts';
-import type { Random } from '../util/random.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
+import type { Random } from '#util/random.ts';
 import type { Check } from './proofs/checker.ts';
 import { nodeList } from './face/listing.ts';
 import { actorNamed, nameOf, ProtocolError, type Json, type NodeId, type Saved } from './protocol.ts';

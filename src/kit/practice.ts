@@ -1,5 +1,5 @@
 /** What a protocol provides for practice sets (docs/guide/practice.md). protocols/practice.ts lists the providers. */
-import type { Random } from '../util/random.ts';
+import type { Random } from '#util/random.ts';
 import type { GivenState } from './given.ts';
 import type { Json, NodeId } from './protocol.ts';
 import type { Reachability } from './reachability.ts';

@@ -1,4 +1,4 @@
-import { Refusal } from '../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 /** Invalid input to a protocol. The message starts with the field's path. */
 export class ProtocolError extends Refusal {

@@ -21,10 +21,10 @@
  */
 import type { NodeId } from './actors.ts';
 import type { Rank } from './votes/rank.ts';
-import { Reader, type Writer } from '../util/codec.ts';
+import { Reader, type Writer } from '#util/codec.ts';
 import type { RecordedEffect, ValueSort } from './effects.ts';
 import type { SettingTable } from './config/table.ts';
-import type { Json } from '../util/json.ts';
+import type { Json } from '#util/json.ts';
 import type { QuorumSystem } from './votes/quorum.ts';
 import type { Reply } from './reply.ts';
 import type { SettingGroup } from './settings.ts';
@@ -33,7 +33,7 @@ import type { HandMachine } from './trace.ts';
 
 export * from './actors.ts';
 export { valueSorts, type ValueSort } from './effects.ts';
-export type { Json } from '../util/json.ts';
+export type { Json } from '#util/json.ts';
 export { damagedRecord, messageOf, ProtocolError } from './protocol-error.ts';
 export type { Reply } from './reply.ts';
 

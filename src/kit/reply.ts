@@ -1,4 +1,4 @@
-import type { Json } from '../util/json.ts';
+import type { Json } from '#util/json.ts';
 
 /**
  * Outcomes of a request, in wire order. `refused`: no effect, and a retry would fail too. `retry`: no effect, but a

@@ -2,7 +2,7 @@
  * How a protocol lets saves share a sync on a slow disk. The protocol saves as usual, and the host queues the saves
  * (simulator/runner/sync-queue.ts). They still become durable one by one and in order, so a crash leaves a prefix.
  */
-import type { Json } from '../util/json.ts';
+import type { Json } from '#util/json.ts';
 
 /**
  * `serial`: every save has its own sync. `group`: the node takes all waiting inputs, then waits for one sync.

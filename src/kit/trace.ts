@@ -2,7 +2,7 @@
  * By hand: time stands still, every message waits, and a run is played one *step* at a time (docs/guide/trace.md). A
  * list of steps is a *trace*. This file has the steps, and what a protocol tells the engine to support them.
  */
-import type { Json } from '../util/json.ts';
+import type { Json } from '#util/json.ts';
 import { nameOf, type NodeId } from './actors.ts';
 import type { Rank } from './votes/rank.ts';
 

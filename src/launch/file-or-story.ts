@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import { pathKind } from '../host/path-kind.ts';
+import { pathKind } from '#host/path-kind.ts';
 import { allStoryNames, matchStory } from './stories.ts';
-import { Refusal } from '../util/refusal.ts';
-import { didYouMean } from '../util/spelling.ts';
+import { Refusal } from '#util/refusal.ts';
+import { didYouMean } from '#util/spelling.ts';
 
 /**
  * Returns the built-in story that an argument names, or null if it names a file. An existing file takes precedence.

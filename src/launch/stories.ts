@@ -1,8 +1,8 @@
-import { comparisonStories as comparisons } from '../experiments/atlas/stories.ts';
-import { experiments } from '../experiments/sweep/experiments.ts';
-import { exerciseTexts } from '../scenario/exercises.ts';
-import { libraryText, storyNames } from '../scenario/library.ts';
-import { matchName } from '../util/spelling.ts';
+import { comparisonStories as comparisons } from '#experiments/atlas/stories.ts';
+import { experiments } from '#experiments/sweep/experiments.ts';
+import { exerciseTexts } from '#scenario/exercises.ts';
+import { libraryText, storyNames } from '#scenario/library.ts';
+import { matchName } from '#util/spelling.ts';
 import { nameInSourcePath } from './source-path.mjs';
 
 export const allStoryNames: readonly string[] = [

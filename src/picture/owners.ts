@@ -2,10 +2,10 @@
  * Finds a packet's *owner*, which determines its colour: the node whose term or proposal the packet belongs to, or 0
  * for a message that is not a phase 1 or 2 message or a refusal.
  */
-import type { PacketWorld } from '../engine/cluster/world/world.ts';
-import { Reader } from '../util/codec.ts';
-import type { Face } from '../kit/face/face.ts';
-import type { AnyProtocol, NodeId } from '../kit/protocol.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import { Reader } from '#util/codec.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 
 /** The owner of a packet that concerns a decision but belongs to no node's term or proposal. */
 export const NO_OWNER = -1;

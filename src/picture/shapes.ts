@@ -1,4 +1,4 @@
-import { columnsOf, graphemesOf } from '../util/graphemes.ts';
+import { columnsOf, graphemesOf } from '#util/graphemes.ts';
 
 /** A drawing primitive for both canvas and SVG. Lengths are in px; colours are design tokens such as `--text`. */
 export type Shape =

@@ -1,4 +1,4 @@
-import type { MessageKind } from '../kit/protocol.ts';
+import type { MessageKind } from '#kit/protocol.ts';
 
 export type PacketShape = MessageKind['shape'];
 

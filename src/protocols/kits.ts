@@ -2,19 +2,19 @@
  * The registry of protocols. Checkers and search models are listed separately in proofs.ts, so that most threads need
  * not load them.
  */
-import type { Face } from '../kit/face/face.ts';
-import type { Kit } from '../kit/kit.ts';
-import { concealFlaw, revealFlaw } from '../kit/mutants/hidden-flaw.ts';
-import type { Mutant } from '../kit/mutants/mutant.ts';
-import { validNamesText } from '../util/listed.ts';
-import { ProtocolError, type AnyProtocol } from '../kit/protocol.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { Kit } from '#kit/kit.ts';
+import { concealFlaw, revealFlaw } from '#kit/mutants/hidden-flaw.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
+import { validNamesText } from '#util/listed.ts';
+import { ProtocolError, type AnyProtocol } from '#kit/protocol.ts';
 import { multipaxosKit } from './multipaxos/kit.ts';
 import { paxosKit } from './paxos/kit.ts';
 import { programKit } from './program/kit.ts';
 import { raftKit } from './raft/kit.ts';
 import { twophaseKit } from './twophase/kit.ts';
 import { zabKit } from './zab/kit.ts';
-import { matchName } from '../util/spelling.ts';
+import { matchName } from '#util/spelling.ts';
 
 export const kits: readonly Kit[] = [
   // Menus list the protocols in this order.

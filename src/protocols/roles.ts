@@ -1,5 +1,5 @@
 /** The scenario field that lists the nodes that vote: the short form of the setting `roles`. */
-import { ProtocolError, type AnyProtocol, type NodeId } from '../kit/protocol.ts';
+import { ProtocolError, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 
 export const VOTERS_FIELD = 'acceptors';
 

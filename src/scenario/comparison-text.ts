@@ -1,9 +1,9 @@
 import { isMap, isSeq, parseDocument } from 'yaml';
-import type { RunNote } from '../engine/cluster/run-file/notes.ts';
-import type { Run } from '../engine/cluster/run.ts';
-import { nameOf, type AnyProtocol } from '../kit/protocol.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { sameJson } from '../util/json.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { sameJson } from '#util/json.ts';
 import { titlesOf } from './comparison.ts';
 import { toScenario } from './to-scenario.ts';
 import { commandFor } from './translate.ts';

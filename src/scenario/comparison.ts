@@ -2,9 +2,9 @@
  * Parses comparisons: files with `compare` in place of `protocol`. Each entry yields a scenario, and all other fields
  * are shared.
  */
-import { fieldText, schemaProblems } from '../engine/cluster/commands/schema-problems.ts';
-import { PROBLEMS_MAX, type FileProblem } from '../engine/cluster/run-file/error.ts';
-import { protocolNamed } from '../protocols/kits.ts';
+import { fieldText, schemaProblems } from '#engine/cluster/commands/schema-problems.ts';
+import { PROBLEMS_MAX, type FileProblem } from '#engine/cluster/run-file/error.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { comparedListSchema, type ComparedEntry } from './compared.ts';
 import {
   isComparison,
@@ -17,8 +17,8 @@ import {
 } from './parse.ts';
 import { translateShared } from './translate.ts';
 import type { Plain } from './units.ts';
-import { systemNamed } from '../protocols/systems.ts';
-import type { Presets } from '../engine/cluster/deployment.ts';
+import { systemNamed } from '#protocols/systems.ts';
+import type { Presets } from '#engine/cluster/deployment.ts';
 
 interface ComparedScenario {
   /** Unique within the comparison. */

@@ -1,15 +1,15 @@
 /** Parses conditions such as `red chosen` or `n3 learns`. docs/reference/scenarios.md lists them. */
-import type { NamedRank, Pattern } from '../engine/cluster/script/patterns.ts';
-import { actorNamed, type AnyProtocol, type NodeId } from '../kit/protocol.ts';
-import { LINEARIZABILITY } from '../check/linearizability/check.ts';
-import { faceOf, protocols } from '../protocols/kits.ts';
-import { checkNames } from '../protocols/proofs.ts';
-import { canNodeExist, noNodeText } from '../engine/cluster/run-file/schema.ts';
-import { slotWord } from '../kit/face/face.ts';
-import { validNamesText } from '../util/listed.ts';
-import { pluralOf } from '../util/plural.ts';
-import { Refusal } from '../util/refusal.ts';
-import { matchName } from '../util/spelling.ts';
+import type { NamedRank, Pattern } from '#engine/cluster/script/patterns.ts';
+import { actorNamed, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import { faceOf, protocols } from '#protocols/kits.ts';
+import { checkNames } from '#protocols/proofs.ts';
+import { canNodeExist, noNodeText } from '#engine/cluster/run-file/schema.ts';
+import { slotWord } from '#kit/face/face.ts';
+import { validNamesText } from '#util/listed.ts';
+import { pluralOf } from '#util/plural.ts';
+import { Refusal } from '#util/refusal.ts';
+import { matchName } from '#util/spelling.ts';
 import { conditionWithIds } from './names.ts';
 
 export const CONDITION_LENGTH_MAX = 200;

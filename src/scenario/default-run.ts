@@ -1,12 +1,12 @@
-import type { Transport } from '../engine/cluster/deployment.ts';
-import { applyPresets, timingFor } from '../engine/cluster/presets.ts';
-import { createHeader, type RunHeader } from '../engine/cluster/run.ts';
-import { longestRoundTrip, speedFor } from '../engine/cluster/timer-presets.ts';
-import { REGION_NETWORK } from '../engine/network/region-presets.ts';
-import { defaultNetwork } from '../engine/network/settings.ts';
-import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { systemNamed } from '../protocols/systems.ts';
+import type { Transport } from '#engine/cluster/deployment.ts';
+import { applyPresets, timingFor } from '#engine/cluster/presets.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { longestRoundTrip, speedFor } from '#engine/cluster/timer-presets.ts';
+import { REGION_NETWORK } from '#engine/network/region-presets.ts';
+import { defaultNetwork } from '#engine/network/settings.ts';
+import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
 import { SCENARIO_NODES_DEFAULT } from './schema.ts';
 import type { Plain } from './units.ts';
 

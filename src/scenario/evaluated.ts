@@ -1,7 +1,7 @@
-import { LINEARIZABILITY } from '../check/linearizability/check.ts';
-import type { Pattern } from '../engine/cluster/script/patterns.ts';
-import type { AnyProtocol } from '../kit/protocol.ts';
-import { checkNames } from '../protocols/proofs.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { checkNames } from '#protocols/proofs.ts';
 import type { Expectation } from './expectations.ts';
 
 /** Returns why the expectation cannot be evaluated, or null if it can. */

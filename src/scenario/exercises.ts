@@ -1,5 +1,5 @@
-import { challenges } from '../protocols/challenges.ts';
-import { lessonTexts } from '../protocols/lessons.ts';
+import { challenges } from '#protocols/challenges.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
 import { libraryFile, type LibraryEntry } from './library.ts';
 import { parseScenario } from './parse.ts';
 

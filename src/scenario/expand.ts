@@ -1,6 +1,6 @@
 /** Expands the shorthands of a scenario in place: a value becomes a list of one, and a number becomes text. */
 import { isMap, isScalar, isSeq, Scalar, YAMLSeq, type Node, type YAMLMap } from 'yaml';
-import { matchName } from '../util/spelling.ts';
+import { matchName } from '#util/spelling.ts';
 import { itemShapes, takesNumber, visitValues } from './shapes.ts';
 import { isFreeText, isListOfOne, type SchemaShape } from './shorthands.ts';
 import { keepSource } from './source-text.ts';

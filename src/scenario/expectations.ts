@@ -1,7 +1,7 @@
 /** Parses expectations such as `never two values` or `n5 learns within 5 s after heal`. expect.ts evaluates them. */
-import type { Pattern } from '../engine/cluster/script/patterns.ts';
-import type { NodeId } from '../kit/protocol.ts';
-import { LINEARIZABILITY } from '../check/linearizability/check.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
 import {
   conditionForms,
   ConditionError,
@@ -15,7 +15,7 @@ import {
 import type { Occurrence, ConditionVocabulary } from './conditions.ts';
 import { looksExact } from './exact-expectations.ts';
 import { TIME_MAX_US, timeUs } from './quantity.ts';
-import { ambiguity } from '../util/spelling.ts';
+import { ambiguity } from '#util/spelling.ts';
 
 export type ExpectationSubject =
   /** The pattern occurs `min` to `max` times; a null `max` is unbounded. */

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { changedConfig } from '../kit/config/change.ts';
+import { changedConfig } from '#kit/config/change.ts';
 import {
   isClient,
   ACTORS_MAX,
@@ -9,23 +9,23 @@ import {
   ProtocolError,
   type AnyProtocol,
   type NodeId,
-} from '../kit/protocol.ts';
-import { completeFault, nodeFaultNamed } from '../engine/network/faults/conditions.ts';
-import { cutFaults, linkFaults, nodeFaults } from '../engine/network/faults/registry.ts';
-import { completeNetwork, presets, SettingsError, type NetworkSettings } from '../engine/network/settings.ts';
-import { checkGroups, TopologyError } from '../engine/network/topology.ts';
-import { clientSchema } from '../engine/cluster/client/client-settings.ts';
-import { commandSchema, type Command } from '../engine/cluster/commands/commands.ts';
-import { POWER_CUT_IS_IMMEDIATE } from '../engine/cluster/commands/crash.ts';
-import { FOLLOWER, isRole, LEADER } from '../engine/cluster/script/leader.ts';
-import { withRole } from '../engine/cluster/script/leader-placeholder.ts';
-import { canNodeExist, noNodeText } from '../engine/cluster/run-file/schema.ts';
-import { STEP_LENGTH_MAX } from '../engine/cluster/hand/read-step.ts';
+} from '#kit/protocol.ts';
+import { completeFault, nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { completeNetwork, presets, SettingsError, type NetworkSettings } from '#engine/network/settings.ts';
+import { checkGroups, TopologyError } from '#engine/network/topology.ts';
+import { clientSchema } from '#engine/cluster/client/client-settings.ts';
+import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
+import { POWER_CUT_IS_IMMEDIATE } from '#engine/cluster/commands/crash.ts';
+import { FOLLOWER, isRole, LEADER } from '#engine/cluster/script/leader.ts';
+import { withRole } from '#engine/cluster/script/leader-placeholder.ts';
+import { canNodeExist, noNodeText } from '#engine/cluster/run-file/schema.ts';
+import { STEP_LENGTH_MAX } from '#engine/cluster/hand/read-step.ts';
 import { CONDITION_LENGTH_MAX } from './conditions.ts';
 import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
-import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '../engine/network/regions.ts';
-import { STOP_STANDS_ALONE } from '../engine/cluster/commands/stop.ts';
+import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#engine/network/regions.ts';
+import { STOP_STANDS_ALONE } from '#engine/cluster/commands/stop.ts';
 
 export const nodeSchema = z
   .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8])$/)])

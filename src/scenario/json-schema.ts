@@ -3,17 +3,17 @@
  * parser.
  */
 import * as z from 'zod';
-import type { Fault, FaultField } from '../engine/network/faults/fault.ts';
-import { cutFaults, linkFaults, nodeFaults } from '../engine/network/faults/registry.ts';
-import { presets } from '../engine/network/settings.ts';
-import { FLAW_CODE } from '../kit/mutants/hidden-flaw.ts';
-import { effectiveConfig, withEngineDefaults } from '../kit/config/engines.ts';
-import { kits, mutantsOf, protocols } from '../protocols/kits.ts';
-import type { AnyProtocol } from '../kit/protocol.ts';
-import { program } from '../protocols/program/machine.ts';
-import { stepForms } from '../engine/cluster/hand/read-step.ts';
-import { TRACE_STEPS_MAX } from '../kit/trace.ts';
-import { VOTERS_FIELD } from '../protocols/roles.ts';
+import type { Fault, FaultField } from '#engine/network/faults/fault.ts';
+import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { presets } from '#engine/network/settings.ts';
+import { FLAW_CODE } from '#kit/mutants/hidden-flaw.ts';
+import { effectiveConfig, withEngineDefaults } from '#kit/config/engines.ts';
+import { kits, mutantsOf, protocols } from '#protocols/kits.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { program } from '#protocols/program/machine.ts';
+import { stepForms } from '#engine/cluster/hand/read-step.ts';
+import { TRACE_STEPS_MAX } from '#kit/trace.ts';
+import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { assumedProgram } from './program.ts';
 import { conditionForms } from './conditions.ts';
 import { exactForms } from './exact-expectations.ts';
@@ -22,7 +22,7 @@ import { commandMeanings, fieldMeanings, timingMeanings } from './meanings.ts';
 import { nodesOf, scenarioSchema } from './schema.ts';
 import { withShorthands } from './shorthands.ts';
 import { stepMeanings } from './step-schema.ts';
-import { systems } from '../protocols/systems.ts';
+import { systems } from '#protocols/systems.ts';
 
 interface JsonSchema {
   [keyword: string]: unknown;

@@ -1,5 +1,5 @@
 /** The built-in stories of all protocols, bundled into the code. */
-import { kits, protocolNamed } from '../protocols/kits.ts';
+import { kits, protocolNamed } from '#protocols/kits.ts';
 import { parseScenario } from './parse.ts';
 
 const texts: { readonly [name: string]: string } = Object.assign({}, ...kits.map(({ stories }) => stories));

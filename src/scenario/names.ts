@@ -1,7 +1,7 @@
 /** Lets a scenario call its servers by its own `names`, by turning each name back into n1, n2, … */
-import { nameOf } from '../kit/protocol.ts';
-import { VOTERS_FIELD } from '../protocols/roles.ts';
-import { matchName } from '../util/spelling.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { VOTERS_FIELD } from '#protocols/roles.ts';
+import { matchName } from '#util/spelling.ts';
 import { isPlain, type Plain } from './units.ts';
 
 /** The fields that hold nodes, alone or in lists. */

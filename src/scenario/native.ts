@@ -1,12 +1,12 @@
 /** The key `native`: settings in a real system's own names and units. */
 import * as z from 'zod';
-import { ProtocolError } from '../kit/protocol.ts';
-import type { NativeSetting } from '../kit/system.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { systemNamed, type KnownSystem } from '../protocols/systems.ts';
-import { matchName, parseSwitch } from '../util/spelling.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import type { NativeSetting } from '#kit/system.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { systemNamed, type KnownSystem } from '#protocols/systems.ts';
+import { matchName, parseSwitch } from '#util/spelling.ts';
 import type { Plain } from './units.ts';
-import { validNamesText } from '../util/listed.ts';
+import { validNamesText } from '#util/listed.ts';
 
 export const nativeSchema = z
   .union([z.record(z.string(), z.unknown()), z.string().max(2000)])

@@ -10,17 +10,17 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
-import { schemaProblems, fieldText } from '../engine/cluster/commands/schema-problems.ts';
+import { schemaProblems, fieldText } from '#engine/cluster/commands/schema-problems.ts';
 import {
   fileProblemText,
   problemsText,
   PROBLEMS_MAX,
   RunFileError,
   type FileProblem,
-} from '../engine/cluster/run-file/error.ts';
-import { readJson } from '../engine/cluster/run-file/json.ts';
-import { newerVersionText, type FileFormat } from '../engine/cluster/run-file/versions.ts';
-import { Refusal } from '../util/refusal.ts';
+} from '#engine/cluster/run-file/error.ts';
+import { readJson } from '#engine/cluster/run-file/json.ts';
+import { newerVersionText, type FileFormat } from '#engine/cluster/run-file/versions.ts';
+import { Refusal } from '#util/refusal.ts';
 import { expandShorthands } from './expand.ts';
 import { pathInFile, withNodeIds } from './names.ts';
 import { remarksOn } from './remarks.ts';
@@ -37,7 +37,7 @@ import { yamlProblem } from './yaml-problems.ts';
 import { yamlWarnings } from './yaml-warnings.ts';
 import { dropEmptyGroups, joinDecimalCommas, keepTexts, quoteSourceInError, withPlainSpaces } from './source-text.ts';
 import { respell } from './respell.ts';
-import { systemNamed, systems } from '../protocols/systems.ts';
+import { systemNamed, systems } from '#protocols/systems.ts';
 
 /** Longest scenario file, in UTF-16 code units. */
 export const SCENARIO_LENGTH_MAX = 1_000_000;

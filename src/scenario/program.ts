@@ -1,9 +1,9 @@
 /** Scenarios whose servers run a user's program. Reading one starts nothing. */
 import * as z from 'zod';
-import { whyRefused } from '../engine/cluster/program.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import { COMMAND_LENGTH_MAX, PROGRAM, type ProgramConfig } from '../protocols/program/config.ts';
-import { Refusal } from '../util/refusal.ts';
+import { whyRefused } from '#engine/cluster/program.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { COMMAND_LENGTH_MAX, PROGRAM, type ProgramConfig } from '#protocols/program/config.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { Plain } from './units.ts';
 
 /** The command that the user approved, and the mode detected when the program started. */

@@ -1,6 +1,6 @@
 /** Parses and formats times, shares and rates: `2 s`, `500 ms`, `30 %`, `64 kB/s`. */
 import * as z from 'zod';
-import { ambiguity, parseDecimal } from '../util/spelling.ts';
+import { ambiguity, parseDecimal } from '#util/spelling.ts';
 
 /** Longest virtual time a file may name: a day, in µs. */
 export const TIME_MAX_US = 86_400_000_000;

@@ -5,11 +5,11 @@ import {
   regionNameSchema,
   transports,
   type Deployment,
-} from '../engine/cluster/deployment.ts';
-import { clientsOf } from '../engine/cluster/run.ts';
-import { sameJson } from '../util/json.ts';
-import { ACTORS_MAX, nameOf, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '../kit/protocol.ts';
-import { assignToRegions, regionPresets } from '../engine/network/region-presets.ts';
+} from '#engine/cluster/deployment.ts';
+import { clientsOf } from '#engine/cluster/run.ts';
+import { sameJson } from '#util/json.ts';
+import { ACTORS_MAX, nameOf, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
 import {
   noRegionText,
   regionNamed,
@@ -17,7 +17,7 @@ import {
   ROUND_TRIP_MAX_US,
   roundTripsOf,
   type Region,
-} from '../engine/network/regions.ts';
+} from '#engine/network/regions.ts';
 import { nodeSchema } from './file-commands.ts';
 import { timeSchema, timeText } from './quantity.ts';
 import type { Plain } from './units.ts';

@@ -3,8 +3,8 @@
  * allowed words, so new fields and faults need no entry here.
  */
 import { isMap, isScalar, isSeq } from 'yaml';
-import { matchProtocol, protocols } from '../protocols/kits.ts';
-import { kebabCase, matchName, parseCount, parseDecimal, parseSwitch } from '../util/spelling.ts';
+import { matchProtocol, protocols } from '#protocols/kits.ts';
+import { kebabCase, matchName, parseCount, parseDecimal, parseSwitch } from '#util/spelling.ts';
 import { alternatives, configShapes, rootShape } from './shapes.ts';
 import type { SchemaShape } from './shorthands.ts';
 import { TEXT_FIELDS } from './source-text.ts';

@@ -1,8 +1,8 @@
 /** Looks up what the JSON Schema allows at each node of a scenario's YAML, so that new fields need no entry anywhere. */
 import { isMap, isScalar, isSeq } from 'yaml';
-import { protocols } from '../protocols/kits.ts';
-import { program } from '../protocols/program/machine.ts';
-import { matchName } from '../util/spelling.ts';
+import { protocols } from '#protocols/kits.ts';
+import { program } from '#protocols/program/machine.ts';
+import { matchName } from '#util/spelling.ts';
 import { canonicalJsonSchema } from './json-schema.ts';
 import type { SchemaShape } from './shorthands.ts';
 

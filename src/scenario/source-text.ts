@@ -1,7 +1,7 @@
 /** Recovers a scenario's source text where YAML altered it, for text fields and error messages. */
 import { isCollection, isMap, isScalar, isSeq, visit, type Document, type Pair, type Scalar, type YAMLMap } from 'yaml';
 import { timeText } from './quantity.ts';
-import { ambiguity } from '../util/spelling.ts';
+import { ambiguity } from '#util/spelling.ts';
 
 /** Fields that are always text: `value: 42` proposes "42", and `1e3` is not 1000. */
 export const TEXT_FIELDS: readonly string[] = [

@@ -1,10 +1,10 @@
 import type * as z from 'zod';
-import type { Command } from '../engine/cluster/commands/commands.ts';
-import type { FileProblem } from '../engine/cluster/run-file/error.ts';
-import { foundersOf } from '../engine/cluster/deployment.ts';
-import { actorNamed } from '../kit/protocol.ts';
-import { protocolOf } from '../protocols/kits.ts';
-import { matchName } from '../util/spelling.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { FileProblem } from '#engine/cluster/run-file/error.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { actorNamed } from '#kit/protocol.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { matchName } from '#util/spelling.ts';
 import { ConditionError, readCondition, type Occurrence } from './conditions.ts';
 import { looksExact, readExactExpectation, type ExactExpectation } from './exact-expectations.ts';
 import { readExpectation, type Expectation } from './expectations.ts';

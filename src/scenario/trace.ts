@@ -1,6 +1,6 @@
 /** The field `trace`: steps that a run plays By hand at time 0, before anything else happens (docs/guide/trace.md). */
 import * as z from 'zod';
-import type { Command, JournalEntry } from '../engine/cluster/commands/commands.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
 import {
   isBlank,
   readStep,
@@ -8,16 +8,16 @@ import {
   StepError,
   tooManyStepsText,
   type StepScope,
-} from '../engine/cluster/hand/read-step.ts';
-import type { ScriptedCommand, TimedCommand } from '../engine/cluster/script/scripted.ts';
-import { operationFor } from '../engine/cluster/hand/plan-step.ts';
-import type { RunHeader } from '../engine/cluster/run.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { textOfOperation } from '../service/command.ts';
+} from '#engine/cluster/hand/read-step.ts';
+import type { ScriptedCommand, TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { operationFor } from '#engine/cluster/hand/plan-step.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { textOfOperation } from '#service/command.ts';
 import type { Expectation } from './expectations.ts';
-import { actorNamed } from '../kit/protocol.ts';
-import { matchName } from '../util/spelling.ts';
-import { TRACE_STEPS_MAX, type TraceStep } from '../kit/trace.ts';
+import { actorNamed } from '#kit/protocol.ts';
+import { matchName } from '#util/spelling.ts';
+import { TRACE_STEPS_MAX, type TraceStep } from '#kit/trace.ts';
 
 /** The end of a run that stays By hand, µs. All its events happen at time 0. */
 export const TRACE_UNTIL = 1;

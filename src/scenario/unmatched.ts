@@ -1,12 +1,12 @@
 /** Finds a `never` or an `at most` that is met whatever the protocol does, because nothing can match its condition. */
-import type { Command } from '../engine/cluster/commands/commands.ts';
-import type { Pattern } from '../engine/cluster/script/patterns.ts';
-import { looksSame } from '../engine/cluster/world/same-text.ts';
-import { isClient, nameOf, type AnyProtocol } from '../kit/protocol.ts';
-import { faceOf, protocolNamed } from '../protocols/kits.ts';
-import { PROGRAM } from '../protocols/program/config.ts';
-import { plural } from '../util/plural.ts';
-import { didYouMean } from '../util/spelling.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import { looksSame } from '#engine/cluster/world/same-text.ts';
+import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { plural } from '#util/plural.ts';
+import { didYouMean } from '#util/spelling.ts';
 import type { Expectation } from './expectations.ts';
 
 /** What can bring values and servers into a run. */

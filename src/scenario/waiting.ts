@@ -1,13 +1,13 @@
 /** Lists the scripted commands that had not run when a run ended, and says why. */
-import { isHandCommand, type Command } from '../engine/cluster/commands/commands.ts';
-import type { Run } from '../engine/cluster/run.ts';
-import { isRole } from '../engine/cluster/script/leader.ts';
-import { patternText } from '../engine/cluster/script/pattern-text.ts';
-import type { ScriptProgress } from '../engine/cluster/script/script.ts';
-import type { ScriptedCommand, Trigger } from '../engine/cluster/script/scripted.ts';
-import { nameOf, type AnyProtocol } from '../kit/protocol.ts';
-import { protocolNamed } from '../protocols/kits.ts';
-import { plural } from '../util/plural.ts';
+import { isHandCommand, type Command } from '#engine/cluster/commands/commands.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { isRole } from '#engine/cluster/script/leader.ts';
+import { patternText } from '#engine/cluster/script/pattern-text.ts';
+import type { ScriptProgress } from '#engine/cluster/script/script.ts';
+import type { ScriptedCommand, Trigger } from '#engine/cluster/script/scripted.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { plural } from '#util/plural.ts';
 import { timeText } from './quantity.ts';
 
 const NAMED_MAX = 20;

@@ -1,5 +1,5 @@
-import { flagField, objectField, show } from '../kit/fields.ts';
-import { ProtocolError } from '../kit/protocol.ts';
+import { flagField, objectField, show } from '#kit/fields.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, operationTypes } from './operation.ts';
 import type { Operation, OperationResult } from './operation.ts';
 import { operationForms, parseOperationText, type OperationSyntax } from './text.ts';

@@ -1,5 +1,5 @@
 /** The disk format of log commands. The readers throw a ProtocolError that names a damaged record. */
-import { damagedRecord, type Json } from '../kit/protocol.ts';
+import { damagedRecord, type Json } from '#kit/protocol.ts';
 import { NO_OP, type LogCommand, type Member } from './command.ts';
 import { checkOperation } from './database/database.ts';
 

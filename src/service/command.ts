@@ -1,5 +1,5 @@
-import { nameOf } from '../kit/protocol.ts';
-import type { NodeId, ValueSort } from '../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { NodeId, ValueSort } from '#kit/protocol.ts';
 import type { Operation } from './operation.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger, nextItem, type Random } from '../util/random.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { Operation } from './operation.ts';
 
 export function randomOperation(random: Random): Operation {

@@ -1,7 +1,7 @@
-import { phrase, say } from '../kit/face/claim.ts';
-import type { FaceCluster, Face, LabelledValue, FaceHeadline, FaceServer } from '../kit/face/face.ts';
-import { haveStatus, leads } from '../kit/face/phrases.ts';
-import { compareRanks } from '../kit/votes/rank.ts';
+import { phrase, say } from '#kit/face/claim.ts';
+import type { FaceCluster, Face, LabelledValue, FaceHeadline, FaceServer } from '#kit/face/face.ts';
+import { haveStatus, leads } from '#kit/face/phrases.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
 
 /** Formats a command without its session and sequence numbers, or the epochs of members' disks. */
 export function commandOfClient(value: string): string {

@@ -1,5 +1,5 @@
-import { integerField, objectField, oneOfField, show } from '../kit/fields.ts';
-import { actorNamed, nameOf, NODES_MAX, ProtocolError, type NodeId } from '../kit/protocol.ts';
+import { integerField, objectField, oneOfField, show } from '#kit/fields.ts';
+import { actorNamed, nameOf, NODES_MAX, ProtocolError, type NodeId } from '#kit/protocol.ts';
 import { checkOperation, operationRulesOf } from './database/database.ts';
 import { describeOperation, readModes, type Operation, type ReadMode } from './operation.ts';
 

@@ -7,7 +7,7 @@ import {
   type NodeSetup,
   type Protocol,
   type NodeView,
-} from '../kit/protocol.ts';
+} from '#kit/protocol.ts';
 import {
   clientTimers,
   forkClient,

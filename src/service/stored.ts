@@ -1,6 +1,6 @@
 /** Decodes each saved log record once, for all checkers and all servers that save it. */
-import { readOnce } from '../util/packed.ts';
-import type { Saved } from '../kit/protocol.ts';
+import { readOnce } from '#util/packed.ts';
+import type { Saved } from '#kit/protocol.ts';
 import { textOf, type LogCommand } from './command.ts';
 
 export interface Stored<Fact> {

@@ -2,26 +2,21 @@
  * A synchronous, single-threaded cluster without I/O, for tests, replay, the CLI and search. It uses the same scheduler
  * and runners as the threaded cluster, so the digests match.
  */
-import { createMonitor } from '../check/monitor.ts';
-import { protocolOf } from '../protocols/kits.ts';
-import type { AnyProtocol, NodeId, Saved, NodeView } from '../kit/protocol.ts';
-import type { NodeOutput } from '../engine/cluster/scheduler/batch.ts';
-import { isHostWritten, type Command, type JournalEntry } from '../engine/cluster/commands/commands.ts';
-import { stepsTo } from '../engine/cluster/replay.ts';
-import { actorsOf, type NodeInspection, type Run, type RunHeader } from '../engine/cluster/run.ts';
-import {
-  IDLE_WINDOWS_MAX,
-  Scheduler,
-  type SchedulerState,
-  type Window,
-} from '../engine/cluster/scheduler/scheduler.ts';
+import { createMonitor } from '#check/monitor.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { AnyProtocol, NodeId, Saved, NodeView } from '#kit/protocol.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import { isHostWritten, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { stepsTo } from '#engine/cluster/replay.ts';
+import { actorsOf, type NodeInspection, type Run, type RunHeader } from '#engine/cluster/run.ts';
+import { IDLE_WINDOWS_MAX, Scheduler, type SchedulerState, type Window } from '#engine/cluster/scheduler/scheduler.ts';
 import { NodeRunner } from './runner/runner.ts';
 import type { RunnerData } from './runner/data.ts';
-import { Disk, type DiskData } from '../engine/cluster/disk/disk.ts';
-import { givenDisk } from '../engine/cluster/given.ts';
-import type { ReportFacts } from '../protocols/program/checks/facts.ts';
-import { programOf } from '../protocols/program/config.ts';
-import { programWith } from '../protocols/program/machine.ts';
+import { Disk, type DiskData } from '#engine/cluster/disk/disk.ts';
+import { givenDisk } from '#engine/cluster/given.ts';
+import type { ReportFacts } from '#protocols/program/checks/facts.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { programWith } from '#protocols/program/machine.ts';
 import { ProgramLink, type LinkData, type LinkOptions, type ProgramWarning } from './program/link.ts';
 
 export interface InlineOptions extends LinkOptions {

@@ -1,4 +1,4 @@
-import type { Speed } from '../engine/cluster/events/frames.ts';
+import type { Speed } from '#engine/cluster/events/frames.ts';
 
 /** The most lag recovered after a stall, such as a suspended laptop, so that the run does not race ahead. */
 const CATCH_UP_MAX_MS = 100;

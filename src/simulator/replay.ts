@@ -1,7 +1,7 @@
-import type { JournalEntry } from '../engine/cluster/commands/commands.ts';
-import { replayWindows, windowsTo } from '../engine/cluster/replay.ts';
-import type { RunPlace, Run } from '../engine/cluster/run.ts';
-import type { Window } from '../engine/cluster/scheduler/scheduler.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { replayWindows, windowsTo } from '#engine/cluster/replay.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import type { Window } from '#engine/cluster/scheduler/scheduler.ts';
 import { InlineCluster, type InlineOptions } from './inline.ts';
 
 /** The replay yields after this many events or, since time slices can be empty, this many slices. */

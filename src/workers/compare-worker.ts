@@ -1,9 +1,9 @@
 /** Entry point of the thread that plays a comparison. Bundled to out/main/compare-worker.cjs. */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { FromLive, ToLive } from '../experiments/compare/live.ts';
-import type { ComparedStart } from '../experiments/compare/run/cluster.ts';
-import { LiveComparison } from '../experiments/compare/run/live-comparison.ts';
-import type { Playback } from '../engine/cluster/events/frames.ts';
+import type { FromLive, ToLive } from '#experiments/compare/live.ts';
+import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
+import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
+import type { Playback } from '#engine/cluster/events/frames.ts';
 
 export interface LiveData {
   readonly comparison: number;

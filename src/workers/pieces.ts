@@ -1,19 +1,19 @@
-import { exampleRun } from '../experiments/atlas/example.ts';
-import { atlasJob, type AtlasPiece, type ExamplePiece } from '../experiments/atlas/job.ts';
-import { checkFile, type HistoryPiece } from '../check/linearizability/check-file.ts';
-import { recordRun, repeatSeed, type RecordPiece, type RepeatPiece } from '../experiments/compare/run/repeat.ts';
-import { ProgramFuzzer } from '../explore/fuzz/program/fuzzer.ts';
-import type { FuzzRequest, JobRequest } from '../explore/job.ts';
-import { jobOf } from '../explore/plan.ts';
-import { jobPrograms } from '../host/jobs/job-programs.ts';
-import { startInline } from '../experiments/atlas/inline-host.ts';
-import type { JobPrograms } from '../kit/programs.ts';
-import { electionRound } from '../explore/test/election.ts';
-import { ELECTION } from '../explore/test/go-lab.ts';
-import { lockStepRound } from '../explore/test/lock-step.ts';
-import type { TestRound } from '../explore/test/test.ts';
-import { WallClockTester } from '../explore/test/wall-clock.ts';
-import { realClock } from '../host/jobs/real-clock.ts';
+import { exampleRun } from '#experiments/atlas/example.ts';
+import { atlasJob, type AtlasPiece, type ExamplePiece } from '#experiments/atlas/job.ts';
+import { checkFile, type HistoryPiece } from '#check/linearizability/check-file.ts';
+import { recordRun, repeatSeed, type RecordPiece, type RepeatPiece } from '#experiments/compare/run/repeat.ts';
+import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
+import type { FuzzRequest, JobRequest } from '#explore/job.ts';
+import { jobOf } from '#explore/plan.ts';
+import { jobPrograms } from '#host/jobs/job-programs.ts';
+import { startInline } from '#experiments/atlas/inline-host.ts';
+import type { JobPrograms } from '#kit/programs.ts';
+import { electionRound } from '#explore/test/election.ts';
+import { ELECTION } from '#explore/test/go-lab.ts';
+import { lockStepRound } from '#explore/test/lock-step.ts';
+import type { TestRound } from '#explore/test/test.ts';
+import { WallClockTester } from '#explore/test/wall-clock.ts';
+import { realClock } from '#host/jobs/real-clock.ts';
 
 type Piece = JobRequest | TestRound | AtlasPiece | ExamplePiece | RepeatPiece | RecordPiece | HistoryPiece;
 

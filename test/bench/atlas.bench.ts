@@ -6,14 +6,14 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cellKeysOf, type AtlasParameters } from '../../src/experiments/atlas/atlas.ts';
-import { allGraphs } from '../../src/experiments/atlas/graphs.ts';
-import { atlasJob } from '../../src/experiments/atlas/job.ts';
-import { allRows } from '../../src/experiments/atlas/rows.ts';
-import { startInline } from '../../src/experiments/atlas/inline-host.ts';
-import { finish } from '../../src/simulator/replay.ts';
+import { cellKeysOf, type AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { allGraphs } from '#experiments/atlas/graphs.ts';
+import { atlasJob } from '#experiments/atlas/job.ts';
+import { allRows } from '#experiments/atlas/rows.ts';
+import { startInline } from '#experiments/atlas/inline-host.ts';
+import { finish } from '#simulator/replay.ts';
 import type { BenchRow } from './row.ts';
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
 
 /** Sampling stride over the cells; it covers every row and every kind of graph. */
 const CELL_STRIDE = 13;

@@ -1,10 +1,10 @@
 /** Measures the cost of the live checks: the same inline run with and without them. */
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { isStep } from '../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { isStep } from '#engine/cluster/events/events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';
 
 const ROUNDS = 5;

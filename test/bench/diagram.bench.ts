@@ -2,24 +2,24 @@
  * Measures diagram drawing, "Why?" answers, the search of possible outcomes and handout export. The reference draws
  * without levels of detail.
  */
-import { faceOf, protocolNamed, protocolOf } from '../../src/protocols/kits.ts';
-import { whyChosen } from '../../src/view/model/why/choice.ts';
+import { faceOf, protocolNamed, protocolOf } from '#protocols/kits.ts';
+import { whyChosen } from '#view/model/why/choice.ts';
 import { exported } from '../support/exported.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { singleBranchTree } from '../../src/engine/cluster/run-file/branches.ts';
-import { applyEvent, createWorld } from '../../src/engine/cluster/world/world.ts';
-import { logRow } from '../../src/contract/log.ts';
-import { OUTLOOK_STATES_MAX } from '../../src/explore/can-change.ts';
-import type { RunPrefix } from '../../src/explore/job.ts';
-import { jobOf } from '../../src/explore/plan.ts';
-import { Replayer } from '../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish } from '../../src/simulator/replay.ts';
-import { drawDiagram, flightsIn } from '../../src/picture/diagram/draw.ts';
-import type { DiagramDrawing } from '../../src/picture/diagram/drawn.ts';
-import { Trace } from '../../src/picture/diagram/trace.ts';
-import { arrowOf, NAMES } from '../../src/picture/diagram/view.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { logRow } from '#contract/log.ts';
+import { OUTLOOK_STATES_MAX } from '#explore/can-change.ts';
+import type { RunPrefix } from '#explore/job.ts';
+import { jobOf } from '#explore/plan.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#simulator/replay.ts';
+import { drawDiagram, flightsIn } from '#picture/diagram/draw.ts';
+import type { DiagramDrawing } from '#picture/diagram/drawn.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { arrowOf, NAMES } from '#picture/diagram/view.ts';
 import { measureWaits } from './answers.ts';
 import { measureFrames } from './diagram-frames.ts';
 import { median, type BenchRow } from './row.ts';

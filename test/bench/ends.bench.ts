@@ -9,12 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { outDir } from '../../build/setup/paths.mjs';
-import { ClusterService } from '../../electron/main/run/cluster-service.ts';
-import { realEngine } from '../../electron/main/run/engine.ts';
-import { libraryRun, defaultRunStart } from '../../electron/main/run/runs.ts';
-import { recentRuns, recover } from '../../src/host/recent-runs.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { outDir } from '#build/setup/paths.mjs';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { realEngine } from '#electron/main/run/engine.ts';
+import { libraryRun, defaultRunStart } from '#electron/main/run/runs.ts';
+import { recentRuns, recover } from '#host/recent-runs.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { BenchRow } from './row.ts';
 
 const SESSIONS = 200;

@@ -1,11 +1,11 @@
 /** Measures *Can it still change?* on undecided slots of fuzzed runs, and holds it against the exhaustive search. */
-import { exactOutcomes } from '../../src/explore/exact/analysis.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { RunMoment } from '../../src/explore/moment.ts';
-import { searchOutcomes } from '../../src/explore/outlook.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { createRandom, nextItem } from '../../src/util/random.ts';
-import { Refusal } from '../../src/util/refusal.ts';
+import { exactOutcomes } from '#explore/exact/analysis.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { searchOutcomes } from '#explore/outlook.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { createRandom, nextItem } from '#util/random.ts';
+import { Refusal } from '#util/refusal.ts';
 import { eventsOf } from '../support/events.ts';
 import { auditAgainstSearch, emptyAudit } from '../support/exact-audit.ts';
 import { answerAt, momentOf } from '../support/futures.ts';

@@ -3,10 +3,10 @@
  * states in a set.
  */
 import { loadavg } from 'node:os';
-import type { ExploreRequest } from '../../src/explore/job.ts';
-import { scopeOf } from '../../src/explore/search/scope.ts';
-import { DatagramSearch, type ExploreProgress } from '../../src/explore/search/search.ts';
-import type { PaxosConfig } from '../../src/protocols/paxos/machine/config.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { scopeOf } from '#explore/search/scope.ts';
+import { DatagramSearch, type ExploreProgress } from '#explore/search/search.ts';
+import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
 import { exploreNaively } from '../support/naive-explore.ts';
 import type { BenchRow } from './row.ts';
 

@@ -1,6 +1,6 @@
-import { ComparedCluster } from '../../src/experiments/compare/run/cluster.ts';
-import { experiments } from '../../src/experiments/sweep/experiments.ts';
-import { sweepIn } from '../../src/experiments/sweep/read.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { experiments } from '#experiments/sweep/experiments.ts';
+import { sweepIn } from '#experiments/sweep/read.ts';
 
 const STEP_US = 100_000;
 

@@ -1,5 +1,5 @@
 /** Figure 16 of the Raft paper. The reference is what section 9.3 reports. */
-import { quantile } from '../../src/util/quantile.ts';
+import { quantile } from '#util/quantile.ts';
 import { failoversOf, pointsOf } from './failovers.ts';
 
 const median = (times) => quantile(times, 0.5);

@@ -1,5 +1,5 @@
-import { defineSettings, type SettingTable } from '../../src/kit/config/table.ts';
-import type { Effect, Input, NodeId, NodeSetup, Protocol } from '../../src/kit/protocol.ts';
+import { defineSettings, type SettingTable } from '#kit/config/table.ts';
+import type { Effect, Input, NodeId, NodeSetup, Protocol } from '#kit/protocol.ts';
 
 interface FloodConfig {
   readonly packets: number;

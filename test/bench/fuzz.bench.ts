@@ -1,8 +1,8 @@
 /** Measures fuzz runs per second on one core, with and without the live checks. */
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../src/simulator/replay.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { finish } from '#simulator/replay.ts';
+import { protocols } from '#protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';
 
 const RUNS = 100;

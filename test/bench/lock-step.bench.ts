@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { programHeader } from '../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { startPrograms } from '../../src/host/program/processes.ts';
-import { makeWorkFolder } from '../../src/host/work-folder.ts';
-import type { Programs } from '../../src/kit/programs.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { startPrograms } from '#host/program/processes.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
+import type { Programs } from '#kit/programs.ts';
 import { median, type BenchRow } from './row.ts';
 
 const NODES = [1, 2, 3];

@@ -4,8 +4,8 @@
  */
 import { loadavg } from 'node:os';
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { serveRouter } from '../../src/host/thread/router-server.ts';
-import { protocolOf } from '../../src/protocols/kits.ts';
+import { serveRouter } from '#host/thread/router-server.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import { costOf, measure, serveMeasuredNode, type BenchWorkload, type ThroughputResult } from './multipaxos/cluster.ts';
 import { liferaft, paxosPackage } from './multipaxos/peers.ts';
 import { roundTrip, serveRaw, syncedWrites } from './multipaxos/raw.ts';

@@ -1,9 +1,9 @@
 /** Measures `synod practice`: the CPU time for a set of ten, how well wrong rules score, and the diagnosis. */
-import { finish } from '../../src/simulator/replay.ts';
-import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
-import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
-import { preparePractice } from '../../src/teaching/practice/prepare.ts';
-import { drawSet } from '../../src/teaching/practice/set.ts';
+import { finish } from '#simulator/replay.ts';
+import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
+import { lessonFileOf } from '#teaching/practice/lesson-file.ts';
+import { preparePractice } from '#teaching/practice/prepare.ts';
+import { drawSet } from '#teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
 import { beliefScores, diagnosedShare } from '../support/students.ts';

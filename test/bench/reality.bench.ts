@@ -3,7 +3,7 @@
  * SYNOD_CASES=cut,loss measures only those cases, and SYNOD_CASES=none only renews the page's predictions.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Refusal } from '../../src/util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import { cases, systemsOf, TITLES, TOLERANCE, UNITS, variesWidely, type Case, type System } from './reality/cases.ts';
 import { figure, type Measurements, type Predictions } from './reality/page.ts';
 import { predict } from './reality/predict.ts';

@@ -2,12 +2,12 @@
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { programHeader } from '../../src/engine/cluster/program.ts';
-import { parseRunFile, type RunFile } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { replay } from '../../src/simulator/replay.ts';
-import { readRunText, saveRunFile } from '../../src/host/run-file.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { parseRunFile, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { readRunText, saveRunFile } from '#host/run-file.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
 import { memoryPrograms, proxyTo } from '../support/memory-programs.ts';
 import type { BenchRow } from './row.ts';
 

@@ -2,15 +2,15 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { isMainThread, parentPort } from 'node:worker_threads';
-import { createHeader, type RunPlace, type Run } from '../../src/engine/cluster/run.ts';
-import { ReplayerClient } from '../../src/host/replayer/replayer-client.ts';
-import { serveReplayer } from '../../src/host/replayer/replayer-server.ts';
-import { Replayer } from '../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish } from '../../src/simulator/replay.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
-import { protocolNamed, protocolOf } from '../../src/protocols/kits.ts';
+import { createHeader, type RunPlace, type Run } from '#engine/cluster/run.ts';
+import { ReplayerClient } from '#host/replayer/replayer-client.ts';
+import { serveReplayer } from '#host/replayer/replayer-server.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#simulator/replay.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import type { BenchRow } from './row.ts';
 
 const SIZES = [10_000, 100_000, 1_000_000];

@@ -3,11 +3,11 @@
  * set.
  */
 import { loadavg } from 'node:os';
-import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
-import type { SpecScope } from '../../src/kit/spec/kit.ts';
-import { quorumsOf } from '../../src/kit/spec/quorums.ts';
-import { search, type SpecSearchOptions } from '../../src/check/spec/search.ts';
-import { bitsOf } from '../../src/kit/spec/specification.ts';
+import { specOf, type SpecName } from '#protocols/specifications.ts';
+import type { SpecScope } from '#kit/spec/kit.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import { search, type SpecSearchOptions } from '#check/spec/search.ts';
+import { bitsOf } from '#kit/spec/specification.ts';
 import { searchNaively } from '../support/naive-paxos.ts';
 import { median, type BenchRow } from './row.ts';
 

@@ -1,8 +1,8 @@
 /** Measures a sweep of 10 values of a 10 s Raft run on two threads, with 100 and 1,000 seeds. */
 import { resolve } from 'node:path';
-import { runJob } from '../../src/host/jobs/run-job.ts';
-import { sweepIn } from '../../src/experiments/sweep/read.ts';
-import { runCount, sweepPlan, SweepResults } from '../../src/experiments/sweep/results.ts';
+import { runJob } from '#host/jobs/run-job.ts';
+import { sweepIn } from '#experiments/sweep/read.ts';
+import { runCount, sweepPlan, SweepResults } from '#experiments/sweep/results.ts';
 import type { BenchRow } from './row.ts';
 
 const SCENARIO = `synod: 1

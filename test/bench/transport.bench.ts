@@ -1,5 +1,5 @@
 /** Measures the processor time per message over TCP, against the same run with single packets. */
-import { InlineCluster } from '../../src/simulator/inline.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { runOf } from '../support/scenarios.ts';
 import type { BenchRow } from './row.ts';
 

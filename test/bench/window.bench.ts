@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { protocols } from '../../src/protocols/kits.ts';
+import { protocols } from '#protocols/kits.ts';
 import { BARE, Electron, SYNOD } from './electron.ts';
 import { watchFrames } from './frame-lengths.ts';
 import { memoryOf, processorTimeOf } from './processes.ts';

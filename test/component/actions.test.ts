@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { defineComponent, h, nextTick } from 'vue';
-import { actions, useActions } from '../../renderer/actions/actions.ts';
-import ToastList from '../../renderer/components/ToastList.vue';
-import { useKeyboard } from '../../renderer/actions/keyboard.ts';
-import { keyNames, matches } from '../../renderer/actions/keys.ts';
-import { menuActions } from '../../src/contract/index.ts';
+import { actions, useActions } from '#renderer/actions/actions.ts';
+import ToastList from '#renderer/components/ToastList.vue';
+import { useKeyboard } from '#renderer/actions/keyboard.ts';
+import { keyNames, matches } from '#renderer/actions/keys.ts';
+import { menuActions } from '#contract/index.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';
 

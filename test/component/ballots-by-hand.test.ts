@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
-import { useByHand } from '../../renderer/stores/by-hand.ts';
-import { stepText } from '../../src/engine/cluster/hand/step-text.ts';
-import { rowsTable } from '../../src/view/stage/rows/table.ts';
-import { drawRows } from '../../src/view/stage/rows/draw-rows.ts';
+import ServerRows from '#renderer/panels/rows/ServerRows.vue';
+import { useByHand } from '#renderer/stores/by-hand.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
+import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { Played } from '../support/trace.ts';
 import { clear, flushThrottled, one, scene, settled, show } from './mounting.ts';
 

@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
-import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
-import { drawRows } from '../../src/view/stage/rows/draw-rows.ts';
-import { emsOf } from '../../src/view/stage/rows/labels.ts';
-import { rowsTable } from '../../src/view/stage/rows/table.ts';
+import ServerRows from '#renderer/panels/rows/ServerRows.vue';
+import { drawRows } from '#view/stage/rows/draw-rows.ts';
+import { emsOf } from '#view/stage/rows/labels.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '../support/breadth.ts';
 import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import CompareDialog from '../../renderer/dialogs/CompareDialog.vue';
-import BranchesPanel from '../../renderer/panels/branches/BranchesPanel.vue';
-import { treeRows } from '../../renderer/panels/branches/tree.ts';
-import { useActions } from '../../renderer/actions/actions.ts';
+import CompareDialog from '#renderer/dialogs/CompareDialog.vue';
+import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
+import { treeRows } from '#renderer/panels/branches/tree.ts';
+import { useActions } from '#renderer/actions/actions.ts';
 import { clear, one, play, press, scene, settled, show, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

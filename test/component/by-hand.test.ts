@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions/actions.ts';
-import SidePanel from '../../renderer/panels/side/SidePanel.vue';
-import { useByHand } from '../../renderer/stores/by-hand.ts';
-import type { Reel } from '../../src/view/stage/film/film.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import SidePanel from '#renderer/panels/side/SidePanel.vue';
+import { useByHand } from '#renderer/stores/by-hand.ts';
+import type { Reel } from '#view/stage/film/film.ts';
 import { one, play, settled, show, type TestScene } from './mounting.ts';
 import { clearStage, node, placeOf, stage, stubStageLayout } from './stage/stage-scene.ts';
 

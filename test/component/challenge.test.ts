@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import ChallengeCard from '../../renderer/learn/ChallengeCard.vue';
-import type { MainProblem } from '../../src/contract/contract.ts';
-import { challenges } from '../../src/protocols/challenges.ts';
+import ChallengeCard from '#renderer/learn/ChallengeCard.vue';
+import type { MainProblem } from '#contract/contract.ts';
+import { challenges } from '#protocols/challenges.ts';
 import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

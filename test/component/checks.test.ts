@@ -1,16 +1,16 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import ViolationDetails from '../../renderer/panels/checks/ViolationDetails.vue';
-import SidePanel from '../../renderer/panels/side/SidePanel.vue';
-import LogPanel from '../../renderer/panels/log/LogPanel.vue';
-import MutantChip from '../../renderer/panels/bar/MutantChip.vue';
-import { useActions } from '../../renderer/actions/actions.ts';
-import { clusterMarks } from '../../renderer/panels/timeline/mark-clusters.ts';
-import { Announcer } from '../../renderer/stage/announcements.ts';
-import { useChecks } from '../../renderer/stores/checks.ts';
-import { mutantOf } from '../../src/contract/index.ts';
-import type { ViolationWorld } from '../../src/engine/cluster/world/world.ts';
-import { checksOf } from '../../src/protocols/proofs.ts';
-import { mutants } from '../../src/protocols/kits.ts';
+import ViolationDetails from '#renderer/panels/checks/ViolationDetails.vue';
+import SidePanel from '#renderer/panels/side/SidePanel.vue';
+import LogPanel from '#renderer/panels/log/LogPanel.vue';
+import MutantChip from '#renderer/panels/bar/MutantChip.vue';
+import { useActions } from '#renderer/actions/actions.ts';
+import { clusterMarks } from '#renderer/panels/timeline/mark-clusters.ts';
+import { Announcer } from '#renderer/stage/announcements.ts';
+import { useChecks } from '#renderer/stores/checks.ts';
+import { mutantOf } from '#contract/index.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import { checksOf } from '#protocols/proofs.ts';
+import { mutants } from '#protocols/kits.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

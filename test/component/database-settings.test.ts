@@ -1,9 +1,9 @@
 import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
-import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
-import { throughput } from '../../renderer/panels/database/operations.ts';
-import { thumbPositionsOf, mixOf, sharesOf } from '../../renderer/panels/settings/load-mix.ts';
-import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
+import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
+import { throughput } from '#renderer/panels/database/operations.ts';
+import { thumbPositionsOf, mixOf, sharesOf } from '#renderer/panels/settings/load-mix.ts';
+import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import { clear, one, press, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
 

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import DatabasePanel from '../../renderer/panels/database/DatabasePanel.vue';
-import { openTransactions, operationsOf, throughput } from '../../renderer/panels/database/operations.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { tablesOf } from '../../renderer/panels/database/tables.ts';
-import { explainWait } from '../../renderer/panels/database/waiting.ts';
-import { useDatabase } from '../../renderer/stores/database.ts';
-import type { Operation } from '../../src/service/operation.ts';
+import DatabasePanel from '#renderer/panels/database/DatabasePanel.vue';
+import { openTransactions, operationsOf, throughput } from '#renderer/panels/database/operations.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { tablesOf } from '#renderer/panels/database/tables.ts';
+import { explainWait } from '#renderer/panels/database/waiting.ts';
+import { useDatabase } from '#renderer/stores/database.ts';
+import type { Operation } from '#service/operation.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
 
@@ -254,7 +254,7 @@ describe('database panel', () => {
 describe('database actions', () => {
   it('one action begins a transaction, and another focuses the form', async () => {
     const on = await quiet();
-    const { useActions } = await import('../../renderer/actions/actions.ts');
+    const { useActions } = await import('#renderer/actions/actions.ts');
     useActions().perform('begin-transaction');
     await play(on, 10 * SECOND);
     expect(openTransactions(on.run.world!, 16)).toEqual([{ transaction: 1, writes: 0, underWay: 0, ending: null }]);
@@ -266,7 +266,7 @@ describe('database actions', () => {
 
   it('Begin transaction is blocked with a reason when the protocol has no clients', async () => {
     await scene();
-    const { useActions } = await import('../../renderer/actions/actions.ts');
+    const { useActions } = await import('#renderer/actions/actions.ts');
     expect(useActions().bind('begin-transaction').blocked).toBe('Single-decree Paxos has no clients.');
   });
 });

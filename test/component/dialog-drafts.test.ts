@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import ComparisonLayer from '../../renderer/compare/ComparisonLayer.vue';
-import OpenDialog from '../../renderer/dialogs/OpenDialog.vue';
-import { useNotes } from '../../renderer/stores/notes.ts';
+import ComparisonLayer from '#renderer/compare/ComparisonLayer.vue';
+import OpenDialog from '#renderer/dialogs/OpenDialog.vue';
+import { useNotes } from '#renderer/stores/notes.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';
 
 let on: TestScene;

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { actions } from '../../renderer/actions/actions.ts';
-import AboutDialog from '../../renderer/dialogs/AboutDialog.vue';
-import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
-import ProposeDialog from '../../renderer/dialogs/ProposeDialog.vue';
-import ShortcutsDialog from '../../renderer/dialogs/ShortcutsDialog.vue';
-import { parseSeedText } from '../../renderer/dialogs/seed.ts';
-import { presets } from '../../src/engine/network/settings.ts';
+import { actions } from '#renderer/actions/actions.ts';
+import AboutDialog from '#renderer/dialogs/AboutDialog.vue';
+import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
+import ProposeDialog from '#renderer/dialogs/ProposeDialog.vue';
+import ShortcutsDialog from '#renderer/dialogs/ShortcutsDialog.vue';
+import { parseSeedText } from '#renderer/dialogs/seed.ts';
+import { presets } from '#engine/network/settings.ts';
 import { clear, one, scene, settled, show } from './mounting.ts';
 
 function type(input: HTMLInputElement, text: string): void {

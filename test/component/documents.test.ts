@@ -2,14 +2,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Autosave } from '../../electron/main/files/autosave.ts';
-import { defaultRunStart } from '../../electron/main/run/runs.ts';
-import OpenDialog from '../../renderer/dialogs/OpenDialog.vue';
-import RunMenu from '../../renderer/panels/bar/RunMenu.vue';
-import BranchesPanel from '../../renderer/panels/branches/BranchesPanel.vue';
-import { useNotes } from '../../renderer/stores/notes.ts';
-import { recentText } from '../../src/util/format.ts';
-import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
+import { Autosave } from '#electron/main/files/autosave.ts';
+import { defaultRunStart } from '#electron/main/run/runs.ts';
+import OpenDialog from '#renderer/dialogs/OpenDialog.vue';
+import RunMenu from '#renderer/panels/bar/RunMenu.vue';
+import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
+import { useNotes } from '#renderer/stores/notes.ts';
+import { recentText } from '#util/format.ts';
+import { sessionText } from '#engine/cluster/run-file/journal.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';
 
 let on: TestScene;

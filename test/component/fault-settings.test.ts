@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import LinkMatrix from '../../renderer/panels/settings/LinkMatrix.vue';
-import NetworkPanel from '../../renderer/panels/settings/NetworkPanel.vue';
-import NodeFaults from '../../renderer/panels/settings/NodeFaults.vue';
-import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
-import { useStage } from '../../renderer/stores/stage.ts';
-import type { LinkFault } from '../../src/engine/network/faults/fault.ts';
-import { linkFaults, nodeFaults } from '../../src/engine/network/faults/registry.ts';
-import { defaultNetwork } from '../../src/engine/network/settings.ts';
-import { directionKey } from '../../src/engine/network/topology.ts';
+import LinkMatrix from '#renderer/panels/settings/LinkMatrix.vue';
+import NetworkPanel from '#renderer/panels/settings/NetworkPanel.vue';
+import NodeFaults from '#renderer/panels/settings/NodeFaults.vue';
+import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
+import { useStage } from '#renderer/stores/stage.ts';
+import type { LinkFault } from '#engine/network/faults/fault.ts';
+import { linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { defaultNetwork } from '#engine/network/settings.ts';
+import { directionKey } from '#engine/network/topology.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
 

@@ -1,6 +1,6 @@
-import { createFeed } from '../../renderer/run/feed.ts';
-import type { MainProblem } from '../../src/contract/index.ts';
-import type { Frame } from '../../src/engine/cluster/events/frames.ts';
+import { createFeed } from '#renderer/run/feed.ts';
+import type { MainProblem } from '#contract/index.ts';
+import type { Frame } from '#engine/cluster/events/frames.ts';
 import { InlineBridge } from './harness.ts';
 
 export interface FrameOptions {

@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
-import FindDialog from '../../renderer/dialogs/FindDialog.vue';
-import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
-import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
-import StageTools from '../../renderer/stage/StageTools.vue';
-import { useLesson } from '../../renderer/stores/lesson.ts';
-import { presets } from '../../src/engine/network/settings.ts';
+import FindDialog from '#renderer/dialogs/FindDialog.vue';
+import LowerPanel from '#renderer/panels/lower/LowerPanel.vue';
+import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
+import StageTools from '#renderer/stage/StageTools.vue';
+import { useLesson } from '#renderer/stores/lesson.ts';
+import { presets } from '#engine/network/settings.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
 import { opened } from './headline.ts';

@@ -1,12 +1,12 @@
 import { createPinia } from 'pinia';
 import { afterEach, describe, expect, it } from 'vitest';
-import { CONTENTS, renderPage } from '../../renderer/dialogs/manual/pages.ts';
-import RealityChip from '../../renderer/components/RealityChip.vue';
-import SidePanel from '../../renderer/panels/side/SidePanel.vue';
-import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
-import { useColumn } from '../../renderer/stores/column.ts';
-import { useLesson } from '../../renderer/stores/lesson.ts';
-import { useUi } from '../../renderer/stores/ui.ts';
+import { CONTENTS, renderPage } from '#renderer/dialogs/manual/pages.ts';
+import RealityChip from '#renderer/components/RealityChip.vue';
+import SidePanel from '#renderer/panels/side/SidePanel.vue';
+import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
+import { useColumn } from '#renderer/stores/column.ts';
+import { useLesson } from '#renderer/stores/lesson.ts';
+import { useUi } from '#renderer/stores/ui.ts';
 import { advanceClock, clear, one, play, scene, settled, show } from './mounting.ts';
 
 const SECOND = 1_000_000;

@@ -6,16 +6,16 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach } from 'vitest';
-import { ClusterService } from '../../electron/main/run/cluster-service.ts';
-import { Comparisons } from '../../electron/main/experiments/comparisons.ts';
-import { Files } from '../../electron/main/files/files.ts';
-import { Futures } from '../../electron/main/lab/futures.ts';
-import { handleRequest, type RequestHandlers } from '../../electron/main/ipc.ts';
-import { HistoryFile } from '../../electron/main/files/history-file.ts';
-import { Lab } from '../../electron/main/lab/lab.ts';
-import { RecentRunList } from '../../electron/main/files/recent.ts';
-import { requestHandlers } from '../../electron/main/requests.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { Comparisons } from '#electron/main/experiments/comparisons.ts';
+import { Files } from '#electron/main/files/files.ts';
+import { Futures } from '#electron/main/lab/futures.ts';
+import { handleRequest, type RequestHandlers } from '#electron/main/ipc.ts';
+import { HistoryFile } from '#electron/main/files/history-file.ts';
+import { Lab } from '#electron/main/lab/lab.ts';
+import { RecentRunList } from '#electron/main/files/recent.ts';
+import { requestHandlers } from '#electron/main/requests.ts';
+import { createHeader } from '#engine/cluster/run.ts';
 import type {
   IpcResult,
   MainChannel,
@@ -24,16 +24,16 @@ import type {
   WindowArgument,
   WindowChannel,
   WindowResults,
-} from '../../src/contract/index.ts';
-import type { Frame, Playback } from '../../src/engine/cluster/events/frames.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { InlineCluster } from '../../src/simulator/inline.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+} from '#contract/index.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { appInfo, noPrograms, testService } from '../unit/electron/main/cluster.ts';
 import { InlineJobs } from './inline-jobs.ts';
 import { WatchedCluster } from './watched-cluster.ts';
-import { ProgressFile } from '../../electron/main/teaching/progress-file.ts';
+import { ProgressFile } from '#electron/main/teaching/progress-file.ts';
 
 type Listener = (message: never) => void;
 

@@ -1,5 +1,5 @@
-import { headlineOf } from '../../src/view/model/headline.ts';
-import { slotInFocus } from '../../src/view/model/slots.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { slotInFocus } from '#view/model/slots.ts';
 import { scene, type TestScene } from './mounting.ts';
 
 export async function opened(name: string): Promise<TestScene> {

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import HistoryPanel from '../../renderer/panels/history/HistoryPanel.vue';
-import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
-import { useLinearizability } from '../../renderer/stores/linearizability.ts';
-import { readHistory } from '../../src/check/linearizability/read-file.ts';
+import HistoryPanel from '#renderer/panels/history/HistoryPanel.vue';
+import LowerPanel from '#renderer/panels/lower/LowerPanel.vue';
+import { useLinearizability } from '#renderer/stores/linearizability.ts';
+import { readHistory } from '#check/linearizability/read-file.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 

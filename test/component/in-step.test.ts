@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { inOwnFrame } from '../../renderer/lib/animation-frames.ts';
-import { throttledTogether } from '../../renderer/lib/throttle.ts';
-import { scheduleCommit } from '../../renderer/run/text-updates.ts';
+import { inOwnFrame } from '#renderer/lib/animation-frames.ts';
+import { throttledTogether } from '#renderer/lib/throttle.ts';
+import { scheduleCommit } from '#renderer/run/text-updates.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => {

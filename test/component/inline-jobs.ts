@@ -1,8 +1,8 @@
 /** Runs real jobs in this thread, step by step under the test's control. */
-import type { StartJob } from '../../electron/main/lab/lab.ts';
-import type { Finding } from '../../src/explore/job.ts';
-import { jobOf } from '../../src/explore/plan.ts';
-import { Refusal } from '../../src/util/refusal.ts';
+import type { StartJob } from '#electron/main/lab/lab.ts';
+import type { Finding } from '#explore/job.ts';
+import { jobOf } from '#explore/plan.ts';
+import { Refusal } from '#util/refusal.ts';
 
 export class InlineJobs {
   /** Fails the job, as the death of its thread would. */

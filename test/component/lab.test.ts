@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions/actions.ts';
-import LabChip from '../../renderer/panels/lab/LabChip.vue';
-import LabDialog from '../../renderer/panels/lab/LabDialog.vue';
-import { useSearchForm, parseIntegerInRange } from '../../renderer/panels/lab/lab-form.ts';
-import { elapsedText, shortCount } from '../../renderer/panels/lab/lab-text.ts';
-import { useLab } from '../../renderer/stores/lab.ts';
-import { mutantsOf } from '../../src/protocols/kits.ts';
-import { LAB_UPDATE_INTERVAL_MS } from '../../electron/main/lab/lab.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import LabChip from '#renderer/panels/lab/LabChip.vue';
+import LabDialog from '#renderer/panels/lab/LabDialog.vue';
+import { useSearchForm, parseIntegerInRange } from '#renderer/panels/lab/lab-form.ts';
+import { elapsedText, shortCount } from '#renderer/panels/lab/lab-text.ts';
+import { useLab } from '#renderer/stores/lab.ts';
+import { mutantsOf } from '#protocols/kits.ts';
+import { LAB_UPDATE_INTERVAL_MS } from '#electron/main/lab/lab.ts';
 import { mainErrors } from './harness.ts';
 import { clear, one, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 

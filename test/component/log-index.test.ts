@@ -6,16 +6,16 @@ import {
   routineKinds,
   compileTextFilter,
   type LogFilter,
-} from '../../renderer/panels/log/log-filter.ts';
-import { LogIndex } from '../../renderer/panels/log/log-index.ts';
-import { sentenceCache, sentenceParts } from '../../renderer/panels/log/sentences.ts';
-import { foldRows } from '../../renderer/run/feed.ts';
-import { LogRows, type EventRecord } from '../../renderer/run/log-rows.ts';
-import { logGroups, sentence, type LogRow } from '../../src/contract/index.ts';
-import { createWorld } from '../../src/engine/cluster/world/world.ts';
-import { faceOf, protocolNamed } from '../../src/protocols/kits.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
+} from '#renderer/panels/log/log-filter.ts';
+import { LogIndex } from '#renderer/panels/log/log-index.ts';
+import { sentenceCache, sentenceParts } from '#renderer/panels/log/sentences.ts';
+import { foldRows } from '#renderer/run/feed.ts';
+import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
+import { logGroups, sentence, type LogRow } from '#contract/index.ts';
+import { createWorld } from '#engine/cluster/world/world.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { eventsOf } from './past.ts';
 
 const sentenceOf = sentenceCache(() => protocolNamed('paxos'));

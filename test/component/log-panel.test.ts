@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { nextTick } from 'vue';
-import LogPanel from '../../renderer/panels/log/LogPanel.vue';
+import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { foldRows } from '../../renderer/run/feed.ts';
-import { LogRows, type EventRecord } from '../../renderer/run/log-rows.ts';
-import type { LogRow } from '../../src/contract/index.ts';
-import { createWorld } from '../../src/engine/cluster/world/world.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import { foldRows } from '#renderer/run/feed.ts';
+import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
+import type { LogRow } from '#contract/index.ts';
+import { createWorld } from '#engine/cluster/world/world.ts';
+import { protocols } from '#protocols/kits.ts';
 import { InlineBridge } from './harness.ts';
 
 /** Returns the rows of a run with lost, duplicated and held packets, and a crash. */

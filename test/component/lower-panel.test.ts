@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions/actions.ts';
-import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
+import { useActions } from '#renderer/actions/actions.ts';
+import LowerPanel from '#renderer/panels/lower/LowerPanel.vue';
 import { clear, one, scene, settled, show } from './mounting.ts';
 
 const SECOND = 1_000_000;

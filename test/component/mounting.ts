@@ -4,12 +4,12 @@ import { createPinia, setActivePinia, type Pinia } from 'pinia';
 import { TooltipProvider } from 'reka-ui';
 import { vi } from 'vitest';
 import { h, nextTick, type Component } from 'vue';
-import { useBranches } from '../../renderer/stores/branches.ts';
-import { useFiles } from '../../renderer/stores/files.ts';
-import { useTimeline } from '../../renderer/stores/timeline.ts';
-import { useRun } from '../../renderer/stores/run.ts';
-import { useSelection } from '../../renderer/stores/selection.ts';
-import { useUi } from '../../renderer/stores/ui.ts';
+import { useBranches } from '#renderer/stores/branches.ts';
+import { useFiles } from '#renderer/stores/files.ts';
+import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useRun } from '#renderer/stores/run.ts';
+import { useSelection } from '#renderer/stores/selection.ts';
+import { useUi } from '#renderer/stores/ui.ts';
 import { waitForReplies, InlineBridge, type BridgeOptions } from './harness.ts';
 
 export interface TestScene {

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import NoteDialog from '../../renderer/dialogs/NoteDialog.vue';
-import { useNotes } from '../../renderer/stores/notes.ts';
+import NoteDialog from '#renderer/dialogs/NoteDialog.vue';
+import { useNotes } from '#renderer/stores/notes.ts';
 import { clear, one, scene, settled, show } from './mounting.ts';
 
 afterEach(clear);

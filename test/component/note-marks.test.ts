@@ -1,6 +1,6 @@
 /** Positions of note marks on a 500 px track with 12 px of padding at each end. */
 import { expect, it } from 'vitest';
-import { notePositionsOf, spreadApart } from '../../renderer/panels/timeline/mark-clusters.ts';
+import { notePositionsOf, spreadApart } from '#renderer/panels/timeline/mark-clusters.ts';
 
 it.each([
   ['stay where they have room', [12, 100, 488], [12, 100, 488]],

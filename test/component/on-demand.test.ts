@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { h } from 'vue';
-import { onDemand } from '../../renderer/lib/on-demand.ts';
+import { onDemand } from '#renderer/lib/on-demand.ts';
 import { clear, scene, settled, show } from './mounting.ts';
 
 afterEach(clear);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { useTimeline } from '../../renderer/stores/timeline.ts';
-import { useLesson } from '../../renderer/stores/lesson.ts';
-import { useOwnValue } from '../../renderer/stores/own-value.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
+import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useLesson } from '#renderer/stores/lesson.ts';
+import { useOwnValue } from '#renderer/stores/own-value.ts';
+import { leaderOf } from '#view/model/leader.ts';
 import { eventually } from '../support/eventually.ts';
 import { opened } from './headline.ts';
 import { play, scene } from './mounting.ts';

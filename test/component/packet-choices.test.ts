@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { choicesFor } from '../../renderer/actions/packet-actions.ts';
-import type { PacketWorld } from '../../src/engine/cluster/world/world.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { choicesFor } from '#renderer/actions/packet-actions.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 it.each([
   { protocol: 'zab', to: 2, offered: false },

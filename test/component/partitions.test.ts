@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { partitionTitle } from '../../renderer/panels/story/partitions.ts';
+import { partitionTitle } from '#renderer/panels/story/partitions.ts';
 
 const groupsOf = (text: string) => text.split(' ').map((group) => group.split('').map(Number));
 

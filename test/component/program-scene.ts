@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { programHeader } from '../../src/engine/cluster/program.ts';
-import { runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import type { Programs } from '../../src/kit/programs.ts';
-import type { ProgramMode } from '../../src/protocols/program/config.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { Programs } from '#kit/programs.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
 import { scene, advanceClock } from './mounting.ts';
 
 /**

@@ -1,8 +1,8 @@
 import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
-import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
-import QuorumEditor from '../../renderer/panels/settings/QuorumEditor.vue';
-import QuorumSetting from '../../renderer/panels/settings/QuorumSetting.vue';
+import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
+import QuorumEditor from '#renderer/panels/settings/QuorumEditor.vue';
+import QuorumSetting from '#renderer/panels/settings/QuorumSetting.vue';
 import {
   convertQuorums,
   countedPresets,
@@ -15,8 +15,8 @@ import {
   removeQuorumSet,
   addQuorumSet,
   withWeight,
-} from '../../renderer/panels/settings/quorum-kinds.ts';
-import { checkQuorum, isSafe, SETS_MAX, type QuorumSystem } from '../../src/kit/votes/quorum.ts';
+} from '#renderer/panels/settings/quorum-kinds.ts';
+import { checkQuorum, isSafe, SETS_MAX, type QuorumSystem } from '#kit/votes/quorum.ts';
 import { clear, one, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 
 afterEach(clear);

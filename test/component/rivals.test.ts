@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
-import ProposeDialog from '../../renderer/dialogs/ProposeDialog.vue';
-import ProposeField from '../../renderer/panels/quick/ProposeField.vue';
-import { useOwnValue } from '../../renderer/stores/own-value.ts';
+import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
+import ProposeDialog from '#renderer/dialogs/ProposeDialog.vue';
+import ProposeField from '#renderer/panels/quick/ProposeField.vue';
+import { useOwnValue } from '#renderer/stores/own-value.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

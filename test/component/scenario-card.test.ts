@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import ScenarioCard from '../../renderer/panels/story/ScenarioCard.vue';
-import { library } from '../../src/scenario/library.ts';
+import ScenarioCard from '#renderer/panels/story/ScenarioCard.vue';
+import { library } from '#scenario/library.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, scene, settled, show, type TestScene } from './mounting.ts';
 

@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
-import { PLAIN_WRITES } from '../../src/service/client/config.ts';
-import { findableEntries } from '../../renderer/actions/findable.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { rowsTable } from '../../src/view/stage/rows/table.ts';
+import ServerRows from '#renderer/panels/rows/ServerRows.vue';
+import { PLAIN_WRITES } from '#service/client/config.ts';
+import { findableEntries } from '#renderer/actions/findable.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '../support/breadth.ts';
 import { clear, one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
 import { nextTick } from 'vue';
-import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
+import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import {
   parseFieldValue,
   parseFieldList,
@@ -11,11 +11,11 @@ import {
   toSlider,
   fieldValueText,
   withUnit,
-} from '../../renderer/panels/settings/fault-fields.ts';
-import type { ListField, FaultNumberField } from '../../src/engine/network/faults/fault.ts';
-import { linkFaults, nodeFaults } from '../../src/engine/network/faults/registry.ts';
-import { presets } from '../../src/engine/network/settings.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+} from '#renderer/panels/settings/fault-fields.ts';
+import type { ListField, FaultNumberField } from '#engine/network/faults/fault.ts';
+import { linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { presets } from '#engine/network/settings.ts';
+import { protocols } from '#protocols/kits.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
 

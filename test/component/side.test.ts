@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
-import NodePanel from '../../renderer/panels/side/NodePanel.vue';
-import { useWhy } from '../../renderer/stores/why.ts';
-import { latestSlot } from '../../src/view/model/slots.ts';
-import { changedPaths, leavesOf, stateTreeRows } from '../../renderer/panels/side/json-rows.ts';
-import { acceptedBy } from '../../src/engine/cluster/world/votes.ts';
-import { formatRank } from '../../src/kit/votes/rank.ts';
-import type { PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
+import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import NodePanel from '#renderer/panels/side/NodePanel.vue';
+import { useWhy } from '#renderer/stores/why.ts';
+import { latestSlot } from '#view/model/slots.ts';
+import { changedPaths, leavesOf, stateTreeRows } from '#renderer/panels/side/json-rows.ts';
+import { acceptedBy } from '#engine/cluster/world/votes.ts';
+import { formatRank } from '#kit/votes/rank.ts';
+import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
 
 const SECOND = 1_000_000;

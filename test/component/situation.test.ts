@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import StageHeadline from '../../renderer/stage/StageHeadline.vue';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { protocols } from '../../src/protocols/kits.ts';
-import { proofSummaryOf } from '../../src/protocols/proofs.ts';
-import { breachText } from '../../src/view/model/disaster.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { HEADLINE_MAX, situationOf } from '../../src/view/model/situation.ts';
+import StageHeadline from '#renderer/stage/StageHeadline.vue';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { protocols } from '#protocols/kits.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import { breachText } from '#view/model/disaster.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { HEADLINE_MAX, situationOf } from '#view/model/situation.ts';
 import { traced } from '../support/traced.ts';
 import { opened } from './headline.ts';
 import { advanceClock, clear, one, play, scene, settled, show } from './mounting.ts';

@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { logExtent, serverRows, stateOf } from '../../src/view/model/server-rows.ts';
-import { slotTipFactsOf } from '../../renderer/panels/rows/slot-facts.ts';
-import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
-import { findableEntries } from '../../renderer/actions/findable.ts';
+import ServerRows from '#renderer/panels/rows/ServerRows.vue';
+import { leaderOf } from '#view/model/leader.ts';
+import { logExtent, serverRows, stateOf } from '#view/model/server-rows.ts';
+import { slotTipFactsOf } from '#renderer/panels/rows/slot-facts.ts';
+import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import { findableEntries } from '#renderer/actions/findable.ts';
 import { logCells } from '../support/log-cells.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { formatRank } from '../../src/kit/votes/rank.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { formatRank } from '#kit/votes/rank.ts';
 import { clear, one, play, press, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ParsedOperation } from '../../renderer/panels/database/operations.ts';
-import { valueMissedByRead } from '../../renderer/panels/database/stale-reads.ts';
-import type { Operation, OperationResult } from '../../src/service/operation.ts';
+import type { ParsedOperation } from '#renderer/panels/database/operations.ts';
+import { valueMissedByRead } from '#renderer/panels/database/stale-reads.ts';
+import type { Operation, OperationResult } from '#service/operation.ts';
 
 describe('stale-read detection', () => {
   const asked = (operation: Operation, result: OperationResult | null, from: number, until: number | null): ParsedOperation => ({

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { useStaleWrite } from '../../renderer/actions/stale-write.ts';
-import { leaderOf } from '../../src/view/model/leader.ts';
+import { useStaleWrite } from '#renderer/actions/stale-write.ts';
+import { leaderOf } from '#view/model/leader.ts';
 import { clear, play, scene } from './mounting.ts';
 
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import StepsEditor from '../../renderer/panels/steps/StepsEditor.vue';
-import { useByHand } from '../../renderer/stores/by-hand.ts';
+import StepsEditor from '#renderer/panels/steps/StepsEditor.vue';
+import { useByHand } from '#renderer/stores/by-hand.ts';
 import { clear, flushThrottled, one, scene, show } from './mounting.ts';
 
 afterEach(clear);

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import ScenarioCard from '../../renderer/panels/story/ScenarioCard.vue';
-import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
-import { cardOf } from '../../src/view/stage/nodes/cards.ts';
+import ScenarioCard from '#renderer/panels/story/ScenarioCard.vue';
+import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
+import { cardOf } from '#view/stage/nodes/cards.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';

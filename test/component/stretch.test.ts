@@ -5,7 +5,7 @@ import {
   isAtEnd,
   zoomViewport,
   type ChartBounds,
-} from '../../renderer/chart/chart-viewport.ts';
+} from '#renderer/chart/chart-viewport.ts';
 
 const upTo = (end: number): ChartBounds => ({ first: 1, end: () => end, scaleMin: 0.1, scaleMax: 120, room: 600 });
 const long = upTo(5001);

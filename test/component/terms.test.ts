@@ -1,20 +1,20 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import MessagesPanel from '../../renderer/panels/messages/MessagesPanel.vue';
+import MessagesPanel from '#renderer/panels/messages/MessagesPanel.vue';
 import {
   packetCountsOf,
   packetsPerValue,
   perValueText,
   packetsText,
   purposeOf,
-} from '../../renderer/panels/messages/counters.ts';
-import { TermMemory } from '../../renderer/panels/timeline/terms.ts';
-import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
-import { TimeScale } from '../../renderer/run/time-scale.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
-import type { TimelineMark } from '../../src/engine/cluster/timeline.ts';
-import type { Term } from '../../src/engine/cluster/world/world.ts';
-import { faceOf } from '../../src/protocols/kits.ts';
+} from '#renderer/panels/messages/counters.ts';
+import { TermMemory } from '#renderer/panels/timeline/terms.ts';
+import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
+import { TimeScale } from '#renderer/run/time-scale.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import type { TimelineMark } from '#engine/cluster/timeline.ts';
+import type { Term } from '#engine/cluster/world/world.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { eventsOf } from './past.ts';
 import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 

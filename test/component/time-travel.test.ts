@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import LogPanel from '../../renderer/panels/log/LogPanel.vue';
-import NodePanel from '../../renderer/panels/side/NodePanel.vue';
-import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
-import { useActions } from '../../renderer/actions/actions.ts';
-import { applyEvent, applyView, createWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
+import LogPanel from '#renderer/panels/log/LogPanel.vue';
+import NodePanel from '#renderer/panels/side/NodePanel.vue';
+import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
+import { useActions } from '#renderer/actions/actions.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
 import { eventually } from '../support/eventually.ts';
 import {
   clear,

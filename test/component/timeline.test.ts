@@ -1,15 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  clusterMarks,
-  clusterNear,
-  momentAt,
-  trackXOf,
-  TRACK_PAD,
-} from '../../renderer/panels/timeline/mark-clusters.ts';
-import { placeMarkLabels } from '../../renderer/panels/timeline/labels.ts';
-import { preciseTime } from '../../src/view/model/moment-text.ts';
-import { TimeScale } from '../../renderer/run/time-scale.ts';
-import type { TimelineMark, MarkKind } from '../../src/engine/cluster/timeline.ts';
+import { clusterMarks, clusterNear, momentAt, trackXOf, TRACK_PAD } from '#renderer/panels/timeline/mark-clusters.ts';
+import { placeMarkLabels } from '#renderer/panels/timeline/labels.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
+import { TimeScale } from '#renderer/run/time-scale.ts';
+import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
 
 const mark = (seq: number, kind: MarkKind): TimelineMark => ({
   seq,

@@ -2,12 +2,12 @@
 import { config } from '@vue/test-utils';
 import { defineComponent, h } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { actions, useActions } from '../../renderer/actions/actions.ts';
-import App from '../../renderer/App.vue';
-import { leaderOf } from '../../src/view/model/leader.ts';
-import { useWhy } from '../../renderer/stores/why.ts';
-import { sentence } from '../../src/contract/index.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { actions, useActions } from '#renderer/actions/actions.ts';
+import App from '#renderer/App.vue';
+import { leaderOf } from '#view/model/leader.ts';
+import { useWhy } from '#renderer/stores/why.ts';
+import { sentence } from '#contract/index.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventually } from '../support/eventually.ts';
 import { play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';

@@ -1,8 +1,8 @@
-import type { ClusterStartOptions } from '../../electron/main/run/handles.ts';
-import type { LogMark } from '../../src/engine/cluster/events/event-log.ts';
-import type { Frame } from '../../src/engine/cluster/events/frames.ts';
-import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
-import { applyEvent, applyView, createWorld, type World } from '../../src/engine/cluster/world/world.ts';
+import type { ClusterStartOptions } from '#electron/main/run/handles.ts';
+import type { LogMark } from '#engine/cluster/events/event-log.ts';
+import type { Frame } from '#engine/cluster/events/frames.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
 import { TestCluster } from '../unit/electron/main/cluster.ts';
 
 export class WatchedCluster extends TestCluster {

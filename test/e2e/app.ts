@@ -3,19 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { _electron, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test';
-import type {
-  IpcResult,
-  SynodBridge,
-  WindowArgument,
-  WindowChannel,
-  WindowResults,
-} from '../../src/contract/contract.ts';
+import type { IpcResult, SynodBridge, WindowArgument, WindowChannel, WindowResults } from '#contract/contract.ts';
 import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { waitForLazyParts } from './loaded.ts';
-import { clockText } from '../../src/util/format.ts';
-import type { Speed } from '../../src/engine/cluster/events/frames.ts';
+import { clockText } from '#util/format.ts';
+import type { Speed } from '#engine/cluster/events/frames.ts';
 import { STATE_MS } from '../support/timeouts.ts';
 
 declare global {

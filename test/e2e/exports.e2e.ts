@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import stringWidth from 'string-width';
-import { nameOf } from '../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { breadth } from '../support/breadth.ts';
 import { printed, stories, synod, test, xmlTexts } from './exports/readers.ts';
 import { expect } from './fixtures.ts';

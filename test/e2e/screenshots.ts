@@ -1,7 +1,7 @@
 /** Takes the pictures in docs/pictures (`npm run screenshots`), with fixed seeds and at fixed virtual times. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { PLAIN_WRITES } from '../../src/service/client/config.ts';
+import { PLAIN_WRITES } from '#service/client/config.ts';
 import { expect, test } from './fixtures.ts';
 import { gifOf } from './gif.ts';
 import type { Person } from './person.ts';

@@ -1,4 +1,4 @@
-import { checksOf } from '../../src/protocols/proofs.ts';
+import { checksOf } from '#protocols/proofs.ts';
 import { sample } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';

@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { outDir, root } from '../../build/setup/paths.mjs';
-import { ensureSystemPackages } from '../../build/setup/system.mjs';
+import { outDir, root } from '#build/setup/paths.mjs';
+import { ensureSystemPackages } from '#build/setup/system.mjs';
 
 const run = promisify(execFile);
 const folder = join(outDir, 'etcd');

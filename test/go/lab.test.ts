@@ -13,12 +13,12 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { GO_RELEASES, goPrograms } from '../../build/setup/go.mjs';
-import { root } from '../../build/setup/paths.mjs';
-import { runtimeOverlay } from '../../src/host/go-lab/runtime.ts';
-import { labWarningsIn, milestonesIn } from '../../src/explore/test/go-lab-output.ts';
-import { COURSE_RULE } from '../../src/protocols/program/go-lab/course.ts';
-import { openRunFile } from '../../src/scenario/run-file.ts';
+import { GO_RELEASES, goPrograms } from '#build/setup/go.mjs';
+import { root } from '#build/setup/paths.mjs';
+import { runtimeOverlay } from '#host/go-lab/runtime.ts';
+import { labWarningsIn, milestonesIn } from '#explore/test/go-lab-output.ts';
+import { COURSE_RULE } from '#protocols/program/go-lab/course.ts';
+import { openRunFile } from '#scenario/run-file.ts';
 import { jsonLines, synod } from '../released/released.ts';
 import { labYears, writeLab, type LabEdit, type LabYear } from '../support/go-lab.ts';
 

@@ -1,8 +1,8 @@
-import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { MultiPaxosMessage } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { LogCommand } from '../../src/service/command.ts';
-import { multipaxosInvariants } from '../../src/protocols/multipaxos/checks/invariants.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { LogCommand } from '#service/command.ts';
+import { multipaxosInvariants } from '#protocols/multipaxos/checks/invariants.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { ballot, id } from './conversation.ts';
 import type { Dialect } from './conversation.ts';
 

@@ -1,6 +1,6 @@
-import { paxosInvariants } from '../../src/protocols/paxos/checks/invariants.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { PaxosMessage } from '../../src/protocols/paxos/machine/paxos.ts';
+import { paxosInvariants } from '#protocols/paxos/checks/invariants.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
 import { ballot, id } from './conversation.ts';
 import type { Dialect } from './conversation.ts';
 

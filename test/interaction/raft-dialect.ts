@@ -1,7 +1,7 @@
-import { raftInvariants } from '../../src/protocols/raft/checks/invariants.ts';
-import type { RaftMessage } from '../../src/protocols/raft/machine/messages.ts';
-import { raft } from '../../src/protocols/raft/machine/raft.ts';
-import type { RaftSlot } from '../../src/protocols/raft/machine/view.ts';
+import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
+import type { RaftMessage } from '#protocols/raft/machine/messages.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
+import type { RaftSlot } from '#protocols/raft/machine/view.ts';
 import { multipaxosDialect } from './multipaxos-dialect.ts';
 import { id, type Dialect } from './conversation.ts';
 

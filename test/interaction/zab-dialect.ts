@@ -1,7 +1,7 @@
-import { zabInvariants } from '../../src/protocols/zab/checks/invariants.ts';
-import { zab } from '../../src/protocols/zab/machine/zab.ts';
-import type { ZabSlot } from '../../src/protocols/zab/machine/view.ts';
-import { zxidText } from '../../src/protocols/zab/machine/zxid.ts';
+import { zabInvariants } from '#protocols/zab/checks/invariants.ts';
+import { zab } from '#protocols/zab/machine/zab.ts';
+import type { ZabSlot } from '#protocols/zab/machine/view.ts';
+import { zxidText } from '#protocols/zab/machine/zxid.ts';
 import { multipaxosDialect } from './multipaxos-dialect.ts';
 import { id, type Dialect } from './conversation.ts';
 

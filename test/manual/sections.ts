@@ -1,19 +1,19 @@
-import { checksOf } from '../../src/protocols/proofs.ts';
-import { fileCommandSchema } from '../../src/scenario/file-commands.ts';
-import { eventTypes } from '../../src/engine/cluster/events/events.ts';
-import type { CutFault, Fault, FaultField } from '../../src/engine/network/faults/fault.ts';
-import { faults, linkFaults } from '../../src/engine/network/faults/registry.ts';
-import { presets, type NetworkSettings } from '../../src/engine/network/settings.ts';
-import { protocolNamed, protocols } from '../../src/protocols/kits.ts';
-import { configDefaults, scenarioJsonSchema } from '../../src/scenario/json-schema.ts';
-import { commandMeanings, conditionMeanings, fieldMeanings, timingMeanings } from '../../src/scenario/meanings.ts';
-import { exercises } from '../../src/scenario/exercises.ts';
-import { stepMeanings } from '../../src/scenario/step-schema.ts';
-import { scenarioSchema } from '../../src/scenario/schema.ts';
-import { inUnits } from '../../src/scenario/units.ts';
+import { checksOf } from '#protocols/proofs.ts';
+import { fileCommandSchema } from '#scenario/file-commands.ts';
+import { eventTypes } from '#engine/cluster/events/events.ts';
+import type { CutFault, Fault, FaultField } from '#engine/network/faults/fault.ts';
+import { faults, linkFaults } from '#engine/network/faults/registry.ts';
+import { presets, type NetworkSettings } from '#engine/network/settings.ts';
+import { protocolNamed, protocols } from '#protocols/kits.ts';
+import { configDefaults, scenarioJsonSchema } from '#scenario/json-schema.ts';
+import { commandMeanings, conditionMeanings, fieldMeanings, timingMeanings } from '#scenario/meanings.ts';
+import { exercises } from '#scenario/exercises.ts';
+import { stepMeanings } from '#scenario/step-schema.ts';
+import { scenarioSchema } from '#scenario/schema.ts';
+import { inUnits } from '#scenario/units.ts';
 import { rulesSource } from './source-parts.ts';
 import { code, table } from './table.ts';
-import { givenKitOf } from '../../src/engine/cluster/given.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
 
 /** Each generator takes the argument after its name in the marker and returns Markdown. */
 export const sections: { readonly [name: string]: (about: string) => string } = {

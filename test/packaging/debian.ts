@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { ensureSystemPackages } from '../../build/setup/system.mjs';
+import { ensureSystemPackages } from '#build/setup/system.mjs';
 
 const SOURCES = ['debian.sources', 'ubuntu.sources']
   .map((name) => `/etc/apt/sources.list.d/${name}`)

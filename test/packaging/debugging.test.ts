@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { withVirtualDisplay } from '../../build/setup/display.mjs';
+import { withVirtualDisplay } from '#build/setup/display.mjs';
 import { distribution, releaseProgram } from './distribution.ts';
 
 const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];

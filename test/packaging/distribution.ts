@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getRawHeader } from '@electron/asar';
-import { programIn } from '../../build/dist.mjs';
+import { programIn } from '#build/dist.mjs';
 
 interface Distribution {
   readonly version: string;

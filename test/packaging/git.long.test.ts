@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { root as checkout } from '../../build/setup/paths.mjs';
+import { root as checkout } from '#build/setup/paths.mjs';
 import { emptyFolder, expectCommands, run } from './npm.ts';
 
 it('the npm package installs from a git URL with NODE_ENV=production', async () => {

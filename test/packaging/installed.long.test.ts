@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
-import { withVirtualDisplay } from '../../build/setup/display.mjs';
+import { withVirtualDisplay } from '#build/setup/display.mjs';
 import { ROOT_HOME, Debian, USER_HOME } from './debian.ts';
 import { distribution } from './distribution.ts';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { emptyFolder, run } from './npm.ts';
 
 it.each([

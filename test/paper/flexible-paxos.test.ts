@@ -1,6 +1,6 @@
 /** Tests the claims of Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). */
 import { describe, expect, it } from 'vitest';
-import { isSafe } from '../../src/kit/votes/quorum.ts';
+import { isSafe } from '#kit/votes/quorum.ts';
 import { NO_VOTE, PaxosTestNode, b, sent } from './paxos-cluster.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'prepare', instance: 1, ballot: b(round, node) }) as const;

@@ -1,8 +1,8 @@
-import type { Ballot } from '../../src/protocols/paxos-family/ballot.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { PaxosMessage, PaxosState } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { Effect, NodeId, Saved } from '../../src/kit/protocol.ts';
-import type { PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
+import type { Ballot } from '#protocols/paxos-family/ballot.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import type { PaxosMessage, PaxosState } from '#protocols/paxos/machine/paxos.ts';
+import type { Effect, NodeId, Saved } from '#kit/protocol.ts';
+import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { setupOf } from '../support/setup.ts';
 
 export type Effects = Effect<PaxosMessage>[];

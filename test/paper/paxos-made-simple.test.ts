@@ -1,6 +1,6 @@
 /** Tests the rules of Lamport, *Paxos Made Simple* (2001). */
 import { describe, expect, it } from 'vitest';
-import { compareBallots } from '../../src/protocols/paxos-family/ballot.ts';
+import { compareBallots } from '#protocols/paxos-family/ballot.ts';
 import { NO_VOTE, PaxosTestNode, b, savedBefore, sent } from './paxos-cluster.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'prepare', instance: 1, ballot: b(round, node) }) as const;

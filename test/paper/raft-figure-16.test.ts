@@ -1,6 +1,6 @@
 /** Checks that the library's experiments match their sources (Raft paper, section 9.3; thesis, section 9.4). */
 import { expect, test } from 'vitest';
-import { ComparedCluster } from '../../src/experiments/compare/run/cluster.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
 import { failoversOf, pointsOf } from '../bench/failovers.ts';
 
 const points = pointsOf('figure-16');

@@ -3,7 +3,7 @@
  * (clients) and section 9.6 (PreVote).
  */
 import { describe, expect, it } from 'vitest';
-import { raft } from '../../src/protocols/raft/machine/raft.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
 import {
   BASIC,
   Cluster,

@@ -3,7 +3,7 @@
  * and Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014).
  */
 import { describe, expect, it } from 'vitest';
-import { ENTRIES_MAX } from '../../src/protocols/raft/machine/messages.ts';
+import { ENTRIES_MAX } from '#protocols/raft/machine/messages.ts';
 import {
   BASIC,
   Cluster,

@@ -3,8 +3,8 @@
  * section 4, and ZooKeeper's leader election.
  */
 import { describe, expect, it } from 'vitest';
-import type { ZabMessage } from '../../src/protocols/zab/machine/messages.ts';
-import { PING } from '../../src/protocols/zab/machine/timers.ts';
+import type { ZabMessage } from '#protocols/zab/machine/messages.ts';
+import { PING } from '#protocols/zab/machine/timers.ts';
 import { Cluster } from '../support/zab-cluster.ts';
 
 const kinds = (cluster: Cluster, from: number, to: number): ZabMessage['type'][] =>

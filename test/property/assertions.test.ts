@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { mutantsOf, protocols } from '../../src/protocols/kits.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { breadth } from '../support/breadth.ts';
 
 function errorsIn(protocol: string, mutant: string | null, seed: number): string[] {

@@ -1,14 +1,14 @@
 /** The table of ballots against disks and packets, on more runs than the audit of the whole window can afford. */
 import { describe, expect, it } from 'vitest';
-import { nextRound, whyNotStep } from '../../src/engine/cluster/hand/world-view.ts';
-import { ATTEMPT_SLOTS_MAX, ATTEMPTS_MAX } from '../../src/engine/cluster/world/attempt-log.ts';
-import { applyEvent, createWorld } from '../../src/engine/cluster/world/world.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { mutantsOf } from '../../src/protocols/kits.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
-import { attemptsIn } from '../../src/view/model/attempts.ts';
-import { cellOffers } from '../../src/view/stage/rows/attempts/controls.ts';
+import { nextRound, whyNotStep } from '#engine/cluster/hand/world-view.ts';
+import { ATTEMPT_SLOTS_MAX, ATTEMPTS_MAX } from '#engine/cluster/world/attempt-log.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { mutantsOf } from '#protocols/kits.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
+import { attemptsIn } from '#view/model/attempts.ts';
+import { cellOffers } from '#view/stage/rows/attempts/controls.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { libraryRun, runOf } from '../support/scenarios.ts';

@@ -1,10 +1,10 @@
 /** A cluster resumed from any checkpoint, any number of times, produces the same events byte for byte. */
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../src/simulator/replay.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { LOG_START } from '../support/events.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
 import { breadth } from '../support/breadth.ts';

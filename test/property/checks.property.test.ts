@@ -1,9 +1,9 @@
 /** The live checks report a violation at the same event however the run is executed. */
 import { describe, expect, it } from 'vitest';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../src/simulator/replay.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
 import { runWithBrokenDisks } from '../support/broken-disks.ts';
 import { breadth } from '../support/breadth.ts';
 

@@ -3,19 +3,19 @@
  * naive reference (claims/), claims of finality with random continuations, and offered outcomes are replayed.
  */
 import { describe, expect, it } from 'vitest';
-import { chosenEntry } from '../../src/view/model/entries.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { World } from '../../src/engine/cluster/world/world.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { jobOf } from '../../src/explore/plan.ts';
-import { deliverablePackets } from '../../src/explore/search/replay-path.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { createRandom, nextItem, type Random } from '../../src/util/random.ts';
-import { formatRank } from '../../src/kit/votes/rank.ts';
-import { protocols } from '../../src/protocols/kits.ts';
-import { library } from '../../src/scenario/library.ts';
+import { chosenEntry } from '#view/model/entries.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { jobOf } from '#explore/plan.ts';
+import { deliverablePackets } from '#explore/search/replay-path.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { createRandom, nextItem, type Random } from '#util/random.ts';
+import { formatRank } from '#kit/votes/rank.ts';
+import { protocols } from '#protocols/kits.ts';
+import { library } from '#scenario/library.ts';
 import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { answerAt, learnedIn, momentOf, opened, randomFuture } from '../support/futures.ts';

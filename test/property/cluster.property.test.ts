@@ -1,10 +1,10 @@
 /** A run's header and commands determine its events byte for byte, however it is split into time slices. */
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
-import { readEvents, type EventLog } from '../../src/engine/cluster/events/event-log.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { replay } from '../../src/simulator/replay.ts';
-import { createRandom, nextFloat, nextInteger } from '../../src/util/random.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { readEvents, type EventLog } from '#engine/cluster/events/event-log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { createRandom, nextFloat, nextInteger } from '#util/random.ts';
 import { Driver } from '../support/driver.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
 import { breadth } from '../support/breadth.ts';

@@ -1,9 +1,9 @@
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { NO_BALLOT } from '../../src/protocols/paxos-family/ballot.ts';
-import { CodecError, Reader, Writer } from '../../src/util/codec.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { PaxosMessage } from '../../src/protocols/paxos/machine/paxos.ts';
+import { NO_BALLOT } from '#protocols/paxos-family/ballot.ts';
+import { CodecError, Reader, Writer } from '#util/codec.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
 
 const ballots = fc.record({ round: fc.integer({ min: 1, max: 2 ** 40 }), node: fc.integer({ min: 1, max: 15 }) });
 const instances = fc.integer({ min: 1, max: 1_000_000_000 });

@@ -1,11 +1,11 @@
 /** The live check and the packed specification agree on every possible action, in states reached by random walks. */
 import { describe, expect, it } from 'vitest';
-import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
-import { quorumsOf } from '../../src/kit/spec/quorums.ts';
-import type { Specification, PackedState } from '../../src/kit/spec/specification.ts';
-import type { Violation } from '../../src/kit/proofs/checker.ts';
-import type { QuorumSystem } from '../../src/kit/votes/quorum.ts';
-import { createRandom, nextItem } from '../../src/util/random.ts';
+import { specOf, type SpecName } from '#protocols/specifications.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import type { Specification, PackedState } from '#kit/spec/specification.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { createRandom, nextItem } from '#util/random.ts';
 import { multipaxosForm, paxosForm, type LiveForm, type PackedAction, type PackedVote } from '../support/live-forms.ts';
 
 interface ConformanceCase {

@@ -1,8 +1,8 @@
 /** Runs follow the specification under any fault, as long as disks keep synced data. */
 import { describe, expect, it } from 'vitest';
-import { checks } from '../../src/protocols/paxos-family/conformance/actions.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { library } from '../../src/scenario/library.ts';
+import { checks } from '#protocols/paxos-family/conformance/actions.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { library } from '#scenario/library.ts';
 import { eventsOf } from '../support/events.ts';
 import { logRun } from '../support/log-run.ts';
 import { randomRun, type RandomRun } from '../support/random-run.ts';

@@ -1,6 +1,6 @@
 /** Connections deliver in order under any fault, however the run is executed. */
 import { describe, expect, it } from 'vitest';
-import { InlineCluster } from '../../src/simulator/inline.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { connectedRun, orderingViolations, orderedProtocol } from '../support/connected.ts';
 import { eventsOf } from '../support/events.ts';
 import { breadth } from '../support/breadth.ts';

@@ -1,12 +1,12 @@
 /** The deep fuzz plan finds known bugs, raises no false alarms, and its findings replay. */
 import { describe, expect, test } from 'vitest';
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { fuzzJob } from '../../src/explore/fuzz/fuzz-job.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../src/simulator/replay.ts';
-import { mutants, protocolNamed } from '../../src/protocols/kits.ts';
-import { fuzzable } from '../../src/protocols/proofs.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { mutants, protocolNamed } from '#protocols/kits.ts';
+import { fuzzable } from '#protocols/proofs.ts';
 import { breadth, sample, searchSeeds } from '../support/breadth.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { plantedBugs } from '../support/planted-bugs.ts';

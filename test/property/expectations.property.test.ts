@@ -1,8 +1,8 @@
 /** Holds expectations and the terminal's summary against plain references (verdicts/). */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { conditionForms } from '../../src/scenario/conditions.ts';
-import { expectationForms } from '../../src/scenario/expectations.ts';
+import { conditionForms } from '#scenario/conditions.ts';
+import { expectationForms } from '#scenario/expectations.ts';
 import { auditVerdicts, type VerdictAudit } from './verdicts/audit.ts';
 import { references } from './verdicts/conditions.ts';
 import { subjects } from './verdicts/expectations.ts';

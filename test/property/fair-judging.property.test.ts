@@ -3,14 +3,14 @@
  * `synod grade` says about the file. An independent evaluator checks the claim that a goal is out of reach.
  */
 import { expect, it } from 'vitest';
-import { Challenges } from '../../electron/main/teaching/challenges.ts';
-import { CommandError, commandSchema, type Command } from '../../src/engine/cluster/commands/commands.ts';
-import { actorsOf } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/simulator/inline.ts';
-import { challenges } from '../../src/protocols/challenges.ts';
-import { readChallenge } from '../../src/teaching/challenge/library.ts';
-import type { ChallengeHeader } from '../../src/teaching/challenge/setup.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { Challenges } from '#electron/main/teaching/challenges.ts';
+import { CommandError, commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf } from '#engine/cluster/run.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { challenges } from '#protocols/challenges.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
+import type { ChallengeHeader } from '#teaching/challenge/setup.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { InlineBridge } from '../component/harness.ts';
 import { breadth } from '../support/breadth.ts';
 import { challengeNamed, gradeText, Player, plays } from '../support/challenges.ts';

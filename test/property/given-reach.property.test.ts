@@ -1,8 +1,8 @@
 /** The verdict on whether a given state can be reached agrees with brute force, in both directions. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { givenKitOf } from '../../src/engine/cluster/given.ts';
-import { BrokenRule, type GivenServer } from '../../src/kit/given.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import { BrokenRule, type GivenServer } from '#kit/given.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { LONG, sample } from '../support/breadth.ts';
 import {
   multisets,

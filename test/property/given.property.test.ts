@@ -1,14 +1,14 @@
 /** The rules for given states accept every reachable state and none that causes a false alarm. */
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../src/check/linearizability/check.ts';
-import { watchHistory } from '../../src/check/linearizability/history-watch.ts';
-import { checkGiven, givenKitOf, givenProtocols, givenReach } from '../../src/engine/cluster/given.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../src/simulator/replay.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { checkersOf } from '../../src/protocols/proofs.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { watchHistory } from '#check/linearizability/history-watch.ts';
+import { checkGiven, givenKitOf, givenProtocols, givenReach } from '#engine/cluster/given.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { checkersOf } from '#protocols/proofs.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { drawGivenHeader, drawHeader, injectFaults, stateOnDisks } from '../support/given.ts';

@@ -1,14 +1,14 @@
 /** One violation never hides another: not in a new run, and not in the verdicts on a run of a released engine. */
 import { describe, expect, it } from 'vitest';
-import { createRecheck } from '../../src/check/recheck.ts';
-import { EventLog } from '../../src/engine/cluster/events/event-log.ts';
-import { rewriteEvent } from '../../src/engine/cluster/events/rewrite.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { ENGINE_ALL_VIOLATIONS } from '../../src/kit/engine.ts';
-import type { Violation } from '../../src/kit/proofs/checker.ts';
-import { expectedOf, ExpectationJudge } from '../../src/scenario/expect.ts';
-import { readExpectation } from '../../src/scenario/expectations.ts';
+import { createRecheck } from '#check/recheck.ts';
+import { EventLog } from '#engine/cluster/events/event-log.ts';
+import { rewriteEvent } from '#engine/cluster/events/rewrite.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { expectedOf, ExpectationJudge } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations.ts';
 import { eventsOf } from '../support/events.ts';
 import { judgedRuns } from './verdicts/runs.ts';
 

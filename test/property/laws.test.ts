@@ -1,12 +1,12 @@
 /** Laws that every protocol must satisfy. */
 import { describe, expect, it } from 'vitest';
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish } from '../../src/simulator/replay.ts';
-import { CLIENT_FIRST } from '../../src/kit/protocol.ts';
-import { faceOf, kitNamed, kits, mutantsOf } from '../../src/protocols/kits.ts';
-import { checkersOf, fuzzable } from '../../src/protocols/proofs.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#simulator/replay.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { faceOf, kitNamed, kits, mutantsOf } from '#protocols/kits.ts';
+import { checkersOf, fuzzable } from '#protocols/proofs.ts';
 import { withContractChecks, type ContractCoverage } from '../support/contract-checks.ts';
 import { breadth } from '../support/breadth.ts';
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../src/check/linearizability/check.ts';
-import { historyOf, type ClientHistory } from '../../src/check/linearizability/history.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import type { ReadMode } from '../../src/service/operation.ts';
-import { CLIENT_FIRST } from '../../src/kit/protocol.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { historyOf, type ClientHistory } from '#check/linearizability/history.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import type { ReadMode } from '#service/operation.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from '../support/events.ts';
 
 const SECONDS = 8;

@@ -1,14 +1,14 @@
 /** Compares the linearizability checker with brute force on short random histories. */
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { checkHistory, type LinearizabilityVerdict } from '../../src/check/linearizability/check.ts';
-import type { Call, ClientHistory, ModelName } from '../../src/check/linearizability/history.ts';
-import { historyText } from '../../src/check/linearizability/file.ts';
-import { readHistory } from '../../src/check/linearizability/read-file.ts';
-import { tookNoEffect } from '../../src/check/linearizability/model.ts';
-import { modelNames } from '../../src/check/linearizability/history.ts';
-import type { ObservedResult, Operation } from '../../src/service/operation.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { checkHistory, type LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import type { Call, ClientHistory, ModelName } from '#check/linearizability/history.ts';
+import { historyText } from '#check/linearizability/file.ts';
+import { readHistory } from '#check/linearizability/read-file.ts';
+import { tookNoEffect } from '#check/linearizability/model.ts';
+import { modelNames } from '#check/linearizability/history.ts';
+import type { ObservedResult, Operation } from '#service/operation.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { applyToModel, createService, isLinearizableByBruteForce } from '../support/brute-force.ts';
 import { simulatedHistory } from '../support/simulated-history.ts';
 

@@ -8,11 +8,11 @@ import {
   loadDatabase,
   saveDatabase,
   viewDatabase,
-} from '../../src/service/database/database.ts';
-import type { Database } from '../../src/service/database/database.ts';
-import { describeOperation } from '../../src/service/operation.ts';
-import type { Operation } from '../../src/service/operation.ts';
-import type { Json } from '../../src/kit/protocol.ts';
+} from '#service/database/database.ts';
+import type { Database } from '#service/database/database.ts';
+import { describeOperation } from '#service/operation.ts';
+import type { Operation } from '#service/operation.ts';
+import type { Json } from '#kit/protocol.ts';
 
 const key = fc.constantFrom('x', 'y', 'z', 'k1', 'k2', 'k3', 'k4', 'k5', 'k6', 'k7', 'k8', 'k9', 'k10', 'k11', 'k12');
 const value = fc.constantFrom('1', '2', '3');

@@ -1,8 +1,8 @@
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../src/check/linearizability/check.ts';
-import { invariants } from '../../src/protocols/multipaxos/checks/invariants.ts';
-import { protocolOf } from '../../src/protocols/kits.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { invariants } from '#protocols/multipaxos/checks/invariants.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import { ScheduledMultiPaxos } from './multipaxos-world.ts';
 import type { ScheduledClusterSetup } from './multipaxos-world.ts';
 import { schedules } from './multipaxos-settings.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import { checkRun, type CheckedLogRun } from '../support/log-check.ts';
 import { logRun } from '../support/log-run.ts';
 import { randomRun, type RandomRun } from '../support/random-run.ts';

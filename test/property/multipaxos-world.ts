@@ -2,18 +2,18 @@
  * A Multi-Paxos cluster driven by a schedule: each number picks a delivery, loss, duplicate, timer or crash. Any list
  * is valid, so fast-check can shrink it. The checkers see every fact.
  */
-import type { Call } from '../../src/check/linearizability/history.ts';
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import { Reader, Writer } from '../../src/util/codec.ts';
-import type { Operation, OperationResult } from '../../src/service/operation.ts';
-import type { MultiPaxosConfig, MultiPaxosRequest } from '../../src/protocols/multipaxos/machine/config.ts';
-import type { MultiPaxosMessage } from '../../src/protocols/multipaxos/machine/messages.ts';
-import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { MultiPaxosState } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import { checkersOf } from '../../src/protocols/proofs.ts';
-import type { Violation } from '../../src/kit/proofs/checker.ts';
-import { CLIENT_FIRST, isClient, nameOf } from '../../src/kit/protocol.ts';
-import type { Effect, Input, NodeId, ReplicaView, Saved, NodeView } from '../../src/kit/protocol.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { Reader, Writer } from '#util/codec.ts';
+import type { Operation, OperationResult } from '#service/operation.ts';
+import type { MultiPaxosConfig, MultiPaxosRequest } from '#protocols/multipaxos/machine/config.ts';
+import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { MultiPaxosState } from '#protocols/multipaxos/machine/multipaxos.ts';
+import { checkersOf } from '#protocols/proofs.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { CLIENT_FIRST, isClient, nameOf } from '#kit/protocol.ts';
+import type { Effect, Input, NodeId, ReplicaView, Saved, NodeView } from '#kit/protocol.ts';
 
 export interface ScheduledClusterSetup {
   readonly servers: number;

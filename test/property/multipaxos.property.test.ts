@@ -1,6 +1,6 @@
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../src/check/linearizability/check.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
 import { schedules, settings } from './multipaxos-settings.ts';
 import { ScheduledMultiPaxos } from './multipaxos-world.ts';
 import type { ScheduledClusterSetup } from './multipaxos-world.ts';

@@ -2,13 +2,13 @@
  * Runs with node, clock and disk faults produce the same events byte for byte, however they are split into time slices.
  */
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { replay } from '../../src/simulator/replay.ts';
-import { nameOf } from '../../src/kit/protocol.ts';
-import { createRandom, nextFloat, nextInteger, type Random } from '../../src/util/random.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { createRandom, nextFloat, nextInteger, type Random } from '#util/random.ts';
 import { Driver } from '../support/driver.ts';
 import { eventsOf } from '../support/events.ts';
 import { randomNodeCommand } from '../support/node-faults.ts';

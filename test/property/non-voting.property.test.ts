@@ -1,7 +1,7 @@
 /** Tests non-voting members under random faults, with all checks on. The runs are generated here, not by the fuzzer. */
 import { describe, expect, it } from 'vitest';
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { played, runOf } from '../support/scenarios.ts';

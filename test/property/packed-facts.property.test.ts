@@ -1,18 +1,18 @@
 /** The checks' fast paths over packed event bytes agree with ordinary decoding. */
 import { describe, expect, it } from 'vitest';
-import { watchHistory } from '../../src/check/linearizability/history-watch.ts';
-import { historyOf } from '../../src/check/linearizability/history.ts';
-import { SaveJournal } from '../../src/check/save-journal.ts';
-import { Disk } from '../../src/engine/cluster/disk/disk.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { Reader, Writer } from '../../src/util/codec.ts';
-import { numberedKeyIn, skipText } from '../../src/util/packed.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
-import { numberOf } from '../../src/protocols/paxos-family/conformance/state.ts';
-import { recordKindIn, roundIn } from '../../src/protocols/paxos/checks/packed-records.ts';
-import { readRecord, roundRecord, slotRecord } from '../../src/protocols/paxos/machine/state.ts';
+import { watchHistory } from '#check/linearizability/history-watch.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import { SaveJournal } from '#check/save-journal.ts';
+import { Disk } from '#engine/cluster/disk/disk.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { Reader, Writer } from '#util/codec.ts';
+import { numberedKeyIn, skipText } from '#util/packed.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
+import { numberOf } from '#protocols/paxos-family/conformance/state.ts';
+import { recordKindIn, roundIn } from '#protocols/paxos/checks/packed-records.ts';
+import { readRecord, roundRecord, slotRecord } from '#protocols/paxos/machine/state.ts';
 import { packedSave } from '../support/packed-save.ts';
 import { breadth } from '../support/breadth.ts';
 

@@ -1,6 +1,6 @@
 /** Raft's exact analysis, with what it says of the paper, agrees with brute force in both directions. */
 import { expect, it } from 'vitest';
-import { raftExact } from '../../src/protocols/raft/exact/exact.ts';
+import { raftExact } from '#protocols/raft/exact/exact.ts';
 import { LONG, sample } from '../support/breadth.ts';
 import { areMatching, followExample, futureLeaders, type Logs } from '../support/paper-futures.ts';
 import { raftStarter } from '../support/raft-scene.ts';

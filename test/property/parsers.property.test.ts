@@ -1,17 +1,17 @@
 /** On mistyped input, each parser returns a value or throws a readable `Refusal`. */
 import { describe, expect, test } from 'vitest';
-import { parseSecondInstance } from '../../electron/main/launch/second-instance.ts';
-import { readOptions } from '../../electron/main/launch/options.ts';
-import { readHistory } from '../../src/check/linearizability/read-file.ts';
-import { readArguments } from '../../src/cli/arguments.ts';
-import { readJson } from '../../src/engine/cluster/run-file/json.ts';
-import { fileText } from '../../src/host/file-text.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
-import { Refusal } from '../../src/util/refusal.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { conditionForms, readCondition } from '../../src/scenario/conditions.ts';
-import { expectationForms, readExpectation } from '../../src/scenario/expectations.ts';
-import { rate, rateText, share, shareText, timeText, timeUs } from '../../src/scenario/quantity.ts';
+import { parseSecondInstance } from '#electron/main/launch/second-instance.ts';
+import { readOptions } from '#electron/main/launch/options.ts';
+import { readHistory } from '#check/linearizability/read-file.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { readJson } from '#engine/cluster/run-file/json.ts';
+import { fileText } from '#host/file-text.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { Refusal } from '#util/refusal.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { conditionForms, readCondition } from '#scenario/conditions.ts';
+import { expectationForms, readExpectation } from '#scenario/expectations.ts';
+import { rate, rateText, share, shareText, timeText, timeUs } from '#scenario/quantity.ts';
 
 const TEXTS = 3000;
 const pieces = [

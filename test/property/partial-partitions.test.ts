@@ -3,7 +3,7 @@
  * election timeouts and the leader then stays.
  */
 import { describe, expect, it } from 'vitest';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { eligible, playPartition, reachOf, type PartialPartition, type Reach } from '../support/partial-partition.ts';
 
 const MAJORITY = { type: 'majority' } as const;

@@ -2,12 +2,12 @@
  * A Paxos cluster driven by a schedule: each number picks the next action. Any list is valid, so fast-check can shrink
  * it. The checkers see every fact.
  */
-import { checkersOf } from '../../src/protocols/proofs.ts';
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import type { Violation } from '../../src/kit/proofs/checker.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { PaxosConfig, PaxosMessage, PaxosRequest, PaxosState } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { Effect, Input, NodeId, Saved } from '../../src/kit/protocol.ts';
+import { checkersOf } from '#protocols/proofs.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import type { PaxosConfig, PaxosMessage, PaxosRequest, PaxosState } from '#protocols/paxos/machine/paxos.ts';
+import type { Effect, Input, NodeId, Saved } from '#kit/protocol.ts';
 import { setupOf } from '../support/setup.ts';
 
 export interface InjectedBugs {

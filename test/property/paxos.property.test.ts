@@ -1,8 +1,8 @@
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import type { invariants } from '../../src/protocols/paxos/checks/invariants.ts';
-import type { PaxosMessage } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { Effect, Saved } from '../../src/kit/protocol.ts';
+import type { invariants } from '#protocols/paxos/checks/invariants.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
+import type { Effect, Saved } from '#kit/protocol.ts';
 import { ScheduledPaxos } from './paxos-world.ts';
 import type { InjectedBugs } from './paxos-world.ts';
 

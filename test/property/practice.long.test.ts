@@ -1,9 +1,9 @@
 /** What shows only in large practice sets, or in many. */
 import { expect, it } from 'vitest';
-import { finish } from '../../src/simulator/replay.ts';
-import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
-import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
-import { drawSet, QUESTIONS_MAX } from '../../src/teaching/practice/set.ts';
+import { finish } from '#simulator/replay.ts';
+import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
+import { lessonFileOf } from '#teaching/practice/lesson-file.ts';
+import { drawSet, QUESTIONS_MAX } from '#teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
 import { beliefScores } from '../support/students.ts';

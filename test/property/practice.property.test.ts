@@ -1,10 +1,10 @@
 /** Practice sets of many seeds: their answers are right, and their ways play. */
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../src/simulator/replay.ts';
-import { lessonTexts } from '../../src/protocols/lessons.ts';
-import { practiceKits } from '../../src/protocols/practice.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { preparePractice } from '../../src/teaching/practice/prepare.ts';
+import { finish } from '#simulator/replay.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { practiceKits } from '#protocols/practice.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { preparePractice } from '#teaching/practice/prepare.ts';
 import { breadth } from '../support/breadth.ts';
 import { kindOf, solve, writtenQuestions, type WrittenQuestion } from '../support/practice.ts';
 import { beliefScores } from '../support/students.ts';

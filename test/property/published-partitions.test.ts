@@ -3,12 +3,12 @@
  * docs/reference/reality.md explains why.
  */
 import { describe, expect, it } from 'vitest';
-import { rowNamed } from '../../src/experiments/atlas/atlas.ts';
-import type { OutcomeClassName } from '../../src/experiments/atlas/classes.ts';
-import { allGraphs, directedGraphs, graphWith, reaches } from '../../src/experiments/atlas/graphs.ts';
-import { allRows } from '../../src/experiments/atlas/rows.ts';
-import { playTrial, type AtlasTrial, type AtlasTrialResult } from '../../src/experiments/atlas/trial.ts';
-import { startInline } from '../../src/experiments/atlas/inline-host.ts';
+import { rowNamed } from '#experiments/atlas/atlas.ts';
+import type { OutcomeClassName } from '#experiments/atlas/classes.ts';
+import { allGraphs, directedGraphs, graphWith, reaches } from '#experiments/atlas/graphs.ts';
+import { allRows } from '#experiments/atlas/rows.ts';
+import { playTrial, type AtlasTrial, type AtlasTrialResult } from '#experiments/atlas/trial.ts';
+import { startInline } from '#experiments/atlas/inline-host.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 

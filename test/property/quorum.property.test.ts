@@ -12,8 +12,8 @@ import {
   minimalQuorums,
   missingFor,
   smallestQuorum,
-} from '../../src/kit/votes/quorum.ts';
-import type { Phase, QuorumSystem } from '../../src/kit/votes/quorum.ts';
+} from '#kit/votes/quorum.ts';
+import type { Phase, QuorumSystem } from '#kit/votes/quorum.ts';
 import { ScheduledPaxos } from './paxos-world.ts';
 
 type Nodes = readonly number[];

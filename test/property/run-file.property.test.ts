@@ -1,19 +1,19 @@
 /** Fuzzes the run file parser: every input is either accepted or refused with a readable message. */
 import * as fc from '../support/properties.ts';
 import { describe, expect, test } from 'vitest';
-import type { JournalEntry } from '../../src/engine/cluster/commands/commands.ts';
-import { RunFileError } from '../../src/engine/cluster/run-file/error.ts';
-import { singleBranchTree } from '../../src/engine/cluster/run-file/branches.ts';
-import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { RunFileError } from '#engine/cluster/run-file/error.ts';
+import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
+import { sessionText } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
 import {
   isRunFile,
   parseRunFile,
   runFileText,
   type OpenedRunFile,
   type RunFile,
-} from '../../src/engine/cluster/run-file/run-file.ts';
-import { createRandom } from '../../src/util/random.ts';
+} from '#engine/cluster/run-file/run-file.ts';
+import { createRandom } from '#util/random.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
 import { scriptedRunFile, shortRunFile, shortRunText } from '../support/run-files.ts';
 import { breadth } from '../support/breadth.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
-import type { NodeId } from '../../src/kit/protocol.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { RestartDisk } from '../../src/engine/cluster/events/events.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RestartDisk } from '#engine/cluster/events/events.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import { eventsOf } from '../support/events.ts';
 import { randomRun } from '../support/random-run.ts';
 import { breadth, LONG, searchSeeds } from '../support/breadth.ts';

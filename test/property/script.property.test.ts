@@ -2,16 +2,16 @@
  * A scripted run continues byte for byte from a checkpoint, a moment in its replayer, a run file or an autosave journal.
  */
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
-import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts';
-import { parseRunFile, runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
-import type { RunPlace, Run } from '../../src/engine/cluster/run.ts';
-import { Replayer } from '../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../src/simulator/replay.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
-import { protocolOf } from '../../src/protocols/kits.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { sessionText } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import { scriptedRun, advanceRandomly } from '../support/scripted-run.ts';
 import { wildCommand } from '../support/wild-run.ts';
 import { breadth } from '../support/breadth.ts';

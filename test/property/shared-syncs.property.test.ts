@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createSaves, savedBy } from '../../src/engine/cluster/scheduler/saves.ts';
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { finish } from '../../src/simulator/replay.ts';
+import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#simulator/replay.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { ALL_SLOW, drawSharedSyncs, slowDisk, writersRun } from '../support/shared-syncs.ts';

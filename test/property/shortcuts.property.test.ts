@@ -1,13 +1,13 @@
 /** The checkers' fast path (shortcut) must not change the violations, their events or the final facts. */
 import { describe, expect, it } from 'vitest';
-import { createMonitor } from '../../src/check/monitor.ts';
-import type { Monitor } from '../../src/engine/cluster/scheduler/monitor.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import type { AnyShortcut } from '../../src/kit/proofs/checker.ts';
-import { mutantsOf, protocolOf } from '../../src/protocols/kits.ts';
-import { shortcutOf } from '../../src/protocols/proofs.ts';
+import { createMonitor } from '#check/monitor.ts';
+import type { Monitor } from '#engine/cluster/scheduler/monitor.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { AnyShortcut } from '#kit/proofs/checker.ts';
+import { mutantsOf, protocolOf } from '#protocols/kits.ts';
+import { shortcutOf } from '#protocols/proofs.ts';
 import { runWithBrokenDisks } from '../support/broken-disks.ts';
 
 const RUNS = 40;

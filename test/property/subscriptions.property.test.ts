@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import type { AnyChecker } from '../../src/kit/proofs/checker.ts';
-import { Reader } from '../../src/util/codec.ts';
-import { recordedEffects } from '../../src/kit/effects.ts';
-import type { AnyProtocol, Effect } from '../../src/kit/protocol.ts';
-import { protocols } from '../../src/protocols/kits.ts';
-import { checkersOf } from '../../src/protocols/proofs.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { AnyChecker } from '#kit/proofs/checker.ts';
+import { Reader } from '#util/codec.ts';
+import { recordedEffects } from '#kit/effects.ts';
+import type { AnyProtocol, Effect } from '#kit/protocol.ts';
+import { protocols } from '#protocols/kits.ts';
+import { checkersOf } from '#protocols/proofs.ts';
 
 const RUNS = 25;
 /** Virtual µs per run. */

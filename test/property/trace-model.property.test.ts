@@ -1,9 +1,9 @@
 /** Random traces give the same promises, votes, choices and refusals as a model of the paper that shares no code. */
 import { expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/command-error.ts';
-import { chosenValues } from '../../src/engine/cluster/world/credits.ts';
-import { formatRank } from '../../src/kit/votes/rank.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, shuffled } from '../../src/util/random.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import { formatRank } from '#kit/votes/rank.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { breadth } from '../support/breadth.ts';
 import { ballotText, PaperTrace } from '../support/paper-trace.ts';
 import { Played } from '../support/trace.ts';

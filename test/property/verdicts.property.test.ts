@@ -1,6 +1,6 @@
 /** Checks the verdicts of lessons and challenges against an independent evaluator. */
 import { expect, it } from 'vitest';
-import { lessonTexts } from '../../src/protocols/lessons.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
 import { breadth } from '../support/breadth.ts';
 import { challengeNamed, gradeText, Player, plays } from '../support/challenges.ts';
 import { eventsOf } from '../support/events.ts';

@@ -3,15 +3,15 @@
  * that it restarts with.
  */
 import { describe, expect, it } from 'vitest';
-import { EventDisks } from '../../src/check/event-disks.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { durableRecordsOf } from '../../src/engine/cluster/world/node-disk.ts';
-import { slotReaderOf } from '../../src/engine/cluster/world/votes.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { applyEvent, createWorld, forkWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import type { Saved } from '../../src/kit/protocol.ts';
-import { mutantsOf, protocolNamed } from '../../src/protocols/kits.ts';
+import { EventDisks } from '#check/event-disks.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { durableRecordsOf } from '#engine/cluster/world/node-disk.ts';
+import { slotReaderOf } from '#engine/cluster/world/votes.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { Saved } from '#kit/protocol.ts';
+import { mutantsOf, protocolNamed } from '#protocols/kits.ts';
 import { runWithBrokenDisks, type BrokenRun } from '../support/broken-disks.ts';
 import { eventsOf } from '../support/events.ts';
 import { packedSave } from '../support/packed-save.ts';

@@ -1,4 +1,4 @@
-import { build, CLI_TARGETS } from '../../build/build.mjs';
+import { build, CLI_TARGETS } from '#build/build.mjs';
 
 export default async function setup(): Promise<void> {
   await build([...CLI_TARGETS, 'library']);

@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
 import { inProcess } from './in-process.ts';
 import { filesEnding, FILES, interruptedSynod, jsonLines, LIBRARY, synod } from './released.ts';

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
-import { readArguments } from '../../src/cli/arguments.ts';
-import { replay } from '../../src/cli/replay/replay.ts';
-import { run } from '../../src/cli/run/run.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { replay } from '#cli/replay/replay.ts';
+import { run } from '#cli/run/run.ts';
 import type { CliResult } from './released.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

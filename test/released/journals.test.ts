@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { replayTo } from '../../src/simulator/replay.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
 import { ENGINE_4, ENGINE_5, ENGINE_6, FILES, readJson } from './released.ts';
 
 interface ExpectedJournal {

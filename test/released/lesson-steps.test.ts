@@ -1,7 +1,7 @@
 /** Released versions saved a learner's place as a step number, so the steps of released lessons must keep theirs. */
 import { expect, it } from 'vitest';
-import { lessonTexts } from '../../src/protocols/lessons.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { parseScenario } from '#scenario/parse.ts';
 
 /** Each step's kind or, for an action, its first command. If a step has to move, migrate the saved progress first. */
 const released = {

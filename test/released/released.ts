@@ -1,7 +1,7 @@
 import { execFile, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 
 export const FILES = join(root, 'test', 'released', 'files');
 export const ENGINE_4 = join(root, 'test', 'released', 'engine-4');

@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { readOptions as readStart } from '../../build/options.mjs';
-import { readOptions as readWindow } from '../../electron/main/launch/options.ts';
-import { app, windowArguments } from '../../src/cli/app/app.ts';
-import { appCommand } from '../../src/cli/app/options.ts';
-import { compareCommand } from '../../src/cli/compare/options.ts';
-import { readInput } from '../../src/cli/files.ts';
-import { gradeCommand } from '../../src/cli/grade/options.ts';
-import { runCommand } from '../../src/cli/run/options.ts';
-import { sweepCommand } from '../../src/cli/sweep/options.ts';
-import { fileOrStory } from '../../src/launch/file-or-story.ts';
-import { storyText } from '../../src/launch/stories.ts';
+import { readOptions as readStart } from '#build/options.mjs';
+import { readOptions as readWindow } from '#electron/main/launch/options.ts';
+import { app, windowArguments } from '#cli/app/app.ts';
+import { appCommand } from '#cli/app/options.ts';
+import { compareCommand } from '#cli/compare/options.ts';
+import { readInput } from '#cli/files.ts';
+import { gradeCommand } from '#cli/grade/options.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { sweepCommand } from '#cli/sweep/options.ts';
+import { fileOrStory } from '#launch/file-or-story.ts';
+import { storyText } from '#launch/stories.ts';
 import { ENGINE_5, FILES, synod } from './released.ts';
 
 const paths = readFileSync(join(ENGINE_5, 'source-paths.txt'), 'utf8').trim().split(/\r?\n/);

@@ -1,7 +1,7 @@
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { randomRun } from './random-run.ts';
 
 export interface BrokenRun {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { build as bundle } from 'vite';
-import { build, CLI_TARGETS } from '../../build/build.mjs';
-import { root } from '../../build/setup/paths.mjs';
-import { nodeBundle } from '../../build/vite.node.mjs';
+import { build, CLI_TARGETS } from '#build/build.mjs';
+import { root } from '#build/setup/paths.mjs';
+import { nodeBundle } from '#build/vite.node.mjs';
 import { testEntries, testEntry } from './workers.ts';
 
 export default async function setup(): Promise<void> {

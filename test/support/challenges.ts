@@ -1,13 +1,13 @@
-import { gradeRun } from '../../src/teaching/challenge/grade.ts';
-import type { Grade } from '../../src/teaching/challenge/verdict.ts';
-import { readChallenge } from '../../src/teaching/challenge/library.ts';
-import type { ChallengeHeader, ChallengeSetup } from '../../src/teaching/challenge/setup.ts';
-import { commandSchema } from '../../src/engine/cluster/commands/commands.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { parseRunFile, runFileText, type RunFile } from '../../src/engine/cluster/run-file/run-file.ts';
-import { actorsOf, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { challenges } from '../../src/protocols/challenges.ts';
+import { gradeRun } from '#teaching/challenge/grade.ts';
+import type { Grade } from '#teaching/challenge/verdict.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
+import type { ChallengeHeader, ChallengeSetup } from '#teaching/challenge/setup.ts';
+import { commandSchema } from '#engine/cluster/commands/commands.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { parseRunFile, runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { challenges } from '#protocols/challenges.ts';
 
 export function challengeNamed(name: string): ChallengeHeader {
   return readChallenge(challenges[name]!, name).header;

@@ -1,10 +1,10 @@
 /** Runs with ordered connections, and a check that each connection delivers in order without gaps, or breaks. */
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { isClient, type AnyProtocol, type NodeId } from '../../src/kit/protocol.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 /** Raft over ordered connections. Any protocol with much traffic would do; Raft simply ignores broken connections. */
 export const orderedProtocol: AnyProtocol = { ...protocolNamed('raft'), channels: 'ordered' };

@@ -2,13 +2,13 @@
  * Measures a decision's cost in server messages and message delays, on a lossless network with constant latency.
  * Heartbeats and client messages are excluded.
  */
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { isStep } from '../../src/engine/cluster/events/events.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { CLIENT_FIRST, isClient, type NodeId } from '../../src/kit/protocol.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { isStep } from '#engine/cluster/events/events.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from './events.ts';
 
 export interface Cost {

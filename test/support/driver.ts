@@ -2,16 +2,16 @@
  * Drives a scheduler one time slice after another, like the router but synchronously, so that a seed gives one run.
  * Commands can arrive between slices, and a node can die during its batch.
  */
-import { createMonitor } from '../../src/check/monitor.ts';
-import { protocolOf } from '../../src/protocols/kits.ts';
-import type { AnyProtocol, NodeId } from '../../src/kit/protocol.ts';
-import type { NodeOutput } from '../../src/engine/cluster/scheduler/batch.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { Run, RunHeader } from '../../src/engine/cluster/run.ts';
-import { Scheduler } from '../../src/engine/cluster/scheduler/scheduler.ts';
-import { NodeRunner } from '../../src/simulator/runner/runner.ts';
-import type { RunnerData } from '../../src/simulator/runner/data.ts';
-import { Disk, type DiskData } from '../../src/engine/cluster/disk/disk.ts';
+import { createMonitor } from '#check/monitor.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { NodeRunner } from '#simulator/runner/runner.ts';
+import type { RunnerData } from '#simulator/runner/data.ts';
+import { Disk, type DiskData } from '#engine/cluster/disk/disk.ts';
 
 export interface NodesData {
   readonly runners: readonly (readonly [NodeId, RunnerData])[];

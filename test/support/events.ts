@@ -1,8 +1,8 @@
-import { EventLog, readEvents, type LogMark } from '../../src/engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { defaultNetwork } from '../../src/engine/network/settings.ts';
-import { Writer } from '../../src/util/codec.ts';
-import { valueSorts } from '../../src/kit/protocol.ts';
+import { EventLog, readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { defaultNetwork } from '#engine/network/settings.ts';
+import { Writer } from '#util/codec.ts';
+import { valueSorts } from '#kit/protocol.ts';
 
 export const LOG_START: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
 

@@ -1,12 +1,12 @@
 /** Holds the exact analysis against what runs really do, and against the exhaustive search. */
-import { witnessOf } from '../../src/explore/can-change.ts';
-import { exactOutcomes, isSameOutcome, type ExactOutcome } from '../../src/explore/exact/analysis.ts';
-import { messagesOf } from '../../src/explore/exact/cluster-states.ts';
-import type { RunMoment } from '../../src/explore/moment.ts';
-import { searchOutcomes } from '../../src/explore/outlook.ts';
-import { deliverablePackets } from '../../src/explore/search/replay-path.ts';
-import { textOf } from '../../src/service/command.ts';
-import { Refusal } from '../../src/util/refusal.ts';
+import { witnessOf } from '#explore/can-change.ts';
+import { exactOutcomes, isSameOutcome, type ExactOutcome } from '#explore/exact/analysis.ts';
+import { messagesOf } from '#explore/exact/cluster-states.ts';
+import type { RunMoment } from '#explore/moment.ts';
+import { searchOutcomes } from '#explore/outlook.ts';
+import { deliverablePackets } from '#explore/search/replay-path.ts';
+import { textOf } from '#service/command.ts';
+import { Refusal } from '#util/refusal.ts';
 import { answerAt, opened } from './futures.ts';
 import { handRun, openSlots, prefixOf } from './hand-run.ts';
 import { runJobInline } from './jobs.ts';

@@ -1,5 +1,5 @@
-import type { ExploreRequest } from '../../src/explore/job.ts';
-import { Exploration } from '../../src/explore/search/explore-job.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { Exploration } from '#explore/search/explore-job.ts';
 
 export function explored(request: ExploreRequest): Exploration {
   const exploration = new Exploration(request);

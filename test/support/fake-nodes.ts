@@ -4,12 +4,12 @@
  */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { onTestFinished } from 'vitest';
-import type { Playback } from '../../src/engine/cluster/events/frames.ts';
-import type { AnyProtocol, NodeId } from '../../src/kit/protocol.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { NodeRunner } from '../../src/simulator/runner/runner.ts';
-import type { FromNode, FromRouter, RouterRequest, RunStatus, ToNode } from '../../src/host/thread/messages.ts';
-import { RouterServer } from '../../src/host/thread/router-server.ts';
+import type { Playback } from '#engine/cluster/events/frames.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { NodeRunner } from '#simulator/runner/runner.ts';
+import type { FromNode, FromRouter, RouterRequest, RunStatus, ToNode } from '#host/thread/messages.ts';
+import { RouterServer } from '#host/thread/router-server.ts';
 import { puppet } from './puppet.ts';
 
 export interface FakeNode {

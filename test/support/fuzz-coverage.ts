@@ -4,17 +4,17 @@
  */
 import { parse } from 'yaml';
 import * as z from 'zod';
-import { commandSchema, isHostWritten, type Command } from '../../src/engine/cluster/commands/commands.ts';
-import { foundersOf } from '../../src/engine/cluster/deployment.ts';
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { FaultField } from '../../src/engine/network/faults/fault.ts';
-import { faults } from '../../src/engine/network/faults/registry.ts';
-import type { Setting } from '../../src/kit/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { fuzzable } from '../../src/protocols/proofs.ts';
-import { scenarioSchema } from '../../src/scenario/schema.ts';
-import { toScenario } from '../../src/scenario/to-scenario.ts';
-import { sameJson } from '../../src/util/json.ts';
+import { commandSchema, isHostWritten, type Command } from '#engine/cluster/commands/commands.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { FaultField } from '#engine/network/faults/fault.ts';
+import { faults } from '#engine/network/faults/registry.ts';
+import type { Setting } from '#kit/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { fuzzable } from '#protocols/proofs.ts';
+import { scenarioSchema } from '#scenario/schema.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
+import { sameJson } from '#util/json.ts';
 
 type Plain = { readonly [field: string]: unknown };
 

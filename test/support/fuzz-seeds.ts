@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { executing } from '../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../src/simulator/replay.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { finish } from '#simulator/replay.ts';
 
 type ReleasedPlan = 'basic' | 'deep';
 

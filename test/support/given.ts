@@ -1,12 +1,12 @@
-import { CommandError, type Command } from '../../src/engine/cluster/commands/commands.ts';
-import { foundersOf } from '../../src/engine/cluster/deployment.ts';
-import { givenKitOf } from '../../src/engine/cluster/given.ts';
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/simulator/inline.ts';
-import { BrokenRule, type GivenServer, type GivenState } from '../../src/kit/given.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { nextFloat, nextInteger, nextItem, nextUint32, type Random } from '../../src/util/random.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { BrokenRule, type GivenServer, type GivenState } from '#kit/given.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { nextFloat, nextInteger, nextItem, nextUint32, type Random } from '#util/random.ts';
 
 const network = completeNetwork({ latency: { distribution: 'uniform', min: 1000, max: 60_000 } });
 

@@ -1,7 +1,7 @@
 /** Writes a fixture of test/go into a folder that is laid out like one year's lab. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 
 export const labYears = [2020, 2021, 2022, 2023, 2025] as const;
 export type LabYear = (typeof labYears)[number];

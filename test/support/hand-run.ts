@@ -2,12 +2,12 @@
  * Random runs in which every packet and timer is handled by hand. They are full of half-finished elections, stale
  * packets and conflicting votes, which timed runs rarely stop at.
  */
-import { CommandError, type Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { RunPrefix } from '../../src/explore/job.ts';
-import { RunMoment } from '../../src/explore/moment.ts';
-import { deliverablePackets } from '../../src/explore/search/replay-path.ts';
-import { isClient } from '../../src/kit/protocol.ts';
-import { createRandom, nextFloat, nextItem } from '../../src/util/random.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import type { RunPrefix } from '#explore/job.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { deliverablePackets } from '#explore/search/replay-path.ts';
+import { isClient } from '#kit/protocol.ts';
+import { createRandom, nextFloat, nextItem } from '#util/random.ts';
 import { runOf } from './scenarios.ts';
 
 const NEVER = '50 min';

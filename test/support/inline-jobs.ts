@@ -1,6 +1,6 @@
-import { runPiece } from '../../src/workers/pieces.ts';
-import type { RunList } from '../../electron/main/run-list.ts';
-import { finish } from '../../src/simulator/replay.ts';
+import { runPiece } from '#workers/pieces.ts';
+import type { RunList } from '#electron/main/run-list.ts';
+import { finish } from '#simulator/replay.ts';
 
 export const runInline: RunList = async (plan, onNews, signal) => {
   for (let piece = plan.next(); piece !== null; piece = plan.next()) {

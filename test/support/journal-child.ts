@@ -5,14 +5,14 @@
 import { writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CommandError } from '../../src/engine/cluster/commands/command-error.ts';
-import type { JournalEntry } from '../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { ThreadCluster } from '../../src/host/thread/thread-cluster.ts';
-import { SessionJournal } from '../../src/host/session-journal.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { SessionJournal } from '#host/session-journal.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { randomLogHeader } from './random-log.ts';
 import { randomCommand } from './random-run.ts';
 

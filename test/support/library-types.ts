@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { writeDeclarations } from '../../build/declarations.mjs';
+import { writeDeclarations } from '#build/declarations.mjs';
 
 /** Compiles TypeScript beside the library's published declarations, and returns the errors. */
 export function typeErrors(source: string): string[] {

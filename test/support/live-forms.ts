@@ -2,20 +2,20 @@
  * Translates actions of a packed specification into messages and saves, to cross-check the search against the live
  * checker. Acceptor a1 is n1; ballot b is round b + 1 of a server that is not an acceptor.
  */
-import { multipaxosConformance } from '../../src/protocols/multipaxos/checks/conformance.ts';
-import { paxosConformance } from '../../src/protocols/paxos/checks/conformance.ts';
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import type { AnyChecker } from '../../src/kit/proofs/checker.ts';
-import type { LogCommand } from '../../src/service/command.ts';
-import type { MultiPaxosMessage } from '../../src/protocols/multipaxos/machine/messages.ts';
-import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import { ballotRecord, logRecord } from '../../src/protocols/multipaxos/machine/records.ts';
-import type { PaxosMessage } from '../../src/protocols/paxos/machine/messages.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import { slotRecord } from '../../src/protocols/paxos/machine/state.ts';
-import { NO_BALLOT, type Ballot } from '../../src/protocols/paxos-family/ballot.ts';
-import type { Saved } from '../../src/kit/protocol.ts';
-import type { QuorumSystem } from '../../src/kit/votes/quorum.ts';
+import { multipaxosConformance } from '#protocols/multipaxos/checks/conformance.ts';
+import { paxosConformance } from '#protocols/paxos/checks/conformance.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { AnyChecker } from '#kit/proofs/checker.ts';
+import type { LogCommand } from '#service/command.ts';
+import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import { ballotRecord, logRecord } from '#protocols/multipaxos/machine/records.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/messages.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import { slotRecord } from '#protocols/paxos/machine/state.ts';
+import { NO_BALLOT, type Ballot } from '#protocols/paxos-family/ballot.ts';
+import type { Saved } from '#kit/protocol.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
 
 /** Ballot and value count from 0. */
 export interface PackedVote {

@@ -1,7 +1,7 @@
-import { checkHistory } from '../../src/check/linearizability/check.ts';
-import { historyOf } from '../../src/check/linearizability/history.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { eventsOf } from './events.ts';
 import type { RandomRun } from './random-run.ts';
 

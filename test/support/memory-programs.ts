@@ -1,10 +1,10 @@
 /** Programs that run in the test's own thread, for clusters that need no real process. */
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import { programHeader } from '../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import type { ProcessOutput, Programs } from '../../src/kit/programs.ts';
-import type { ProgramMode } from '../../src/protocols/program/config.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { ProcessOutput, Programs } from '#kit/programs.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
 
 export interface Line {
   readonly src: string;

@@ -1,17 +1,13 @@
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import type { Ballot } from '../../src/protocols/paxos-family/ballot.ts';
-import type { LogCommand } from '../../src/service/command.ts';
-import type { SlotItem } from '../../src/protocols/multipaxos/machine/messages.ts';
-import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type {
-  MultiPaxosConfig,
-  MultiPaxosMessage,
-  MultiPaxosState,
-} from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { PaxosReplica, PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
-import type { Operation, ReadMode } from '../../src/service/operation.ts';
-import { CLIENT_FIRST } from '../../src/kit/protocol.ts';
-import type { Effect, NodeId, Saved } from '../../src/kit/protocol.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { Ballot } from '#protocols/paxos-family/ballot.ts';
+import type { LogCommand } from '#service/command.ts';
+import type { SlotItem } from '#protocols/multipaxos/machine/messages.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { MultiPaxosConfig, MultiPaxosMessage, MultiPaxosState } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';
+import type { Operation, ReadMode } from '#service/operation.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import type { Effect, NodeId, Saved } from '#kit/protocol.ts';
 
 export type Effects = Effect<MultiPaxosMessage>[];
 

@@ -1,8 +1,8 @@
-import { executing, type ExecutedRun } from '../../src/explore/fuzz/execute.ts';
-import type { FailingRun } from '../../src/explore/fuzz/finding.ts';
-import { drawFuzzRun, type FuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '../../src/explore/job.ts';
-import type { Mutant } from '../../src/kit/mutants/mutant.ts';
+import { executing, type ExecutedRun } from '#explore/fuzz/execute.ts';
+import type { FailingRun } from '#explore/fuzz/finding.ts';
+import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 
 /** Each mutant is fuzzed from this many start seeds, spaced so that no two hunts share a run. */
 export const HUNTS = 20;

@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { LINEARIZABILITY } from '../../src/check/linearizability/check.ts';
-import { LIVENESS } from '../../src/explore/fuzz/checks.ts';
-import { mutantsOf } from '../../src/protocols/kits.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import { LIVENESS } from '#explore/fuzz/checks.ts';
+import { mutantsOf } from '#protocols/kits.ts';
 import { hunt, NEED_DEFAULT_PLAN } from './mutant-hunt.ts';
 import { breadth } from '../support/breadth.ts';
 

@@ -2,11 +2,11 @@
  * A naive exhaustive search that clones states and keeps a set of JSON. It shares no code with src/explore/search,
  * whose counts must match.
  */
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import type { PaxosConfig } from '../../src/protocols/paxos/machine/config.ts';
-import { paxos, type PaxosMessage, type PaxosState } from '../../src/protocols/paxos/machine/paxos.ts';
-import type { Input, Json, NodeId, Saved } from '../../src/kit/protocol.ts';
-import { createRandom } from '../../src/util/random.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
+import { paxos, type PaxosMessage, type PaxosState } from '#protocols/paxos/machine/paxos.ts';
+import type { Input, Json, NodeId, Saved } from '#kit/protocol.ts';
+import { createRandom } from '#util/random.ts';
 
 export interface NaiveScope {
   readonly nodes: readonly NodeId[];

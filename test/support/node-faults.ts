@@ -1,9 +1,9 @@
-import { crashPoints, restartDisks } from '../../src/engine/cluster/events/events.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { hasMembership } from '../../src/explore/fuzz/draw-log.ts';
-import { randomFault, randomFire, randomNode } from '../../src/explore/fuzz/draw-node.ts';
-import { nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { crashPoints, restartDisks } from '#engine/cluster/events/events.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { hasMembership } from '#explore/fuzz/draw-log.ts';
+import { randomFault, randomFire, randomNode } from '#explore/fuzz/draw-node.ts';
+import { nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomLogCommand } from './random-log.ts';
 
 export function randomNodeCommand(random: Random, header: RunHeader): Command {

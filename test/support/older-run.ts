@@ -1,7 +1,7 @@
 /** Builds run headers of an older engine, without the settings and faults that came later. */
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { completeNetwork, defaultNetwork } from '../../src/engine/network/settings.ts';
-import type { AnyProtocol } from '../../src/kit/protocol.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { completeNetwork, defaultNetwork } from '#engine/network/settings.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 
 export function headerOfEngine(
   engine: number,

@@ -1,5 +1,5 @@
-import { Writer } from '../../src/util/codec.ts';
-import type { Saved } from '../../src/kit/protocol.ts';
+import { Writer } from '#util/codec.ts';
+import type { Saved } from '#kit/protocol.ts';
 
 export function packedSave(records: readonly Saved[]): [bytes: Uint8Array, from: number, to: number] {
   const writer = new Writer();

@@ -1,5 +1,5 @@
 /** Realistic bugs that only a rare schedule exposes. Each wraps the step function of a correct protocol. */
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const raft = protocolNamed('raft');
 const multipaxos = protocolNamed('multipaxos');

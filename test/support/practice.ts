@@ -4,10 +4,10 @@
  * given-reach.property.test.ts compares with brute force.
  */
 import { parse } from 'yaml';
-import { reachOfAny } from '../../src/kit/given.ts';
-import { paxosGiven } from '../../src/protocols/paxos/given/given.ts';
-import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
-import { raftGiven } from '../../src/protocols/raft/given/given.ts';
+import { reachOfAny } from '#kit/given.ts';
+import { paxosGiven } from '#protocols/paxos/given/given.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import { raftGiven } from '#protocols/raft/given/given.ts';
 import { chanceOf, questionsOf, scoreBlindRules, type Question } from './blind-rules.ts';
 
 export interface WrittenQuestion {

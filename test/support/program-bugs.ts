@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
-import type { ProcessOutput, Programs } from '../../src/kit/programs.ts';
+import type { ProcessOutput, Programs } from '#kit/programs.ts';
 
 export type Edit = readonly [before: string, after: string];
 

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { serveJobs } from '../../src/host/jobs/serve-jobs.ts';
+import { serveJobs } from '#host/jobs/serve-jobs.ts';
 
 /** Echoes a piece of work. The piece `forever` then never ends, `throws` fails, and `dies` exits the thread. */
 function* jobOf(piece: string): Generator<{ readonly type: 'said'; readonly text: string }, string> {

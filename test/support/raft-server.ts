@@ -1,15 +1,15 @@
 /** Raft servers that a test steps by hand: a single server, or a cluster that checks every invariant. */
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
-import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '../../src/kit/protocol.ts';
-import { raftInvariants } from '../../src/protocols/raft/checks/invariants.ts';
-import type { RaftConfig, RaftRequest } from '../../src/protocols/raft/machine/config.ts';
-import { termAt } from '../../src/protocols/raft/machine/log.ts';
-import type { Entry, RaftMessage } from '../../src/protocols/raft/machine/messages.ts';
-import { raft } from '../../src/protocols/raft/machine/raft.ts';
-import type { ServerState } from '../../src/protocols/raft/machine/state.ts';
-import type { RaftReplica } from '../../src/protocols/raft/machine/view.ts';
-import { NO_OP, type LogCommand } from '../../src/service/command.ts';
-import type { Operation, ReadMode } from '../../src/service/operation.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '#kit/protocol.ts';
+import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
+import type { RaftConfig, RaftRequest } from '#protocols/raft/machine/config.ts';
+import { termAt } from '#protocols/raft/machine/log.ts';
+import type { Entry, RaftMessage } from '#protocols/raft/machine/messages.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
+import type { ServerState } from '#protocols/raft/machine/state.ts';
+import type { RaftReplica } from '#protocols/raft/machine/view.ts';
+import { NO_OP, type LogCommand } from '#service/command.ts';
+import type { Operation, ReadMode } from '#service/operation.ts';
 
 export type Effects = Effect<RaftMessage>[];
 type RaftInput = Input<RaftMessage, RaftRequest>;

@@ -1,8 +1,8 @@
-import type { Pattern } from '../../src/engine/cluster/script/patterns.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import type { ConditionalCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { ConditionalCommand } from '#engine/cluster/script/scripted.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomCommand } from './random-run.ts';
 
 /** Returns random conditional commands. Most of their conditions are met within a few seconds. */

@@ -1,11 +1,11 @@
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { actorsOf, createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { NetworkSettings } from '../../src/engine/network/settings.ts';
-import { randomChange, randomGroups, randomServer } from '../../src/explore/fuzz/draw-log.ts';
-import { randomOperation } from '../../src/service/draw.ts';
-import { readModes } from '../../src/service/operation.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf, createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { randomChange, randomGroups, randomServer } from '#explore/fuzz/draw-log.ts';
+import { randomOperation } from '#service/draw.ts';
+import { readModes } from '#service/operation.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 export function randomLogHeader(seed: number, network: NetworkSettings): RunHeader {
   const random = createRandom(seed, 0x106);

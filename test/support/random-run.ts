@@ -1,9 +1,9 @@
 /** Seeded random runs: a header and a script that uses every fault of the engine. */
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { restartDisks, crashPoints } from '../../src/engine/cluster/events/events.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { hasMembership, randomActor, randomServer } from '../../src/explore/fuzz/draw-log.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { restartDisks, crashPoints } from '#engine/cluster/events/events.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { hasMembership, randomActor, randomServer } from '#explore/fuzz/draw-log.ts';
 import {
   randomCut,
   randomPacketAction,
@@ -12,10 +12,10 @@ import {
   randomMend,
   randomNetwork,
   randomPattern,
-} from '../../src/explore/fuzz/draw-network.ts';
-import { randomFault, randomFire } from '../../src/explore/fuzz/draw-node.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+} from '#explore/fuzz/draw-network.ts';
+import { randomFault, randomFire } from '#explore/fuzz/draw-node.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomLogCommand, randomLogConfig, randomLogHeader } from './random-log.ts';
 
 export interface RandomRun {

@@ -1,8 +1,8 @@
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { runFileText, type RunFile } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { completeNetwork } from '../../src/engine/network/settings.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
 import { scriptedRun } from './scripted-run.ts';
 
 /**

@@ -6,14 +6,14 @@ import {
   INPUT_REQUEST,
   INPUT_START,
   writeHead,
-} from '../../src/engine/cluster/scheduler/batch.ts';
-import { checksumOf, writeChecksum } from '../../src/engine/cluster/scheduler/checksum.ts';
-import type { CrashPoint } from '../../src/engine/cluster/events/events.ts';
-import { recordedEffects } from '../../src/kit/effects.ts';
-import { NodeRunner } from '../../src/simulator/runner/runner.ts';
-import { healthyConditions } from '../../src/engine/network/faults/conditions.ts';
-import type { NodeConditions } from '../../src/engine/network/faults/fault.ts';
-import { Writer } from '../../src/util/codec.ts';
+} from '#engine/cluster/scheduler/batch.ts';
+import { checksumOf, writeChecksum } from '#engine/cluster/scheduler/checksum.ts';
+import type { CrashPoint } from '#engine/cluster/events/events.ts';
+import { recordedEffects } from '#kit/effects.ts';
+import { NodeRunner } from '#simulator/runner/runner.ts';
+import { healthyConditions } from '#engine/network/faults/conditions.ts';
+import type { NodeConditions } from '#engine/network/faults/fault.ts';
+import { Writer } from '#util/codec.ts';
 import { puppet, puppetScript, type Action } from './puppet.ts';
 import { setupOf } from './setup.ts';
 

@@ -1,6 +1,6 @@
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/simulator/inline.ts';
-import { createRandom, nextInteger, type Random } from '../../src/util/random.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import { randomConditions } from './random-conditions.ts';
 import { wildRun } from './wild-run.ts';
 

@@ -1,11 +1,11 @@
-import { foundersOf } from '../../src/engine/cluster/deployment.ts';
-import { withHeader } from '../../src/explore/fuzz/full/extension.ts';
-import { withSlowSyncs } from '../../src/explore/fuzz/full/slow-syncs.ts';
-import { drawFuzzRun, type FuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import type { FuzzPlanName } from '../../src/explore/job.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
-import { fuzzProfileOf } from '../../src/protocols/proofs.ts';
-import { createRandom } from '../../src/util/random.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { withHeader } from '#explore/fuzz/full/extension.ts';
+import { withSlowSyncs } from '#explore/fuzz/full/slow-syncs.ts';
+import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import type { FuzzPlanName } from '#explore/job.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { fuzzProfileOf } from '#protocols/proofs.ts';
+import { createRandom } from '#util/random.ts';
 import { runOf } from './scenarios.ts';
 
 /** A fuzzed run of Raft or ZAB in which slow disks share syncs. Steady-load runs have no faults, and stay as drawn. */

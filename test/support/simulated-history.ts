@@ -1,6 +1,6 @@
-import type { Call, ClientHistory } from '../../src/check/linearizability/history.ts';
-import type { Operation, OperationResult } from '../../src/service/operation.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import type { Call, ClientHistory } from '#check/linearizability/history.ts';
+import type { Operation, OperationResult } from '#service/operation.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { applyToModel, createService } from './brute-force.ts';
 
 export interface SimulatedHistoryOptions {

@@ -1,6 +1,6 @@
 /** Simulated students who take practice sets. */
-import { diagnose } from '../../src/teaching/practice/diagnosis.ts';
-import { createRandom, nextFloat, nextInteger } from '../../src/util/random.ts';
+import { diagnose } from '#teaching/practice/diagnosis.ts';
+import { createRandom, nextFloat, nextInteger } from '#util/random.ts';
 import { kindOf, type WrittenQuestion } from './practice.ts';
 
 const SLIP = 0.1;

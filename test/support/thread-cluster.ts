@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { ThreadCluster, type ThreadClusterOptions } from '../../src/host/thread/thread-cluster.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { ThreadCluster, type ThreadClusterOptions } from '#host/thread/thread-cluster.ts';
 import { realWorkers } from './workers.ts';
 
 export function scratch(): string {

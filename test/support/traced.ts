@@ -1,13 +1,13 @@
-import { applyEvent, applyView, createWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { readEvents, type LogMark } from '../../src/engine/cluster/events/event-log.ts';
-import { FIRST_LOG_MARK } from '../../src/explore/search/replay-path.ts';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { logRow } from '../../src/contract/log.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { Trace } from '../../src/picture/diagram/trace.ts';
-import type { AnyProtocol } from '../../src/kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../src/protocols/kits.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { logRow } from '#contract/log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
 
 interface Choices {
   readonly protocol?: string;

@@ -1,10 +1,10 @@
 /** Watches a threaded cluster as the window does: applies frames to a world and acknowledges them. */
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
-import type { Frame } from '../../src/engine/cluster/events/frames.ts';
-import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { applyEvent, applyView, createWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import type { ThreadCluster } from '../../src/host/thread/thread-cluster.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { Frame } from '#engine/cluster/events/frames.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
 
 export interface Watcher {
   readonly events: readonly RunEvent[];

@@ -1,9 +1,9 @@
-import { packetActions, type Command } from '../../src/engine/cluster/commands/commands.ts';
-import { actorsOf, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { randomNetwork } from '../../src/explore/fuzz/draw-network.ts';
-import { cutFaults } from '../../src/engine/network/faults/registry.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
+import { packetActions, type Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { randomNetwork } from '#explore/fuzz/draw-network.ts';
+import { cutFaults } from '#engine/network/faults/registry.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomNodeCommand } from './node-faults.ts';
 import { randomCommand, randomRun, type RandomRun } from './random-run.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { outDir } from '../../build/setup/paths.mjs';
+import { outDir } from '#build/setup/paths.mjs';
 
 export const testEntries = [
   'puppet-router',

@@ -1,7 +1,7 @@
 /**
  * ZAB servers that a test steps by hand, over ordered connections that can break. A violated invariant fails the test.
  */
-import { ENGINE_VERSION } from '../../src/kit/engine.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
 import {
   CLIENT_FIRST,
   isClient,
@@ -10,16 +10,16 @@ import {
   type Input,
   type NodeId,
   type Saved,
-} from '../../src/kit/protocol.ts';
-import { mutantNamed } from '../../src/protocols/kits.ts';
-import { zabConformance } from '../../src/protocols/zab/checks/conformance.ts';
-import { zabInvariants } from '../../src/protocols/zab/checks/invariants.ts';
-import type { ZabRequest } from '../../src/protocols/zab/machine/config.ts';
-import type { ZabMessage } from '../../src/protocols/zab/machine/messages.ts';
-import type { ServerState } from '../../src/protocols/zab/machine/state.ts';
-import type { ZabReplica, ZabSlot } from '../../src/protocols/zab/machine/view.ts';
-import { zab } from '../../src/protocols/zab/machine/zab.ts';
-import type { ReadMode } from '../../src/service/operation.ts';
+} from '#kit/protocol.ts';
+import { mutantNamed } from '#protocols/kits.ts';
+import { zabConformance } from '#protocols/zab/checks/conformance.ts';
+import { zabInvariants } from '#protocols/zab/checks/invariants.ts';
+import type { ZabRequest } from '#protocols/zab/machine/config.ts';
+import type { ZabMessage } from '#protocols/zab/machine/messages.ts';
+import type { ServerState } from '#protocols/zab/machine/state.ts';
+import type { ZabReplica, ZabSlot } from '#protocols/zab/machine/view.ts';
+import { zab } from '#protocols/zab/machine/zab.ts';
+import type { ReadMode } from '#service/operation.ts';
 
 type ZabInput = Input<ZabMessage, ZabRequest>;
 type Fact =

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { jsonLines, synod } from '../released/released.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'synod-fuzz-'));

@@ -4,7 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { outDir, root } from '../../build/setup/paths.mjs';
+import { outDir, root } from '#build/setup/paths.mjs';
 import { LINUX, POSIX } from '../support/system.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');

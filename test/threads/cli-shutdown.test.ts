@@ -4,8 +4,8 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { outDir } from '../../build/setup/paths.mjs';
-import { parseRunFile } from '../../src/engine/cluster/run-file/run-file.ts';
+import { outDir } from '#build/setup/paths.mjs';
+import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { LINUX, POSIX } from '../support/system.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');

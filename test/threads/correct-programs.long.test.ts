@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { jsonLines, synod } from '../released/released.ts';
 import { PYTHON } from '../support/system.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fuzzJob } from '../../src/explore/fuzz/fuzz-job.ts';
-import { countIn } from '../../src/explore/fuzz/tally.ts';
-import type { Finding, FuzzRequest, JobProgress, JobResult } from '../../src/explore/job.ts';
-import { planOf } from '../../src/explore/plan.ts';
-import { runJob, type JobPlan } from '../../src/host/jobs/run-job.ts';
+import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
+import { countIn } from '#explore/fuzz/tally.ts';
+import type { Finding, FuzzRequest, JobProgress, JobResult } from '#explore/job.ts';
+import { planOf } from '#explore/plan.ts';
+import { runJob, type JobPlan } from '#host/jobs/run-job.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { jobWorker, testEntry } from '../support/workers.ts';
 

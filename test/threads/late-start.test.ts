@@ -1,7 +1,7 @@
 /** A cluster's threads can start late, so that the window is drawn first. */
 import { expect, test } from 'vitest';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { startCluster } from '../support/thread-cluster.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });

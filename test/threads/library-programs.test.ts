@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { undeclaredFields } from '../support/library-types.ts';
 import { EXAMPLES } from '../support/program-bugs.ts';

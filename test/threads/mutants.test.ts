@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { replayOnThreads } from '../support/replay-on-threads.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { realWorkers } from '../support/workers.ts';

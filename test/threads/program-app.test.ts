@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Comparisons } from '../../electron/main/experiments/comparisons.ts';
-import { Futures } from '../../electron/main/lab/futures.ts';
-import { recentRun } from '../../electron/main/run/runs.ts';
-import { CANCELLED } from '../../src/contract/contract.ts';
-import { recentRuns, recover } from '../../src/host/recent-runs.ts';
+import { Comparisons } from '#electron/main/experiments/comparisons.ts';
+import { Futures } from '#electron/main/lab/futures.ts';
+import { recentRun } from '#electron/main/run/runs.ts';
+import { CANCELLED } from '#contract/contract.ts';
+import { recentRuns, recover } from '#host/recent-runs.ts';
 import { eventually } from '../support/eventually.ts';
 import { programApp } from '../support/program-app.ts';
 import { shellNode } from '../support/shell-node.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { outDir, root } from '../../build/setup/paths.mjs';
+import { outDir, root } from '#build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { FAULTLESS, programsIn, runUnderFaults } from '../support/lock-step-run.ts';
 import { PYTHON } from '../support/system.ts';

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
-import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { InlineCluster } from '../../src/simulator/inline.ts';
-import { replay } from '../../src/simulator/replay.ts';
-import { createRandom, nextInteger } from '../../src/util/random.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
 import { randomNodeCommand } from '../support/node-faults.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';

@@ -7,7 +7,7 @@ import { puppetHeader, puppetScript } from '../support/puppet.ts';
 import { startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { puppetWorkers, testEntry } from '../support/workers.ts';
-import type { ThreadCluster } from '../../src/host/thread/thread-cluster.ts';
+import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
 
 const MS = 1000;
 

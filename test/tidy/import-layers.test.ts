@@ -1,6 +1,6 @@
 /** Defines and enforces the import rules between folders (docs/internals/architecture.md, *Folders*). */
 import { describe, expect, it } from 'vitest';
-import { importedPath } from '../../build/check/imports.mjs';
+import { importedPath } from '#build/check/imports.mjs';
 import { importsOf, read, repositoryFiles } from './files.ts';
 
 const ENGINE = ['src/util', 'src/kit', 'src/service', 'src/protocols', 'src/engine/network', 'src/engine/cluster'];

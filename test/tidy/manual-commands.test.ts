@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { VITEST_PROJECTS } from '../../build/check/vitest.mjs';
-import { readOptions as readStartOptions } from '../../build/options.mjs';
-import { readOptions as readAppOptions } from '../../electron/main/launch/options.ts';
-import { readArguments } from '../../src/cli/arguments.ts';
-import { commandNames, WINDOW_COMMAND } from '../../src/launch/command-names.ts';
+import { VITEST_PROJECTS } from '#build/check/vitest.mjs';
+import { readOptions as readStartOptions } from '#build/options.mjs';
+import { readOptions as readAppOptions } from '#electron/main/launch/options.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
 import { blocksOf, commandsOf, pages, wordsOf } from '../manual/pages.ts';
 import { read, root } from './files.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { mutants, protocols } from '../../src/protocols/kits.ts';
-import { schemaText } from '../../src/scenario/json-schema.ts';
+import { mutants, protocols } from '#protocols/kits.ts';
+import { schemaText } from '#scenario/json-schema.ts';
 import { fillSections } from '../manual/fill.ts';
 import { read, repositoryFiles, root } from './files.ts';
 

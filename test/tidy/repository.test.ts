@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { windowsNameProblem } from '../../src/host/file-name.ts';
+import { windowsNameProblem } from '#host/file-name.ts';
 import { read, repositoryFiles } from './files.ts';
 
 const TEXT = /\.(ts|vue|mjs|cjs|js|json|md|css|html|yaml|yml|svg)$|^\.ci\/run$|^\.npmrc$|^\.gitignore$/;

@@ -5,8 +5,8 @@ import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { root } from '../../build/setup/paths.mjs';
-import { windowsPrograms, wineEnvironment } from '../../build/setup/wine.mjs';
+import { root } from '#build/setup/paths.mjs';
+import { windowsPrograms, wineEnvironment } from '#build/setup/wine.mjs';
 import type { CliResult } from '../released/released.ts';
 
 const windowsPath = (path: string) => `Z:${path.replaceAll('/', '\\')}`;

@@ -1,18 +1,12 @@
-import {
-  exampleOf,
-  isAt,
-  cellKeysOf,
-  type AtlasCell,
-  type AtlasParameters,
-} from '../../../src/experiments/atlas/atlas.ts';
-import { outcomeClasses } from '../../../src/experiments/atlas/classes.ts';
-import { allGraphs } from '../../../src/experiments/atlas/graphs.ts';
-import { atlasPlan, type ExamplePiece } from '../../../src/experiments/atlas/job.ts';
-import { allRows } from '../../../src/experiments/atlas/rows.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { WindowOutput, WindowResults } from '../../../src/contract/contract.ts';
-import { ATLAS_SEED } from '../../../src/contract/experiments.ts';
-import { ENGINE_VERSION } from '../../../src/kit/engine.ts';
+import { exampleOf, isAt, cellKeysOf, type AtlasCell, type AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { outcomeClasses } from '#experiments/atlas/classes.ts';
+import { allGraphs } from '#experiments/atlas/graphs.ts';
+import { atlasPlan, type ExamplePiece } from '#experiments/atlas/job.ts';
+import { allRows } from '#experiments/atlas/rows.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { WindowOutput, WindowResults } from '#contract/contract.ts';
+import { ATLAS_SEED } from '#contract/experiments.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
 import type { BackgroundJob } from './background-job.ts';
 
 type AtlasPageRequest = WindowOutput<'atlas:start'>;

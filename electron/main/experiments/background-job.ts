@@ -1,7 +1,7 @@
-import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
-import type { RecordedSeedRun } from '../../../src/experiments/compare/run/repeat.ts';
-import type { JobState } from '../../../src/contract/experiments.ts';
-import { ListPlan, type Finished } from '../../../src/util/list-plan.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { RecordedSeedRun } from '#experiments/compare/run/repeat.ts';
+import type { JobState } from '#contract/experiments.ts';
+import { ListPlan, type Finished } from '#util/list-plan.ts';
 import type { RunList } from '../run-list.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import { judgeReplay } from '../run/runs.ts';

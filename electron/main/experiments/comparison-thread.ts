@@ -1,8 +1,8 @@
 import { Worker } from 'node:worker_threads';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { LiveData } from '../../../src/workers/compare-worker.ts';
-import type { FrameNumber, FromLive, LiveRequests, ToLive } from '../../../src/experiments/compare/live.ts';
-import { PendingRequests } from '../../../src/host/pending-requests.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { LiveData } from '#workers/compare-worker.ts';
+import type { FrameNumber, FromLive, LiveRequests, ToLive } from '#experiments/compare/live.ts';
+import { PendingRequests } from '#host/pending-requests.ts';
 
 export interface ComparisonListener {
   frames(message: Extract<FromLive, { type: 'frames' }>): void;

@@ -5,32 +5,28 @@ import {
   type ComparisonInfo,
   type ComparisonStory,
   type RepeatedComparison,
-} from '../../../src/contract/compare.ts';
-import type { MainChannel, MainMessage, MainProblem, WindowOutput } from '../../../src/contract/contract.ts';
-import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import { RUN_TITLE_MAX } from '../../../src/engine/cluster/run-file/schema.ts';
-import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { comparisonStories } from '../../../src/experiments/atlas/stories.ts';
-import type { LiveData } from '../../../src/workers/compare-worker.ts';
-import type { ComparedCommandResult, FrameNumber } from '../../../src/experiments/compare/live.ts';
-import type { ComparedStart } from '../../../src/experiments/compare/run/cluster.ts';
-import {
-  headerWithScript,
-  comparisonStartOf,
-  type ComparisonStart,
-} from '../../../src/experiments/compare/run/start.ts';
-import { repeatPlan } from '../../../src/experiments/compare/run/repeat.ts';
-import type { SeedResult } from '../../../src/experiments/compare/spread.ts';
-import { completeNetwork } from '../../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { comparisonText } from '../../../src/scenario/comparison-text.ts';
-import { titlesOf } from '../../../src/scenario/comparison.ts';
+} from '#contract/compare.ts';
+import type { MainChannel, MainMessage, MainProblem, WindowOutput } from '#contract/contract.ts';
+import type { SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { RUN_TITLE_MAX } from '#engine/cluster/run-file/schema.ts';
+import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { comparisonStories } from '#experiments/atlas/stories.ts';
+import type { LiveData } from '#workers/compare-worker.ts';
+import type { ComparedCommandResult, FrameNumber } from '#experiments/compare/live.ts';
+import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
+import { headerWithScript, comparisonStartOf, type ComparisonStart } from '#experiments/compare/run/start.ts';
+import { repeatPlan } from '#experiments/compare/run/repeat.ts';
+import type { SeedResult } from '#experiments/compare/spread.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { comparisonText } from '#scenario/comparison-text.ts';
+import { titlesOf } from '#scenario/comparison.ts';
 import type { RunList } from '../run-list.ts';
-import { experiments } from '../../../src/experiments/sweep/experiments.ts';
-import { clustersIn } from '../../../src/experiments/compare/clusters.ts';
+import { experiments } from '#experiments/sweep/experiments.ts';
+import { clustersIn } from '#experiments/compare/clusters.ts';
 import type { DocumentState } from '../files/document.ts';
 import type { Atlas } from './atlas.ts';
 import { BackgroundJob } from './background-job.ts';
@@ -41,11 +37,11 @@ import type { ComparisonThread, ComparisonListener } from './comparison-thread.t
 import { OpenComparison, type OpenComparisonOptions } from './open-comparison.ts';
 import { judgeReplay } from '../run/runs.ts';
 import { TaskCancelledError } from '../tasks.ts';
-import { deploymentFor } from '../../../src/engine/cluster/deployment.ts';
+import { deploymentFor } from '#engine/cluster/deployment.ts';
 import { assertSupported } from '../own/recording.ts';
-import { applyPresets } from '../../../src/engine/cluster/presets.ts';
-import { longestRoundTrip } from '../../../src/engine/cluster/timer-presets.ts';
-import { summariseRepeats } from '../../../src/experiments/compare/summary.ts';
+import { applyPresets } from '#engine/cluster/presets.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import { summariseRepeats } from '#experiments/compare/summary.ts';
 
 export interface ComparisonDeps {
   readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setPlayback' | 'document' | 'dialogHold'>;

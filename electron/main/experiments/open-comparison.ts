@@ -1,21 +1,21 @@
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
-import type { RunNote } from '../../../src/engine/cluster/run-file/notes.ts';
-import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
-import type { ComparedStart } from '../../../src/experiments/compare/run/cluster.ts';
-import { comparisonFileText, type ComparisonFile } from '../../../src/experiments/compare/run/file.ts';
-import type { ComparisonStart } from '../../../src/experiments/compare/run/start.ts';
-import type { ComparisonInfo, ComparedCommandResult } from '../../../src/contract/compare.ts';
-import type { MainProblem, WindowOutput } from '../../../src/contract/contract.ts';
-import { ComparisonJournal } from '../../../src/host/comparison-journal.ts';
-import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
-import { writtenExpectations } from '../../../src/scenario/run-file.ts';
-import { UNTIL_DEFAULT } from '../../../src/experiments/sweep/limits.ts';
-import { sameJson } from '../../../src/util/json.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
+import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
+import { comparisonFileText, type ComparisonFile } from '#experiments/compare/run/file.ts';
+import type { ComparisonStart } from '#experiments/compare/run/start.ts';
+import type { ComparisonInfo, ComparedCommandResult } from '#contract/compare.ts';
+import type { MainProblem, WindowOutput } from '#contract/contract.ts';
+import { ComparisonJournal } from '#host/comparison-journal.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import { UNTIL_DEFAULT } from '#experiments/sweep/limits.ts';
+import { sameJson } from '#util/json.ts';
 import type { ComparisonThread } from './comparison-thread.ts';
 import { Document, type DocumentFile } from '../files/document.ts';
 import type { TaskControl } from '../tasks.ts';
-import { withShown } from '../../../src/scenario/sweep.ts';
+import { withShown } from '#scenario/sweep.ts';
 
 /** The title and description are empty unless a file supplied them. */
 export interface OpenComparisonOptions extends Omit<ComparisonStart, 'seed' | 'until' | 'remarks'> {

@@ -1,10 +1,10 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hashOf } from '../../../src/host/jobs/job-journal.ts';
-import { saveText } from '../../../src/host/write-file.ts';
-import { isPlain } from '../../../src/scenario/units.ts';
-import { SweepResults } from '../../../src/experiments/sweep/results.ts';
-import type { Sweep } from '../../../src/experiments/sweep/sweep.ts';
+import { hashOf } from '#host/jobs/job-journal.ts';
+import { saveText } from '#host/write-file.ts';
+import { isPlain } from '#scenario/units.ts';
+import { SweepResults } from '#experiments/sweep/results.ts';
+import type { Sweep } from '#experiments/sweep/sweep.ts';
 
 const SWEEPS_MAX = 30;
 const EXTENSION = '.results';

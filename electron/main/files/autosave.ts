@@ -1,6 +1,6 @@
-import type { ProgressMark, JournalSession as SavedSession } from '../../../src/engine/cluster/run-file/journal.ts';
-import type { SessionProgress } from '../../../src/host/session-journal.ts';
-import type { MainProblem } from '../../../src/contract/contract.ts';
+import type { ProgressMark, JournalSession as SavedSession } from '#engine/cluster/run-file/journal.ts';
+import type { SessionProgress } from '#host/session-journal.ts';
+import type { MainProblem } from '#contract/contract.ts';
 
 export interface Journal {
   append(news: SessionProgress): Promise<void>;

@@ -3,7 +3,7 @@
  * A request holds one document across every `await`, so it never mixes one document's path with another's contents.
  */
 import { basename } from 'node:path';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
 import { askForPath, RUNS, type Dialogs } from './save-dialog.ts';
 import { checksumOf, saveUnlessChanged, saveUserFile } from './save.ts';
 

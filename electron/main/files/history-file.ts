@@ -1,6 +1,6 @@
-import type { CheckedFile, HistoryPiece } from '../../../src/check/linearizability/check-file.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import { ListPlan } from '../../../src/util/list-plan.ts';
+import type { CheckedFile, HistoryPiece } from '#check/linearizability/check-file.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { ListPlan } from '#util/list-plan.ts';
 import type { RunList } from '../run-list.ts';
 import type { Tasks } from '../tasks.ts';
 

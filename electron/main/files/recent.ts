@@ -1,9 +1,9 @@
-import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
-import type { RecentRun } from '../../../src/engine/cluster/timeline.ts';
-import { parseComparisonFile } from '../../../src/experiments/compare/run/file.ts';
-import { startOfSaved } from '../../../src/experiments/compare/run/start.ts';
-import { isComparisonId } from '../../../src/host/comparison-journal.ts';
-import { discard, recentRuns, recover, recoverComparison, supersede } from '../../../src/host/recent-runs.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { RecentRun } from '#engine/cluster/timeline.ts';
+import { parseComparisonFile } from '#experiments/compare/run/file.ts';
+import { startOfSaved } from '#experiments/compare/run/start.ts';
+import { isComparisonId } from '#host/comparison-journal.ts';
+import { discard, recentRuns, recover, recoverComparison, supersede } from '#host/recent-runs.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { Comparisons } from '../experiments/comparisons.ts';
 import { recentRun } from '../run/runs.ts';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { fileName } from '../../../src/host/file-name.ts';
+import { fileName } from '#host/file-name.ts';
 
 export const RUN_EXTENSION = 'synod';
 

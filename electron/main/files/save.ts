@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import { fileText } from '../../../src/host/file-text.ts';
-import { systemCode } from '../../../src/host/system-errors.ts';
-import { saveText, WriteError } from '../../../src/host/write-file.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { fileText } from '#host/file-text.ts';
+import { systemCode } from '#host/system-errors.ts';
+import { saveText, WriteError } from '#host/write-file.ts';
 
 /** Writes a file atomically. @throws CommandError with the path, cause and remedy. */
 export async function saveUserFile(

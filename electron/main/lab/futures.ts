@@ -1,26 +1,26 @@
 /** Searches the possible continuations of the displayed moment, and keeps example runs for the user to open. */
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
-import { RUN_TITLE_MAX } from '../../../src/engine/cluster/run-file/schema.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { RUN_TITLE_MAX } from '#engine/cluster/run-file/schema.ts';
 import type {
   DecisionPoint,
   AdversaryDelay,
   DisagreementForecast,
   FutureAnswer,
   FutureQuestion,
-} from '../../../src/contract/futures.ts';
-import { OUTLOOK_STATES_MAX } from '../../../src/explore/can-change.ts';
-import { stepsOf } from '../../../src/explore/future-finding.ts';
-import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '../../../src/explore/job.ts';
-import { faceOf } from '../../../src/protocols/kits.ts';
-import { disasterOf, explorableHere } from '../../../src/protocols/proofs.ts';
+} from '#contract/futures.ts';
+import { OUTLOOK_STATES_MAX } from '#explore/can-change.ts';
+import { stepsOf } from '#explore/future-finding.ts';
+import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '#explore/job.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { disasterOf, explorableHere } from '#protocols/proofs.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { StartJob } from './lab.ts';
 import type { RunSoFar } from '../run/handles.ts';
 import { assertSupported } from '../own/recording.ts';
 import { judgeReplay } from '../run/runs.ts';
-import { isHiddenFlaw, assertSearchable } from '../../../src/kit/mutants/hidden-flaw.ts';
-import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
+import { isHiddenFlaw, assertSearchable } from '#kit/mutants/hidden-flaw.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
 
 /** State limits for the background searches: for a slot's decision point, and for two chosen values. */
 const DECISION_STATES_MAX = 200_000;

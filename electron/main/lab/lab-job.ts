@@ -1,6 +1,6 @@
-import type { LabFinding, LabKind, LabUpdate, LabRequest, LabState } from '../../../src/contract/lab.ts';
-import type { Finding, JobUpdate, JobProgress, JobResult } from '../../../src/explore/job.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
+import type { LabFinding, LabKind, LabUpdate, LabRequest, LabState } from '#contract/lab.ts';
+import type { Finding, JobUpdate, JobProgress, JobResult } from '#explore/job.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
 
 /** Further findings are only counted: a broken protocol fails in nearly every run. */
 export const FINDINGS_MAX = 100;

@@ -2,11 +2,11 @@
  * Runs fuzz and search jobs and keeps their findings. Only one job runs at a time, because each takes all spare cores.
  */
 import type * as z from 'zod';
-import type { LabKind, LabUpdate, LabRequest, labRequests } from '../../../src/contract/lab.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
-import { RUN_TITLE_MAX } from '../../../src/engine/cluster/run-file/schema.ts';
-import { programFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
+import type { LabKind, LabUpdate, LabRequest, labRequests } from '#contract/lab.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { RUN_TITLE_MAX } from '#engine/cluster/run-file/schema.ts';
+import { programFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
 import {
   FUZZ_PLAN_DEFAULT,
   type Finding,
@@ -14,21 +14,21 @@ import {
   type JobUpdate,
   type JobRequest,
   type JobResult,
-} from '../../../src/explore/job.ts';
-import { explorable, explorableHere, fuzzProfileOf } from '../../../src/protocols/proofs.ts';
-import { assertSearchable } from '../../../src/kit/mutants/hidden-flaw.ts';
-import { mutantNamed, protocolNamed } from '../../../src/protocols/kits.ts';
-import { withSnapshots } from '../../../src/protocols/program/go-lab/command.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
-import { PROGRAM, programOf } from '../../../src/protocols/program/config.ts';
+} from '#explore/job.ts';
+import { explorable, explorableHere, fuzzProfileOf } from '#protocols/proofs.ts';
+import { assertSearchable } from '#kit/mutants/hidden-flaw.ts';
+import { mutantNamed, protocolNamed } from '#protocols/kits.ts';
+import { withSnapshots } from '#protocols/program/go-lab/command.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
+import { PROGRAM, programOf } from '#protocols/program/config.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
-import { Refusal } from '../../../src/util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { Files } from '../files/files.ts';
 import { LabJob } from './lab-job.ts';
 import { judgeReplay } from '../run/runs.ts';
-import { wallClockFaults } from '../../../src/explore/test/stages.ts';
-import type { TestRequest } from '../../../src/explore/test/test.ts';
+import { wallClockFaults } from '#explore/test/stages.ts';
+import type { TestRequest } from '#explore/test/test.ts';
 
 export const LAB_UPDATE_INTERVAL_MS = 100;
 

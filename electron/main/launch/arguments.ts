@@ -1,4 +1,4 @@
-import { findOption } from '../../../src/launch/options.mjs';
+import { findOption } from '#launch/options.mjs';
 
 /**
  * Returns the user's arguments, which may be mixed with Chromium switches.

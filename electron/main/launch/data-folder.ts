@@ -11,11 +11,11 @@ import {
 import { readdir, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import type { ProcessIdentity } from '../../../src/engine/cluster/run-file/journal.ts';
-import { removeFolder } from '../../../src/host/busy-files.ts';
-import { ranOnThisMachine } from '../../../src/host/machine.ts';
-import { isRunning, ownIdentity } from '../../../src/host/process-identity.ts';
-import { systemFault } from '../../../src/host/system-errors.ts';
+import type { ProcessIdentity } from '#engine/cluster/run-file/journal.ts';
+import { removeFolder } from '#host/busy-files.ts';
+import { ranOnThisMachine } from '#host/machine.ts';
+import { isRunning, ownIdentity } from '#host/process-identity.ts';
+import { systemFault } from '#host/system-errors.ts';
 
 const LOCK = 'SingletonLock';
 const LOCK_OWNER = 'lock-owner.json';

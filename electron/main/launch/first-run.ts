@@ -1,6 +1,6 @@
-import { fileOrStory } from '../../../src/launch/file-or-story.ts';
-import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
-import { SCENARIO_NODES_DEFAULT } from '../../../src/scenario/schema.ts';
+import { fileOrStory } from '#launch/file-or-story.ts';
+import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { SCENARIO_NODES_DEFAULT } from '#scenario/schema.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { Files } from '../files/files.ts';
 import { ProgramStartError, type UserPrograms } from '../own/user-programs.ts';

@@ -1,4 +1,4 @@
-import { commandNames, WINDOW_COMMAND } from '../../../src/launch/command-names.ts';
+import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
 import {
   findOption,
   goLabCommand,
@@ -7,14 +7,14 @@ import {
   valueProblem,
   type LaunchKey,
   type LaunchOption,
-} from '../../../src/launch/options.mjs';
-import { noFileText, localPathOf } from '../../../src/host/file-address.ts';
-import { Refusal } from '../../../src/util/refusal.ts';
-import { matchProtocol, protocols } from '../../../src/protocols/kits.ts';
+} from '#launch/options.mjs';
+import { noFileText, localPathOf } from '#host/file-address.ts';
+import { Refusal } from '#util/refusal.ts';
+import { matchProtocol, protocols } from '#protocols/kits.ts';
 import { splitOption } from './arguments.ts';
-import { didYouMean, parseCount, matchName } from '../../../src/util/spelling.ts';
-import { systemNames } from '../../../src/protocols/systems.ts';
-import { transports, type Transport } from '../../../src/engine/cluster/deployment.ts';
+import { didYouMean, parseCount, matchName } from '#util/spelling.ts';
+import { systemNames } from '#protocols/systems.ts';
+import { transports, type Transport } from '#engine/cluster/deployment.ts';
 
 export interface WindowLaunchOptions {
   /** The path of a run or scenario as typed; null for the default run. */

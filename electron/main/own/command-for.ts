@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
 import { access, open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import { systemFault } from '../../../src/host/system-errors.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { systemFault } from '#host/system-errors.ts';
 
 const WINDOWS = process.platform === 'win32';
 

@@ -1,5 +1,5 @@
-import { goLabOf } from '../../../src/protocols/program/go-lab/command.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
 
 export function consentText({ command, cwd }: AllowedLaunch): string {
   return [

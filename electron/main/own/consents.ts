@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { KnownProgram } from '../../../src/contract/programs.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import { saveText } from '../../../src/host/write-file.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { KnownProgram } from '#contract/programs.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
+import { saveText } from '#host/write-file.ts';
 
 const REMEMBERED_MAX = 30;
 

@@ -1,11 +1,11 @@
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import { outputSize, RECORDING_SIZE_MAX } from '../../../src/engine/cluster/run-file/output.ts';
-import type { Run, RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import { whyUnavailable, type Feature } from '../../../src/protocols/program/availability.ts';
-import { programOf } from '../../../src/protocols/program/config.ts';
-import type { Expected } from '../../../src/scenario/expect.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { outputSize, RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.ts';
+import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
+import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
+import { programOf } from '#protocols/program/config.ts';
+import type { Expected } from '#scenario/expect.ts';
 import type { ClusterHandle } from '../run/handles.ts';
 
 /**

@@ -1,8 +1,8 @@
-import { FINDING_TITLE } from '../../../src/contract/lab.ts';
-import { isHostWritten } from '../../../src/engine/cluster/commands/commands.ts';
-import type { Run, RunHeader } from '../../../src/engine/cluster/run.ts';
-import { journalWithLeaderPlaceholders } from '../../../src/engine/cluster/script/leader-faults.ts';
-import { programOf, type ProgramMode } from '../../../src/protocols/program/config.ts';
+import { FINDING_TITLE } from '#contract/lab.ts';
+import { isHostWritten } from '#engine/cluster/commands/commands.ts';
+import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
+import { programOf, type ProgramMode } from '#protocols/program/config.ts';
 
 export function rerunHeader(run: Run, mode: ProgramMode): RunHeader {
   const { header } = run;

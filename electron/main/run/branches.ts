@@ -2,10 +2,10 @@
  * The branch tree of a run, as pure data. One branch is current; the others are inactive (*parked*) and can be
  * replayed.
  */
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { RunPlace, Run } from '../../../src/engine/cluster/run.ts';
-import type { SessionBranch } from '../../../src/engine/cluster/run-file/branches.ts';
-import type { Branch } from '../../../src/engine/cluster/timeline.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
+import type { Branch } from '#engine/cluster/timeline.ts';
 import type { RunSoFar } from './handles.ts';
 
 /** The limit exists because each branch keeps its commands in memory. */

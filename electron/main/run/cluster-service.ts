@@ -1,24 +1,18 @@
 /** Opens and replaces the window's run, and routes requests to it, without importing Electron. */
 import { join } from 'node:path';
-import type {
-  CommandPlace,
-  MainChannel,
-  MainMessage,
-  MainProblem,
-  WindowArgument,
-} from '../../../src/contract/contract.ts';
-import { CommandError, type Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
-import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
-import type { RunNote } from '../../../src/engine/cluster/run-file/notes.ts';
-import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
-import type { NodeInspection, RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { Comparison, TimelineMoment } from '../../../src/engine/cluster/timeline.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { Expected } from '../../../src/scenario/expect.ts';
-import { sameJson } from '../../../src/util/json.ts';
-import { programOf } from '../../../src/protocols/program/config.ts';
+import type { CommandPlace, MainChannel, MainMessage, MainProblem, WindowArgument } from '#contract/contract.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import type { SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
+import type { NodeInspection, RunHeader } from '#engine/cluster/run.ts';
+import type { Comparison, TimelineMoment } from '#engine/cluster/timeline.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { sameJson } from '#util/json.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { DialogHold } from '../files/dialog-hold.ts';
 import type { DocumentFile, DocumentState } from '../files/document.ts';
 import type { Recording } from '../own/recording.ts';

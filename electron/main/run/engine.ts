@@ -1,24 +1,24 @@
 import { mkdtemp } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { removeFolder } from '../../../src/host/busy-files.ts';
-import { planOf } from '../../../src/explore/plan.ts';
-import { sentence } from '../../../src/contract/log.ts';
-import { ReplayerClient, type DescribeEvent } from '../../../src/host/replayer/replayer-client.ts';
-import { runJob } from '../../../src/host/jobs/run-job.ts';
-import { probeProgram } from '../../../src/host/program/probe.ts';
-import { SessionJournal } from '../../../src/host/session-journal.ts';
-import { ThreadCluster } from '../../../src/host/thread/thread-cluster.ts';
-import { makeWorkFolder } from '../../../src/host/work-folder.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { removeFolder } from '#host/busy-files.ts';
+import { planOf } from '#explore/plan.ts';
+import { sentence } from '#contract/log.ts';
+import { ReplayerClient, type DescribeEvent } from '#host/replayer/replayer-client.ts';
+import { runJob } from '#host/jobs/run-job.ts';
+import { probeProgram } from '#host/program/probe.ts';
+import { SessionJournal } from '#host/session-journal.ts';
+import { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { startComparison } from '../experiments/comparison-thread.ts';
 import type { ComparisonDeps } from '../experiments/comparisons.ts';
 import type { StartJob } from '../lab/lab.ts';
 import { adoptLoginPath } from '../own/login-path.ts';
 import type { Probe } from '../own/user-programs.ts';
 import type { Engine } from './handles.ts';
-import { TestPlan } from '../../../src/explore/test/plan.ts';
-import { realClock } from '../../../src/host/jobs/real-clock.ts';
+import { TestPlan } from '#explore/test/plan.ts';
+import { realClock } from '#host/jobs/real-clock.ts';
 
 interface RealEngineOptions extends Pick<Engine, 'version' | 'settled' | 'report'> {
   readonly journals: string;

@@ -1,18 +1,18 @@
 import type { MessagePort } from 'node:worker_threads';
-import type { CommandPlace, MainProblem } from '../../../src/contract/contract.ts';
-import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
-import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { DigestMark } from '../../../src/engine/cluster/events/digest.ts';
-import type { Frame, Playback } from '../../../src/engine/cluster/events/frames.ts';
-import type { Overview } from '../../../src/engine/cluster/events/overview.ts';
-import type { NodeInspection, RunPlace, Run, RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { Comparison, TimelineMoment, TimelineUpdate } from '../../../src/engine/cluster/timeline.ts';
-import type { LinearizeQuery } from '../../../src/host/replayer/clients.ts';
-import type { BranchRun, LoadResult, Resumption } from '../../../src/host/replayer/messages.ts';
-import type { AllowedLaunch, RunMark, RunStatus } from '../../../src/host/thread/messages.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { CommandPlace, MainProblem } from '#contract/contract.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import type { Overview } from '#engine/cluster/events/overview.ts';
+import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
+import type { Comparison, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { LinearizeQuery } from '#host/replayer/clients.ts';
+import type { BranchRun, LoadResult, Resumption } from '#host/replayer/messages.ts';
+import type { AllowedLaunch, RunMark, RunStatus } from '#host/thread/messages.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { StartJournal } from '../files/autosave.ts';
-import type { ServiceSeries } from '../../../src/check/service/series.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
 
 export interface RunSoFar {
   readonly run: Run;

@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads';
-import { serveReplayer } from '../../../src/host/replayer/replayer-server.ts';
-import { protocolOf } from '../../../src/protocols/kits.ts';
-import { ExpectationJudge, type Expected, type JudgeState } from '../../../src/scenario/expect.ts';
+import { serveReplayer } from '#host/replayer/replayer-server.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
 
 serveReplayer(parentPort!, {
   protocolOf,

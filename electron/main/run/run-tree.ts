@@ -1,13 +1,13 @@
 /** Forks, switches and compares a run's branches, with undo and redo. Callers must not overlap these operations. */
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { CommandPlace } from '../../../src/contract/contract.ts';
-import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { Playback } from '../../../src/engine/cluster/events/frames.ts';
-import type { BranchTree } from '../../../src/engine/cluster/run-file/branches.ts';
-import { readOnlyReason } from '../../../src/engine/cluster/run-file/schema.ts';
-import type { Branch, Comparison, UndoLabels } from '../../../src/engine/cluster/timeline.ts';
-import type { Expected } from '../../../src/scenario/expect.ts';
-import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { CommandPlace } from '#contract/contract.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { Playback } from '#engine/cluster/events/frames.ts';
+import type { BranchTree } from '#engine/cluster/run-file/branches.ts';
+import { readOnlyReason } from '#engine/cluster/run-file/schema.ts';
+import type { Branch, Comparison, UndoLabels } from '#engine/cluster/timeline.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
 import { Branches, type DeletedBranch } from './branches.ts';
 import { assertSupported } from '../own/recording.ts';
 import type { RunSoFar } from './handles.ts';

@@ -2,25 +2,25 @@
  * One open branch of a run, with its own threads. Branches of one tree share the replayer thread, which caches their
  * common prefix.
  */
-import type { CommandPlace, MainProblem } from '../../../src/contract/contract.ts';
-import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { Frame, SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
-import type { RunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { canNodeExist, noNodeText } from '../../../src/engine/cluster/run-file/schema.ts';
-import type { ProgressMark } from '../../../src/engine/cluster/run-file/journal.ts';
-import type { RunPlace, RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { LinearizeQuery } from '../../../src/host/replayer/clients.ts';
-import { ReplayerRequestError } from '../../../src/host/replayer/replayer-client.ts';
-import type { SessionProgress } from '../../../src/host/session-journal.ts';
-import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
-import type { LoadResult } from '../../../src/host/replayer/messages.ts';
-import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { unrunCommands } from '../../../src/scenario/waiting.ts';
-import type { Expected } from '../../../src/scenario/expect.ts';
-import { programOf } from '../../../src/protocols/program/config.ts';
+import type { CommandPlace, MainProblem } from '#contract/contract.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { Frame, SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
+import type { RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { canNodeExist, noNodeText } from '#engine/cluster/run-file/schema.ts';
+import type { ProgressMark } from '#engine/cluster/run-file/journal.ts';
+import type { RunPlace, RunHeader } from '#engine/cluster/run.ts';
+import type { LinearizeQuery } from '#host/replayer/clients.ts';
+import { ReplayerRequestError } from '#host/replayer/replayer-client.ts';
+import type { SessionProgress } from '#host/session-journal.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import type { LoadResult } from '#host/replayer/messages.ts';
+import type { AllowedLaunch } from '#host/thread/messages.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { unrunCommands } from '#scenario/waiting.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { TimelineBuffer } from './timeline-buffer.ts';
 import { assertSupported, Recording } from '../own/recording.ts';
 import type { ClusterHandle, Engine, ReplayerHandle, RunSoFar, SessionSnapshot } from './handles.ts';

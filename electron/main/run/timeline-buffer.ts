@@ -1,6 +1,6 @@
 /** Accumulates the replayer's timeline updates, so that a window that attaches later gets them all. */
-import type { TimelineMark, TimelineUpdate } from '../../../src/engine/cluster/timeline.ts';
-import type { RunPlace } from '../../../src/engine/cluster/run.ts';
+import type { TimelineMark, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
 
 interface SeqWaiter {
   readonly seq: number;

@@ -1,6 +1,6 @@
 /** The undo and redo stacks, as pure data. `RunTree` applies their actions. */
-import type { JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import { commandText } from '../../../src/contract/command-text.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { commandText } from '#contract/command-text.ts';
 import type { DeletedBranch } from './branches.ts';
 
 export const UNDO_DEPTH_MAX = 1000;

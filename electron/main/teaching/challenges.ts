@@ -1,12 +1,12 @@
 /** Grades the open run for the challenge card. Each request replays only what has happened since the last. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { Grader } from '../../../src/teaching/challenge/grade.ts';
-import { challengePlayed, type PlayedChallenge } from '../../../src/teaching/challenge/library.ts';
-import { isChallenge, type ChallengeHeader } from '../../../src/teaching/challenge/setup.ts';
-import type { ChallengeStatus } from '../../../src/teaching/challenge/verdict.ts';
-import { revealFlaw } from '../../../src/kit/mutants/hidden-flaw.ts';
-import { mutantsOf } from '../../../src/protocols/kits.ts';
-import { sameJson } from '../../../src/util/json.ts';
+import { Grader } from '#teaching/challenge/grade.ts';
+import { challengePlayed, type PlayedChallenge } from '#teaching/challenge/library.ts';
+import { isChallenge, type ChallengeHeader } from '#teaching/challenge/setup.ts';
+import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
+import { revealFlaw } from '#kit/mutants/hidden-flaw.ts';
+import { mutantsOf } from '#protocols/kits.ts';
+import { sameJson } from '#util/json.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 
 /** The number of time slices to replay before yielding to the event loop, which must keep forwarding frames. */

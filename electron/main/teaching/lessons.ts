@@ -1,12 +1,12 @@
 /** Plays the open lesson on the window's run, without importing Electron. */
-import type { WindowOutput } from '../../../src/contract/contract.ts';
-import type { LessonView } from '../../../src/contract/learn.ts';
-import { spareThreads } from '../../../src/host/thread/spawn.ts';
-import { LessonPlayer, type LessonHost } from '../../../src/teaching/lesson/player.ts';
-import { diagnose, type Diagnosis } from '../../../src/teaching/practice/diagnosis.ts';
-import { lessonTexts } from '../../../src/protocols/lessons.ts';
-import { sameJson } from '../../../src/util/json.ts';
-import { hashText } from '../../../src/util/random.ts';
+import type { WindowOutput } from '#contract/contract.ts';
+import type { LessonView } from '#contract/learn.ts';
+import { spareThreads } from '#host/thread/spawn.ts';
+import { LessonPlayer, type LessonHost } from '#teaching/lesson/player.ts';
+import { diagnose, type Diagnosis } from '#teaching/practice/diagnosis.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { sameJson } from '#util/json.ts';
+import { hashText } from '#util/random.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { LessonStart } from '../run/run-start.ts';
 import { judgeReplay } from '../run/runs.ts';

@@ -1,10 +1,10 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import type { WindowOutput } from '../../../src/contract/contract.ts';
-import { CommandError } from '../../../src/engine/cluster/commands/commands.ts';
-import { misconceptionsOf, practiceKits } from '../../../src/protocols/practice.ts';
-import { preparePractice, type PreparedPractice } from '../../../src/teaching/practice/prepare.ts';
-import { QUESTIONS_DEFAULT } from '../../../src/teaching/practice/set.ts';
-import { sheetOf } from '../../../src/teaching/practice/sheet.ts';
+import type { WindowOutput } from '#contract/contract.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
+import { preparePractice, type PreparedPractice } from '#teaching/practice/prepare.ts';
+import { QUESTIONS_DEFAULT } from '#teaching/practice/set.ts';
+import { sheetOf } from '#teaching/practice/sheet.ts';
 import type { LessonStart } from '../run/run-start.ts';
 import type { TaskControl } from '../tasks.ts';
 

@@ -3,19 +3,13 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { MainProblem } from '../../../src/contract/contract.ts';
-import {
-  legacyProgress,
-  mergeProgress,
-  NO_PROGRESS,
-  progressSchema,
-  type SavedProgress,
-} from '../../../src/contract/progress.ts';
-import { renameFile } from '../../../src/host/busy-files.ts';
-import { withFolderLock } from '../../../src/host/folder-lock.ts';
-import { systemCode, systemFault } from '../../../src/host/system-errors.ts';
-import { saveText, WriteError } from '../../../src/host/write-file.ts';
-import { sameJson } from '../../../src/util/json.ts';
+import type { MainProblem } from '#contract/contract.ts';
+import { legacyProgress, mergeProgress, NO_PROGRESS, progressSchema, type SavedProgress } from '#contract/progress.ts';
+import { renameFile } from '#host/busy-files.ts';
+import { withFolderLock } from '#host/folder-lock.ts';
+import { systemCode, systemFault } from '#host/system-errors.ts';
+import { saveText, WriteError } from '#host/write-file.ts';
+import { sameJson } from '#util/json.ts';
 import { APP_ORIGIN } from '../security/asset.ts';
 
 const NOT_SAVED = 'Your progress is not being saved';
@@ -135,7 +129,7 @@ export class ProgressFile {
     const found: SavedProgress[] = [];
     for (const database of databases) {
       try {
-        const { readLocalStorage } = await import('../../../src/host/storage/local-storage.ts');
+        const { readLocalStorage } = await import('#host/storage/local-storage.ts');
         const items = await readLocalStorage(database, APP_ORIGIN);
         found.push(legacyProgress((key) => items.get(key)));
       } catch (error) {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { graphShapes } from '../../../src/experiments/atlas/graph-shapes.ts';
-import type { Graph } from '../../../src/experiments/atlas/graphs.ts';
+import { graphShapes } from '#experiments/atlas/graph-shapes.ts';
+import type { Graph } from '#experiments/atlas/graphs.ts';
 
 const props = defineProps<{ graph: Graph }>();
 const shapes = computed(() => graphShapes(props.graph, 0, 0));

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The atlas: a column for each network, a row for each protocol. Cells fill in as they are played, and open their runs. */
 import { computed, onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { mainClass } from '../../../src/experiments/atlas/atlas.ts';
-import { outcomeClasses as atlasClasses } from '../../../src/experiments/atlas/classes.ts';
-import { allGraphs } from '../../../src/experiments/atlas/graphs.ts';
-import { atlasSections, classInks, outcomesText, rarerClasses } from '../../../src/experiments/atlas/looks.ts';
-import { allRows } from '../../../src/experiments/atlas/rows.ts';
+import { mainClass } from '#experiments/atlas/atlas.ts';
+import { outcomeClasses as atlasClasses } from '#experiments/atlas/classes.ts';
+import { allGraphs } from '#experiments/atlas/graphs.ts';
+import { atlasSections, classInks, outcomesText, rarerClasses } from '#experiments/atlas/looks.ts';
+import { allRows } from '#experiments/atlas/rows.ts';
 import { useBridge } from '../../run/bridge.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { onResize } from '../../lib/use-size.ts';

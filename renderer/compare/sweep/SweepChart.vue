@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The chart of a sweep. A click on a mark opens its run; the table beside it does the same by keyboard. */
 import { onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
-import { caveatsOf, measureOf, positionText, pointRealityText } from '../../../src/experiments/sweep/text.ts';
-import type { ChartKind } from '../../../src/scenario/sweep.ts';
-import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
-import { chartHeight, chartOption, type ChartMark } from '../../../src/experiments/sweep/chart/option.ts';
+import type { SweepReport } from '#experiments/sweep/sweep.ts';
+import { caveatsOf, measureOf, positionText, pointRealityText } from '#experiments/sweep/text.ts';
+import type { ChartKind } from '#scenario/sweep.ts';
+import { createChart } from '#experiments/sweep/chart/echarts.ts';
+import { chartHeight, chartOption, type ChartMark } from '#experiments/sweep/chart/option.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { onResize } from '../../lib/use-size.ts';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Play, Plus, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { AXES_MAX } from '../../../src/experiments/sweep/limits.ts';
-import { asSentences } from '../../../src/view/model/moment-text.ts';
+import { AXES_MAX } from '#experiments/sweep/limits.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useSweep } from './store.ts';
 

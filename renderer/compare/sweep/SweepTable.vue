@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
+import type { SweepReport } from '#experiments/sweep/sweep.ts';
 import {
   besideText,
   caveatsOf,
@@ -10,7 +10,7 @@ import {
   sampleText,
   unfinishedText,
   worstWord,
-} from '../../../src/experiments/sweep/text.ts';
+} from '#experiments/sweep/text.ts';
 
 const props = defineProps<{ report: SweepReport }>();
 const emit = defineEmits<{ open: [point: number, seed: number] }>();

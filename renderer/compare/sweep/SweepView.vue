@@ -3,10 +3,10 @@
 import { Download } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onMounted, watch } from 'vue';
-import { sweepColumns } from '../../../src/contract/index.ts';
-import { measureOf, notesOf, scopeText } from '../../../src/experiments/sweep/text.ts';
-import type { ChartKind } from '../../../src/scenario/sweep.ts';
-import { defaultChart, keyText } from '../../../src/experiments/sweep/chart/option.ts';
+import { sweepColumns } from '#contract/index.ts';
+import { measureOf, notesOf, scopeText } from '#experiments/sweep/text.ts';
+import type { ChartKind } from '#scenario/sweep.ts';
+import { defaultChart, keyText } from '#experiments/sweep/chart/option.ts';
 import { useBridge } from '../../run/bridge.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import UiSegments from '../../components/UiSegments.vue';
@@ -69,7 +69,7 @@ async function save(as: 'csv' | 'scenario'): Promise<void> {
 }
 
 async function saveChart(): Promise<void> {
-  const { sweepSvg } = await import('../../../src/experiments/sweep/chart/svg.ts');
+  const { sweepSvg } = await import('#experiments/sweep/chart/svg.ts');
   await comparison.exportTable('svg', sweepSvg(report.value!, kind.value));
 }
 </script>

@@ -1,10 +1,10 @@
 /** The sweep form's state, kept in a store so that it survives opening one of its runs. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { SweepSetup } from '../../../src/contract/index.ts';
-import { SEEDS_DEFAULT } from '../../../src/experiments/sweep/limits.ts';
-import { splitValues } from '../../../src/experiments/sweep/values.ts';
-import type { ChartKind, SweepValue } from '../../../src/scenario/sweep.ts';
+import type { SweepSetup } from '#contract/index.ts';
+import { SEEDS_DEFAULT } from '#experiments/sweep/limits.ts';
+import { splitValues } from '#experiments/sweep/values.ts';
+import type { ChartKind, SweepValue } from '#scenario/sweep.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { useRun } from '../../stores/run.ts';
 import { useComparison } from '../store.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { TimerName } from '../../../src/engine/cluster/timer-presets.ts';
-import { regionPresets } from '../../../src/engine/network/region-presets.ts';
-import { presets } from '../../../src/engine/network/settings.ts';
-import { latencyText } from '../../../src/util/format.ts';
+import type { TimerName } from '#engine/cluster/timer-presets.ts';
+import { regionPresets } from '#engine/network/region-presets.ts';
+import { presets } from '#engine/network/settings.ts';
+import { latencyText } from '#util/format.ts';
 import { speedText } from '../../panels/timeline/speed-text.ts';
 import CountField from '../CountField.vue';
 import type { DeploymentChoice, DeploymentPlan } from './deployment.ts';

@@ -7,9 +7,9 @@ import {
   regionNamed,
   ROUND_TRIP_MAX_US,
   type Region,
-} from '../../../src/engine/network/regions.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import type { NumberRange } from '../../../src/kit/settings.ts';
+} from '#engine/network/regions.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { NumberRange } from '#kit/settings.ts';
 import { parseFieldValue, fieldValueText } from '../../panels/settings/fault-fields.ts';
 
 const props = defineProps<{ regions: readonly Region[]; nonVoting: readonly NodeId[] }>();

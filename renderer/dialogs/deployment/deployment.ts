@@ -1,13 +1,13 @@
 /** Converts the regions, network, transport, timers and non-voting members chosen in a dialog into run options. */
-import { timingFor, type PresetChoice } from '../../../src/engine/cluster/presets.ts';
-import { clientsOf } from '../../../src/engine/cluster/run.ts';
-import { longestRoundTrip, speedFor, timingOf, type TimerName } from '../../../src/engine/cluster/timer-presets.ts';
-import { assignToRegions, REGION_NETWORK, type RegionPreset } from '../../../src/engine/network/region-presets.ts';
-import { withNodeIn } from '../../../src/engine/network/regions.ts';
-import { presets } from '../../../src/engine/network/settings.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { systemNamed } from '../../../src/protocols/systems.ts';
+import { timingFor, type PresetChoice } from '#engine/cluster/presets.ts';
+import { clientsOf } from '#engine/cluster/run.ts';
+import { longestRoundTrip, speedFor, timingOf, type TimerName } from '#engine/cluster/timer-presets.ts';
+import { assignToRegions, REGION_NETWORK, type RegionPreset } from '#engine/network/region-presets.ts';
+import { withNodeIn } from '#engine/network/regions.ts';
+import { presets } from '#engine/network/settings.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
 
 export interface DeploymentChoice {
   readonly preset: string;

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { givenKitOf } from '../../../src/engine/cluster/given.ts';
-import type { GivenState } from '../../../src/kit/given.ts';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import type { GivenState } from '#kit/given.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { rankColours } from '#view/stage/rows/rank-colour.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import type { GivenDraft, GivenDraftProblem } from './draft.ts';
 

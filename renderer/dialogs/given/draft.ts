@@ -1,9 +1,9 @@
-import { givenKitOf, givenReach } from '../../../src/engine/cluster/given.ts';
-import { BrokenRule, type GivenStart, type GivenState } from '../../../src/kit/given.ts';
-import { nameOf, NODES_MAX, ProtocolError } from '../../../src/kit/protocol.ts';
-import type { Reachability } from '../../../src/kit/reachability.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { capital } from '../../../src/util/format.ts';
+import { givenKitOf, givenReach } from '#engine/cluster/given.ts';
+import { BrokenRule, type GivenStart, type GivenState } from '#kit/given.ts';
+import { nameOf, NODES_MAX, ProtocolError } from '#kit/protocol.ts';
+import type { Reachability } from '#kit/reachability.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
 
 export interface GivenDraft {
   count: number;

@@ -1,6 +1,6 @@
 import { shallowRef, watch, type Ref } from 'vue';
-import type { Reachability } from '../../../src/kit/reachability.ts';
-import { capital } from '../../../src/util/format.ts';
+import type { Reachability } from '#kit/reachability.ts';
+import { capital } from '#util/format.ts';
 import type { GivenDraftStart } from './draft.ts';
 
 export interface ReachVerdict {

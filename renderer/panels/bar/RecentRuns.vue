@@ -7,7 +7,7 @@ import {
   DropdownMenuSubContent,
   DropdownMenuSubTrigger,
 } from 'reka-ui';
-import { dateText, recentText } from '../../../src/util/format.ts';
+import { dateText, recentText } from '#util/format.ts';
 import { useFiles } from '../../stores/files.ts';
 
 const files = useFiles();

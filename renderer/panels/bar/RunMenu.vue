@@ -9,7 +9,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import ActionItem from '../../components/ActionItem.vue';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';

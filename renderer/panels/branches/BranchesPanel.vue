@@ -2,12 +2,12 @@
 /** The run's branches as a tree, each with its fork point, event count and number of chosen values. */
 import { GitCompareArrows, Pencil, Trash2 } from '@lucide/vue';
 import { computed, nextTick, ref } from 'vue';
-import { BRANCH_NAME_MAX } from '../../../src/contract/index.ts';
-import type { Branch } from '../../../src/engine/cluster/timeline.ts';
+import { BRANCH_NAME_MAX } from '#contract/index.ts';
+import type { Branch } from '#engine/cluster/timeline.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import UiTip from '../../components/UiTip.vue';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';

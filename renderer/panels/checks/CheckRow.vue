@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Check, ChevronRight, History, TriangleAlert } from '@lucide/vue';
 import { computed, nextTick, ref, watch } from 'vue';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import type { CheckState } from '../../stores/checks.ts';
 import ViolationDetails from './ViolationDetails.vue';
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
-import { groupsOfChecks, type CheckGroup } from '../../../src/contract/index.ts';
-import { VIOLATIONS_KEPT_MAX } from '../../../src/engine/cluster/world/world.ts';
-import { whyUnchecked } from '../../../src/protocols/program/availability.ts';
-import { uncheckedReports } from '../../../src/protocols/program/checks/unchecked.ts';
-import { checkedIn } from '../../../src/protocols/program/report.ts';
+import { groupsOfChecks, type CheckGroup } from '#contract/index.ts';
+import { VIOLATIONS_KEPT_MAX } from '#engine/cluster/world/world.ts';
+import { whyUnchecked } from '#protocols/program/availability.ts';
+import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { checkedIn } from '#protocols/program/report.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { useChecks, type CheckState } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';

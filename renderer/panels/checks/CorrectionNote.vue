@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A note shown if the violated check has been corrected since the run was recorded. */
 import { computed } from 'vue';
-import { correctionOf } from '../../../src/protocols/kits.ts';
+import { correctionOf } from '#protocols/kits.ts';
 import { useRun } from '../../stores/run.ts';
 
 const props = defineProps<{ check: string }>();

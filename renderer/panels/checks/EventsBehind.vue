@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
-import { clockText } from '../../../src/util/format.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import { clockText } from '#util/format.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

@@ -5,9 +5,9 @@
  */
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { DisagreementForecast } from '../../../src/contract/index.ts';
+import type { DisagreementForecast } from '#contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
-import { consequenceOf, isHarm } from '../../../src/view/model/disaster.ts';
+import { consequenceOf, isHarm } from '#view/model/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';

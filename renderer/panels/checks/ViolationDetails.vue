@@ -2,7 +2,7 @@
 /** Pages through a check's violations, showing the conflicting facts and the events that led to each. */
 import { ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -1,8 +1,8 @@
 /** Describes the events that led to a violation, from cached log rows or else from the replayer thread. */
 import { reactive, watch } from 'vue';
-import { sentence, type LogRow } from '../../../src/contract/index.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { partitionPoint } from '../../../src/util/bisect.ts';
+import { sentence, type LogRow } from '#contract/index.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { partitionPoint } from '#util/bisect.ts';
 import { pastOf } from '../../run/past.ts';
 import type { RetainedList } from '../../run/retained-list.ts';
 import { useRun } from '../../stores/run.ts';

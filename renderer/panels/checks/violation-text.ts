@@ -1,8 +1,8 @@
-import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
-import { withoutCheckName } from '../../../src/kit/proofs/harm.ts';
-import { capital } from '../../../src/util/format.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { capital } from '#util/format.ts';
+import { slotWord } from '#view/model/words.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 
 /** Returns a formatter for a violation's location: `slot 2 · 3.201 s · event 214`. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useDatabase, type DatabaseFormName } from '../../stores/database.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';

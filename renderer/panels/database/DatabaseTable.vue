@@ -2,10 +2,10 @@
 /** Each server's database as a table row, highlighting differences from the most advanced server. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import UiTip from '../../components/UiTip.vue';
-import { slotWord } from '../../../src/view/model/words.ts';
+import { slotWord } from '#view/model/words.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { tablesOf, type DatabaseCell, type ReplicaStatus, type DatabaseTables } from './tables.ts';

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** One operation: its client, request, result and timing, with a bar on a shared time axis. */
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { describeOperation, describeResult } from '../../../src/service/operation.ts';
-import { latencyText } from '../../../src/util/format.ts';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
+import { latencyText } from '#util/format.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 import { isWaiting, type ParsedOperation } from './operations.ts';
 import type { WaitExplanation } from './waiting.ts';

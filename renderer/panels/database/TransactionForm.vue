@@ -2,7 +2,7 @@
 import { X } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, onMounted, ref, watch } from 'vue';
-import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '../../../src/service/operation.ts';
+import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '#service/operation.ts';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useDatabase } from '../../stores/database.ts';

@@ -1,6 +1,6 @@
-import type { NodeWorld, World } from '../../../src/engine/cluster/world/world.ts';
-import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '../../../src/kit/protocol.ts';
-import { leadingOf } from '../../../src/view/model/leader.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '#kit/protocol.ts';
+import { leadingOf } from '#view/model/leader.ts';
 
 export interface ReplicaStatus {
   readonly node: NodeId;

@@ -1,12 +1,12 @@
 /** Explains, in terms that a beginner knows, why an operation has no reply yet. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import { connected, directionKey } from '../../../src/engine/network/topology.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { isQuorum } from '../../../src/kit/votes/quorum.ts';
-import { faceIn } from '../../../src/view/model/cluster.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { quorumsOf, votersOf } from '../../../src/view/model/voters.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { connected, directionKey } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import type { ParsedOperation } from './operations.ts';
 import { serversOf } from './tables.ts';
 

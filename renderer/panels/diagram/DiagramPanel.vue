@@ -5,12 +5,12 @@
  */
 import { ArrowRightToLine, Maximize2, Minus, Plus } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { packetText, plainSentence } from '../../../src/contract/index.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { drawDiagram } from '../../../src/picture/diagram/draw.ts';
-import { timesIn } from '../../../src/picture/diagram/view.ts';
-import { svgOf } from '../../../src/picture/svg.ts';
-import { latencyText, tickText } from '../../../src/util/format.ts';
+import { packetText, plainSentence } from '#contract/index.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { drawDiagram } from '#picture/diagram/draw.ts';
+import { timesIn } from '#picture/diagram/view.ts';
+import { svgOf } from '#picture/svg.ts';
+import { latencyText, tickText } from '#util/format.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';

@@ -1,8 +1,8 @@
 /** Hit testing and keyboard targets for the diagram's event markers (`Sign`) and packets. */
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { flightsIn } from '../../../src/picture/diagram/draw.ts';
-import type { Flight, Sign, TraceStep, Trace } from '../../../src/picture/diagram/trace.ts';
-import * as diagramView from '../../../src/picture/diagram/view.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { flightsIn } from '#picture/diagram/draw.ts';
+import type { Flight, Sign, TraceStep, Trace } from '#picture/diagram/trace.ts';
+import * as diagramView from '#picture/diagram/view.ts';
 
 /** The hit tolerance, px. */
 const HIT_TOLERANCE_PX = 8;

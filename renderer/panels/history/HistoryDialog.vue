@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed, markRaw, onUnmounted, ref, watch, type VNode } from 'vue';
-import type { CheckedFile } from '../../../src/check/linearizability/check-file.ts';
-import { layOut } from '../../../src/check/linearizability/picture/layout.ts';
+import type { CheckedFile } from '#check/linearizability/check-file.ts';
+import { layOut } from '#check/linearizability/picture/layout.ts';
 import { useBridge } from '../../run/bridge.ts';
 import UiDialog from '../../components/UiDialog.vue';
 import { STATES_MAX, STATES_MORE } from '../../stores/linearizability.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Bar } from '../../../src/check/linearizability/picture/layout.ts';
-import { describeOperation, describeResult } from '../../../src/service/operation.ts';
+import type { Bar } from '#check/linearizability/picture/layout.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
 import { timesText } from './history-text.ts';
 
 const { bar, place, blocked } = defineProps<{

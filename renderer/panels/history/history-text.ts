@@ -1,11 +1,11 @@
-import { programVerdict } from '../../../src/check/linearizability/answered.ts';
-import type { PartialOrder, LinearizabilityVerdict } from '../../../src/check/linearizability/check.ts';
-import type { Call } from '../../../src/check/linearizability/history.ts';
-import type { Bar } from '../../../src/check/linearizability/picture/layout.ts';
-import { countOf } from '../../../src/check/linearizability/sentences.ts';
-import { describeOperation, describeResult } from '../../../src/service/operation.ts';
-import { latencyText } from '../../../src/util/format.ts';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { programVerdict } from '#check/linearizability/answered.ts';
+import type { PartialOrder, LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import type { Bar } from '#check/linearizability/picture/layout.ts';
+import { countOf } from '#check/linearizability/sentences.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
+import { latencyText } from '#util/format.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 
 export function shortText({ client, operation, result }: Call): string {

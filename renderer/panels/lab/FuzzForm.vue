@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Dices } from '@lucide/vue';
-import { capital } from '../../../src/util/format.ts';
+import { capital } from '#util/format.ts';
 import UiSwitch from '../../components/UiSwitch.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useLab } from '../../stores/lab.ts';

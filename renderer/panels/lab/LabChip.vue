@@ -2,7 +2,7 @@
 import { FlaskConical } from '@lucide/vue';
 import { computed } from 'vue';
 import UiTip from '../../components/UiTip.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { jobWords, useLab } from '../../stores/lab.ts';
 
 const lab = useLab();

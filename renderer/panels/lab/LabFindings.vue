@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue';
 import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
-import { commandLineOf } from '../../../src/contract/fuzz-command.ts';
-import type { LabFinding } from '../../../src/contract/index.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { disasterOf } from '../../../src/protocols/proofs.ts';
-import { disasterTitle } from '../../../src/view/model/disaster.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { commandLineOf } from '#contract/fuzz-command.ts';
+import type { LabFinding } from '#contract/index.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { disasterOf } from '#protocols/proofs.ts';
+import { disasterTitle } from '#view/model/disaster.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useLab, type LabJobState } from '../../stores/lab.ts';
 import { counted, sizeText } from './lab-text.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
 import UiTip from '../../components/UiTip.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import type { IntegerInput } from './lab-form.ts';
 
 const props = defineProps<{

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { extraFaults, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
-import { capital } from '../../../src/util/format.ts';
+import { extraFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import { capital } from '#util/format.ts';
 
 defineProps<{ command: string; offered?: readonly ProgramFault[] | undefined }>();
 const faults = defineModel<ProgramFault[]>({ required: true });

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleSlash, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { eventLabel } from '../../../src/contract/event-label.ts';
-import type { LabKind } from '../../../src/contract/index.ts';
-import { capital } from '../../../src/util/format.ts';
+import { eventLabel } from '#contract/event-label.ts';
+import type { LabKind } from '#contract/index.ts';
+import { capital } from '#util/format.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useLab } from '../../stores/lab.ts';
 import { elapsedText, counterLabel, memoryText, requestText, shortCount, verdictOf } from './lab-text.ts';
 import LabFindings from './LabFindings.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import type { Mutant } from '../../../src/kit/mutants/mutant.ts';
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { NO_MUTANT } from './lab-form.ts';
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { faceOf } from '../../../src/protocols/kits.ts';
-import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
-import { explorableHere } from '../../../src/protocols/proofs.ts';
-import { capital } from '../../../src/util/format.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
+import { explorableHere } from '#protocols/proofs.ts';
+import { capital } from '#util/format.ts';
 import UiSwitch from '../../components/UiSwitch.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useLab } from '../../stores/lab.ts';
 import { useRun } from '../../stores/run.ts';
 import type { SearchForm } from './lab-form.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { wallClockFaults } from '../../../src/explore/test/stages.ts';
+import { wallClockFaults } from '#explore/test/stages.ts';
 import { useLab } from '../../stores/lab.ts';
 import type { TestForm } from './lab-form.ts';
 import LabNumber from './LabNumber.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleHelp, CircleSlash, CircleX, Hourglass } from '@lucide/vue';
-import type { TestReport } from '../../../src/explore/test/report.ts';
-import { capital } from '../../../src/util/format.ts';
+import type { TestReport } from '#explore/test/report.ts';
+import { capital } from '#util/format.ts';
 
 defineProps<{ report: TestReport }>();
 

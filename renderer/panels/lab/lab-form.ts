@@ -1,22 +1,15 @@
 /** The state of the lab's forms. Values persist across restarts. */
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
-import { labRanges, type WindowArgument } from '../../../src/contract/index.ts';
-import { PROGRAM_RUNS, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
-import { mutantsOf, protocolNamed, protocols } from '../../../src/protocols/kits.ts';
-import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
-import { programOf } from '../../../src/protocols/program/config.ts';
-import {
-  disasterOf,
-  explorable,
-  explorableHere,
-  fuzzable,
-  searchedChecks,
-  searchOf,
-} from '../../../src/protocols/proofs.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { labRanges, type WindowArgument } from '#contract/index.ts';
+import { PROGRAM_RUNS, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { disasterOf, explorable, explorableHere, fuzzable, searchedChecks, searchOf } from '#protocols/proofs.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { parseSeedText } from '../../dialogs/seed.ts';
-import { disasterTitle } from '../../../src/view/model/disaster.ts';
+import { disasterTitle } from '#view/model/disaster.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';
 import { useLab } from '../../stores/lab.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,10 +1,10 @@
-import type { LabUpdate, LabRequest } from '../../../src/contract/index.ts';
-import { uncheckedInJob } from '../../../src/explore/fuzz/program/target.ts';
-import type { RunSize } from '../../../src/explore/job.ts';
-import { coverageText as reachedText } from '../../../src/explore/test/coverage.ts';
-import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
-import { capital } from '../../../src/util/format.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import type { LabUpdate, LabRequest } from '#contract/index.ts';
+import { uncheckedInJob } from '#explore/fuzz/program/target.ts';
+import type { RunSize } from '#explore/job.ts';
+import { coverageText as reachedText } from '#explore/test/coverage.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import { countText } from '#view/model/moment-text.ts';
 import type { LabJobState } from '../../stores/lab.ts';
 
 export interface LabVerdict {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { HeartPulse, Search, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { logGroups, type LogGroup } from '../../../src/contract/index.ts';
+import { logGroups, type LogGroup } from '#contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 import { onResize } from '../../lib/use-size.ts';

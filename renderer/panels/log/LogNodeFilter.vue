@@ -8,7 +8,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { isClient, nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';

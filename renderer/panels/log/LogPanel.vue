@@ -2,11 +2,11 @@
 /** The live, filtered event list. Scrolling up stops following; scrolling to the end or clicking Latest resumes. */
 import { ArrowDown, Copy } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, shallowRef, watch } from 'vue';
-import type { LogRow } from '../../../src/contract/index.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { LogRow } from '#contract/index.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useFixedRows } from '../../lib/fixed-rows.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import type { LogRow } from '../../../src/contract/index.ts';
-import type { EventType } from '../../../src/engine/cluster/events/events.ts';
-import { clockText } from '../../../src/util/format.ts';
-import { ANSWER_FIRST, shownText } from '../../../src/view/model/withheld.ts';
+import type { LogRow } from '#contract/index.ts';
+import type { EventType } from '#engine/cluster/events/events.ts';
+import { clockText } from '#util/format.ts';
+import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
 import { sentenceParts } from './sentences.ts';

@@ -1,5 +1,5 @@
-import { logGroups, type LogGroup, type LogRow } from '../../../src/contract/index.ts';
-import type { AnyProtocol, NodeId } from '../../../src/kit/protocol.ts';
+import { logGroups, type LogGroup, type LogRow } from '#contract/index.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 
 export interface LogFilter {
   /** Keeps events of these nodes and cluster-wide events. Empty means all nodes. */

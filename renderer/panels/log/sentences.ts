@@ -1,7 +1,7 @@
 /** Returns a function that formats a row's sentence, cached for as long as the row lives. */
-import { plainSentence, type LogRow } from '../../../src/contract/index.ts';
-import type { Face } from '../../../src/kit/face/face.ts';
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
+import { plainSentence, type LogRow } from '#contract/index.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 
 export function sentenceCache(protocol: () => AnyProtocol): (row: LogRow) => string {
   const made = new WeakMap<LogRow, string>();

@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { LogRow } from '../../../src/contract/index.ts';
-import { clockText } from '../../../src/util/format.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import type { LogRow } from '#contract/index.ts';
+import { clockText } from '#util/format.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';
 import type { LogIndex } from './log-index.ts';

@@ -1,6 +1,6 @@
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
-import { capital } from '../../../src/util/format.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { slotWord } from '#view/model/words.ts';
 import type { LowerTab, SideTab } from '../../stores/panes.ts';
 import { rowsTitle } from '../rows/title.ts';
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Packet counts by kind: in total, under the current leader, and per chosen value. */
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import KindGlyph from '../../components/KindGlyph.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { rankPhrase, slotWord } from '../../../src/view/model/words.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { rankPhrase, slotWord } from '#view/model/words.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../lib/throttle.ts';
 import {

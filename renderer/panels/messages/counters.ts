@@ -1,5 +1,5 @@
-import type { Term, World } from '../../../src/engine/cluster/world/world.ts';
-import type { AnyProtocol, MessageKind } from '../../../src/kit/protocol.ts';
+import type { Term, World } from '#engine/cluster/world/world.ts';
+import type { AnyProtocol, MessageKind } from '#kit/protocol.ts';
 
 /** Packet categories: agreement, client traffic, and the rest (learning and heartbeats). */
 export const purposes = ['agreement', 'clients', 'rest'] as const;

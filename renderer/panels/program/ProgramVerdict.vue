@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
-import { programVerdict } from '../../../src/check/linearizability/answered.ts';
+import { programVerdict } from '#check/linearizability/answered.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { verdictHeadline, verdictStateOf } from '../history/history-text.ts';
 
 const icons = { none: Hourglass, linearizable: CircleCheck, violation: CircleX, unknown: CircleHelp };

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Lines of standard error. The list follows the newest line, and holds still while the user has scrolled up. */
 import { onMounted, shallowRef, useTemplateRef, watch } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { clockText } from '../../../src/util/format.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { clockText } from '#util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import type { NodeStderrLine } from './stderr.ts';
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useChecks } from '../../stores/checks.ts';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -1,5 +1,5 @@
-import type { NodeInspection } from '../../../src/engine/cluster/run.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { NodeInspection } from '#engine/cluster/run.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 export interface NodeStderrLine {
   readonly node: NodeId;

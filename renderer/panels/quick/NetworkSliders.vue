@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Sliders for network-wide loss and latency. The displayed range also covers links with custom settings. */
 import { computed, reactive } from 'vue';
-import type { FaultSettings } from '../../../src/engine/network/faults/fault.ts';
-import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
-import type { NumberRange } from '../../../src/kit/settings.ts';
+import type { FaultSettings } from '#engine/network/faults/fault.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import type { NumberRange } from '#kit/settings.ts';
 import UiSlider from '../../components/UiSlider.vue';
 import { useRun } from '../../stores/run.ts';
 import { parseFieldValue } from '../settings/fault-fields.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A field in which the user proposes a value. With a replicated log, a client writes the value. */
 import { computed, toRef, useTemplateRef } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX } from '../../../src/kit/protocol.ts';
-import type { OwnValue } from '../../../src/view/model/own-value.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
+import { nameOf, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import type { OwnValue } from '#view/model/own-value.ts';
+import { slotWord } from '#view/model/words.ts';
 import UiTip from '../../components/UiTip.vue';
 import { canSendOperation } from '../../stores/can-send-operation.ts';
 import { useColumn } from '../../stores/column.ts';

@@ -1,10 +1,10 @@
 /** Summarises network-wide loss and latency, each as a slider position and a short text. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { FaultSettings } from '../../../src/engine/network/faults/fault.ts';
-import { drawLatency } from '../../../src/engine/network/faults/latency.ts';
-import { isClient } from '../../../src/kit/protocol.ts';
-import type { NumberRange } from '../../../src/kit/settings.ts';
-import { latencyText } from '../../../src/util/format.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { FaultSettings } from '#engine/network/faults/fault.ts';
+import { drawLatency } from '#engine/network/faults/latency.ts';
+import { isClient } from '#kit/protocol.ts';
+import type { NumberRange } from '#kit/settings.ts';
+import { latencyText } from '#util/format.ts';
 import { fieldValueText, parseFieldValue } from '../settings/fault-fields.ts';
 
 /** The median latencies at which the slider stops, µs. */

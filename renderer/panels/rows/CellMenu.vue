@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The steps that a cell of the rows offers By hand. */
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot } from 'reka-ui';
-import type { CellOffer } from '../../../src/view/stage/rows/attempts/controls.ts';
+import type { CellOffer } from '#view/stage/rows/attempts/controls.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 
 defineProps<{ offers: readonly CellOffer[]; anchor: HTMLElement }>();

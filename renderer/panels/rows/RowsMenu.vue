@@ -2,8 +2,8 @@
 import { Check, Ellipsis } from '@lucide/vue';
 import { DropdownMenuCheckboxItem, DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed, shallowRef } from 'vue';
-import { PLAIN_WRITES, type LoadConfig } from '../../../src/service/client/config.ts';
-import { rowsLegend } from '../../../src/view/stage/rows/legend.ts';
+import { PLAIN_WRITES, type LoadConfig } from '#service/client/config.ts';
+import { rowsLegend } from '#view/stage/rows/legend.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
 import UiDialog from '../../components/UiDialog.vue';

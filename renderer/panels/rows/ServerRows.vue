@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** What each server holds. The drawing is shared with the exports; this adds pointer, keyboard and screen readers. */
 import { computed, ref } from 'vue';
-import { capital } from '../../../src/util/format.ts';
-import { faceIn } from '../../../src/view/model/cluster.ts';
-import { logExtent } from '../../../src/view/model/server-rows.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
-import { clamp } from '../../../src/view/stage/layout/geometry.ts';
-import { phaseBox } from '../../../src/view/stage/rows/attempts/draw.ts';
-import { columnAt, drawRows } from '../../../src/view/stage/rows/draw-rows.ts';
-import { drawLegendLine, LEGEND_HEIGHT } from '../../../src/view/stage/rows/legend.ts';
-import { NOTES_HEIGHT } from '../../../src/view/stage/rows/placed-rows.ts';
-import { NAMES_WIDTH } from '../../../src/view/stage/rows/table.ts';
-import { resolveColours, svgFile } from '../../../src/view/stage/svg/markup.ts';
+import { capital } from '#util/format.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { logExtent } from '#view/model/server-rows.ts';
+import { slotWord } from '#view/model/words.ts';
+import { clamp } from '#view/stage/layout/geometry.ts';
+import { phaseBox } from '#view/stage/rows/attempts/draw.ts';
+import { columnAt, drawRows } from '#view/stage/rows/draw-rows.ts';
+import { drawLegendLine, LEGEND_HEIGHT } from '#view/stage/rows/legend.ts';
+import { NOTES_HEIGHT } from '#view/stage/rows/placed-rows.ts';
+import { NAMES_WIDTH } from '#view/stage/rows/table.ts';
+import { resolveColours, svgFile } from '#view/stage/svg/markup.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useTokens } from '../../lib/tokens.ts';

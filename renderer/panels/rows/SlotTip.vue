@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Face } from '../../../src/kit/face/face.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import type { Face } from '#kit/face/face.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
-import type { ServerRow, ServerSlotState } from '../../../src/view/model/server-rows.ts';
-import { beforeRank } from '../../../src/view/model/words.ts';
+import type { ServerRow, ServerSlotState } from '#view/model/server-rows.ts';
+import { beforeRank } from '#view/model/words.ts';
 import { stateText, type EntryFacts, type SlotTipFacts } from './slot-facts.ts';
 
 const { face, facts, row, entries, slotName, servers } = defineProps<{

@@ -4,7 +4,7 @@
  * the exporter, which escapes all text.
  */
 import { computed } from 'vue';
-import { resolveColours, type SvgLayer } from '../../../src/view/stage/svg/markup.ts';
+import { resolveColours, type SvgLayer } from '#view/stage/svg/markup.ts';
 
 const { layers } = defineProps<{ layers: readonly SvgLayer[] }>();
 

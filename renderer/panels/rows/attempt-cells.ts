@@ -1,13 +1,13 @@
 /** Finds the cells of unfolded slots, for the pointer and the keyboard, and says what each one means. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { Phase } from '../../../src/kit/votes/quorum.ts';
-import { pluralOf } from '../../../src/util/plural.ts';
-import type { AttemptFacts } from '../../../src/view/model/attempts.ts';
-import { readable } from '../../../src/view/model/words.ts';
-import { hasWords, type AttemptColumn } from '../../../src/view/stage/rows/attempts/block.ts';
-import { cellOffers, type CellOffers } from '../../../src/view/stage/rows/attempts/controls.ts';
-import { attemptSentence, cellSentence } from '../../../src/view/stage/rows/attempts/words.ts';
-import type { RowsTable } from '../../../src/view/stage/rows/table.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import { pluralOf } from '#util/plural.ts';
+import type { AttemptFacts } from '#view/model/attempts.ts';
+import { readable } from '#view/model/words.ts';
+import { hasWords, type AttemptColumn } from '#view/stage/rows/attempts/block.ts';
+import { cellOffers, type CellOffers } from '#view/stage/rows/attempts/controls.ts';
+import { attemptSentence, cellSentence } from '#view/stage/rows/attempts/words.ts';
+import type { RowsTable } from '#view/stage/rows/table.ts';
 
 /** A place in the rows. `row` is -1 on the heading. Without `attempt`, it is in the slot's own column. */
 export interface Place {

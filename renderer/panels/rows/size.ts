@@ -1,1 +1,1 @@
-export { preferredRowsHeight } from '../../../src/view/stage/rows/placed-rows.ts';
+export { preferredRowsHeight } from '#view/stage/rows/placed-rows.ts';

@@ -1,14 +1,14 @@
-import { votersFor } from '../../../src/engine/cluster/world/credits.ts';
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { Face, ShownRank } from '../../../src/kit/face/face.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { nameOf, type NodeId, type ValueSort } from '../../../src/kit/protocol.ts';
-import { compareRanks, sameRank } from '../../../src/kit/votes/rank.ts';
-import { faceIn, rankOf } from '../../../src/view/model/cluster.ts';
-import { chosenEntry, isChosenEntry, replacedAt } from '../../../src/view/model/entries.ts';
-import { stateOf, type ServerRow, type ServerSlotState } from '../../../src/view/model/server-rows.ts';
-import { readable } from '../../../src/view/model/words.ts';
-import type { Column, TableRow } from '../../../src/view/stage/rows/table.ts';
+import { votersFor } from '#engine/cluster/world/credits.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Face, ShownRank } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId, type ValueSort } from '#kit/protocol.ts';
+import { compareRanks, sameRank } from '#kit/votes/rank.ts';
+import { faceIn, rankOf } from '#view/model/cluster.ts';
+import { chosenEntry, isChosenEntry, replacedAt } from '#view/model/entries.ts';
+import { stateOf, type ServerRow, type ServerSlotState } from '#view/model/server-rows.ts';
+import { readable } from '#view/model/words.ts';
+import type { Column, TableRow } from '#view/stage/rows/table.ts';
 
 export interface SlotTipFacts {
   readonly slot: number;

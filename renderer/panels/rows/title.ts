@@ -1,5 +1,5 @@
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
-import { faceOf } from '../../../src/protocols/kits.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
 
 /** The label of the rows' tab. */
 export function rowsTitle(protocol: Pick<AnyProtocol, 'name' | 'leaders'>): string {

@@ -1,8 +1,8 @@
 /** Mouse and keyboard input for the rows. */
 import { computed, shallowRef, type Ref } from 'vue';
-import { clamp } from '../../../src/view/stage/layout/geometry.ts';
-import { hasWords } from '../../../src/view/stage/rows/attempts/block.ts';
-import type { CellOffer } from '../../../src/view/stage/rows/attempts/controls.ts';
+import { clamp } from '#view/stage/layout/geometry.ts';
+import { hasWords } from '#view/stage/rows/attempts/block.ts';
+import type { CellOffer } from '#view/stage/rows/attempts/controls.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';

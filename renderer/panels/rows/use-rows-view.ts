@@ -1,9 +1,9 @@
 /** The rows' table for the shown moment, and the user's scroll position and zoom. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { clamp } from '../../../src/view/stage/layout/geometry.ts';
-import type { PinnedAttempt } from '../../../src/view/stage/rows/attempts/unfold.ts';
-import { NAMES_WIDTH, rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { clamp } from '#view/stage/layout/geometry.ts';
+import type { PinnedAttempt } from '#view/stage/rows/attempts/unfold.ts';
+import { NAMES_WIDTH, rowsTable } from '#view/stage/rows/table.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useLesson } from '../../stores/lesson.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A chart of latency and decisions over time. It imports the chart library, so load it on demand. */
 import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
-import { latencyText } from '../../../src/util/format.ts';
-import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
-import { SERVICE_KEY, serviceOption, type NamedSeries } from '../../../src/experiments/sweep/chart/service.ts';
+import { latencyText } from '#util/format.ts';
+import { createChart } from '#experiments/sweep/chart/echarts.ts';
+import { SERVICE_KEY, serviceOption, type NamedSeries } from '#experiments/sweep/chart/service.ts';
 import { throttled } from '../../lib/throttle.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { useSize } from '../../lib/use-size.ts';

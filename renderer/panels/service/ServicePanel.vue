@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Service metrics as clients experienced them, up to the displayed moment. */
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
-import { serviceFacts, type ServiceSeries } from '../../../src/contract/index.ts';
+import { serviceFacts, type ServiceSeries } from '#contract/index.ts';
 import { useBridge } from '../../run/bridge.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { useRun } from '../../stores/run.ts';

@@ -2,8 +2,8 @@
 /** Lists link faults: common and active ones first, the rest under "More faults". */
 import { ChevronRight } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
-import type { LinkFault } from '../../../src/engine/network/faults/fault.ts';
-import { defaultNetwork, everyFault, presets, type NetworkSettings } from '../../../src/engine/network/settings.ts';
+import type { LinkFault } from '#engine/network/faults/fault.ts';
+import { defaultNetwork, everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
 import UiTip from '../../components/UiTip.vue';
 import { sameSettings } from './fault-fields.ts';
 

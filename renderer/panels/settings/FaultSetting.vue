@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import type { FaultSettings, LinkFault } from '../../../src/engine/network/faults/fault.ts';
-import { everyFault } from '../../../src/engine/network/settings.ts';
+import type { FaultSettings, LinkFault } from '#engine/network/faults/fault.ts';
+import { everyFault } from '#engine/network/settings.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';
 import { useDraft } from './use-draft.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The density curve of the latency distribution, computed with the function that the network samples from. */
 import { computed } from 'vue';
-import type { FaultSettings } from '../../../src/engine/network/faults/fault.ts';
-import { drawLatency } from '../../../src/engine/network/faults/latency.ts';
-import { latencyText } from '../../../src/util/format.ts';
+import type { FaultSettings } from '#engine/network/faults/fault.ts';
+import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyText } from '#util/format.ts';
 
 const props = defineProps<{ settings: FaultSettings }>();
 

@@ -2,9 +2,9 @@
 import { Link, RotateCcw, Unlink } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
-import type { Direction } from '../../../src/engine/network/topology.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import {
   cutDirections,
@@ -13,7 +13,7 @@ import {
   hasOwnSettings,
   settingsOf,
   uncutDirections,
-} from '../../../src/view/model/links.ts';
+} from '#view/model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultGroups from './FaultGroups.vue';
 import LinkFaultSetting from './LinkFaultSetting.vue';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import type { CommandPlace } from '../../../src/contract/index.ts';
-import type { FaultSettings, LinkFault } from '../../../src/engine/network/faults/fault.ts';
-import type { Direction } from '../../../src/engine/network/topology.ts';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { settingsOf } from '../../../src/view/model/links.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import type { FaultSettings, LinkFault } from '#engine/network/faults/fault.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { settingsOf } from '#view/model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';
 import { useDraft } from './use-draft.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A sender-by-receiver table of all links, with an editor for the selected one. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import type { Direction } from '../../../src/engine/network/topology.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import UiDialog from '../../components/UiDialog.vue';
@@ -16,7 +16,7 @@ import {
   settingsOf,
   medianLatencyText,
   type DirectionState,
-} from '../../../src/view/model/links.ts';
+} from '#view/model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import LinkEditor from './LinkEditor.vue';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import type { LinkFault } from '../../../src/engine/network/faults/fault.ts';
-import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
-import { everyFault, presets, type NetworkSettings } from '../../../src/engine/network/settings.ts';
+import type { LinkFault } from '#engine/network/faults/fault.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
 import { choosePreset } from '../../actions/link-actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiSection from '../../components/UiSection.vue';
@@ -14,7 +14,7 @@ import FaultGroups from './FaultGroups.vue';
 import FaultSetting from './FaultSetting.vue';
 import RunFieldset from './RunFieldset.vue';
 import { faultAppliesTo } from './setting-names.ts';
-import { roundTripsText } from '../../../src/view/model/regions.ts';
+import { roundTripsText } from '#view/model/regions.ts';
 
 const { faults = linkFaults } = defineProps<{ faults?: readonly LinkFault[] }>();
 

@@ -2,12 +2,12 @@
 /** The inspector's section for a node's clock faults, disk faults and timers. */
 import { ChevronRight, Zap } from '@lucide/vue';
 import { computed, useId } from 'vue';
-import type { NodeWorld } from '../../../src/engine/cluster/world/world.ts';
-import { nodeFaults } from '../../../src/engine/network/faults/registry.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { latencyText } from '../../../src/util/format.ts';
+import type { NodeWorld } from '#engine/cluster/world/world.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
-import { activeFaults, isFrozen } from '../../../src/view/model/freeze.ts';
+import { activeFaults, isFrozen } from '#view/model/freeze.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';
 import { useRun } from '../../stores/run.ts';
 import NodeFaultSetting from './NodeFaultSetting.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasQuorums } from '../../../src/kit/votes/quorum.ts';
-import { systemOf } from '../../../src/protocols/systems.ts';
+import { hasQuorums } from '#kit/votes/quorum.ts';
+import { systemOf } from '#protocols/systems.ts';
 import UiSection from '../../components/UiSection.vue';
 import { useRun } from '../../stores/run.ts';
 import ProtocolSettings from './ProtocolSettings.vue';

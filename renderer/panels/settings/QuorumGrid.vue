@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Selects a grid of voters, and previews a row quorum and a column quorum in the stage's style. */
 import { computed } from 'vue';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
 import { gridsOf, type GridQuorums } from './quorum-kinds.ts';
 
 const props = defineProps<{ voters: readonly NodeId[] }>();

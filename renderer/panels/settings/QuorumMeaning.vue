@@ -2,9 +2,9 @@
 /** Explains a quorum system: each phase's quorum and fault tolerance, and whether the system is safe. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
-import { ANSWER_FIRST } from '../../../src/view/model/withheld.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { explainQuorumSystem } from './quorum-kinds.ts';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
 import { stableList } from '../../lib/stable.ts';
-import { votersOf, quorumsOf } from '../../../src/view/model/voters.ts';
+import { votersOf, quorumsOf } from '#view/model/voters.ts';
 import { useRun } from '../../stores/run.ts';
 import QuorumEditor from './QuorumEditor.vue';
 import { useDraft } from './use-draft.ts';

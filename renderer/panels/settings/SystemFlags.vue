@@ -2,7 +2,7 @@
 /** A configuration in a real system's own terms, with the settings that the system cannot have. */
 import { Copy } from '@lucide/vue';
 import { computed } from 'vue';
-import type { KnownSystem } from '../../../src/protocols/systems.ts';
+import type { KnownSystem } from '#protocols/systems.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useFiles } from '../../stores/files.ts';
 

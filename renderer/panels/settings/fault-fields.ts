@@ -2,16 +2,10 @@
  * Formats and parses setting values, and maps them to sliders. Shares are displayed as percentages, and times in
  * milliseconds.
  */
-import type {
-  Fault,
-  FaultSettings,
-  FaultField,
-  FieldValue,
-  ListField,
-} from '../../../src/engine/network/faults/fault.ts';
-import type { NumberRange, Setting } from '../../../src/kit/settings.ts';
-import { countBelow } from '../../../src/util/bisect.ts';
-import { hasAmbiguousComma } from '../../../src/util/spelling.ts';
+import type { Fault, FaultSettings, FaultField, FieldValue, ListField } from '#engine/network/faults/fault.ts';
+import type { NumberRange, Setting } from '#kit/settings.ts';
+import { countBelow } from '#util/bisect.ts';
+import { hasAmbiguousComma } from '#util/spelling.ts';
 
 type FieldUnit = NumberRange['unit'];
 

@@ -2,7 +2,7 @@
  * Converts between a load's mix and its slider. The mix stores transactions as a percentage of all operations, and
  * reads and swaps as percentages of the rest. The slider shows percentages of the whole.
  */
-import type { LoadConfig } from '../../../src/service/client/config.ts';
+import type { LoadConfig } from '#service/client/config.ts';
 
 export type Mix = Pick<LoadConfig, 'transactions' | 'reads' | 'swaps'>;
 

@@ -1,5 +1,5 @@
-import type { AnyProtocol } from '../../../src/kit/protocol.ts';
-import type { Choice, NumberRange, SettingGroup } from '../../../src/kit/settings.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import type { Choice, NumberRange, SettingGroup } from '#kit/settings.ts';
 import { fieldApplies, withUnit } from './fault-fields.ts';
 
 export type ProtocolConfigValues = { readonly [field: string]: unknown };

@@ -1,4 +1,4 @@
-import { ProtocolError, type NodeId } from '../../../src/kit/protocol.ts';
+import { ProtocolError, type NodeId } from '#kit/protocol.ts';
 import {
   checkQuorum,
   describePhase,
@@ -10,7 +10,7 @@ import {
   SETS_MAX,
   type Phase,
   type QuorumSystem,
-} from '../../../src/kit/votes/quorum.ts';
+} from '#kit/votes/quorum.ts';
 
 type QuorumKind = QuorumSystem['type'];
 export type WeightedQuorums = Extract<QuorumSystem, { type: 'weighted' }>;

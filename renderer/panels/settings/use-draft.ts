@@ -1,6 +1,6 @@
 /** Optimistic editing of a cluster setting: a change shows immediately, and is sent at most ten times a second. */
 import { computed, shallowRef, watch, type ShallowRef, type WritableComputedRef } from 'vue';
-import type { CommandPlace } from '../../../src/contract/index.ts';
+import type { CommandPlace } from '#contract/index.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../lib/throttle.ts';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 
 const { node } = defineProps<{ node: NodeId }>();

@@ -1,23 +1,16 @@
 <script setup lang="ts">
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { capital } from '../../../src/util/format.ts';
-import { pluralOf } from '../../../src/util/plural.ts';
-import {
-  chosenStatement,
-  conflictOf,
-  isDecided,
-  knowersOf,
-  knowIt,
-  votersFor,
-} from '../../../src/view/model/chosen.ts';
-import { clusterOf } from '../../../src/view/model/cluster.ts';
-import { chosenEntry } from '../../../src/view/model/entries.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
-import { latestSlot, slotOf } from '../../../src/view/model/slots.ts';
-import { rankPhrase, readable, slotWord } from '../../../src/view/model/words.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { pluralOf } from '#util/plural.ts';
+import { chosenStatement, conflictOf, isDecided, knowersOf, knowIt, votersFor } from '#view/model/chosen.ts';
+import { clusterOf } from '#view/model/cluster.ts';
+import { chosenEntry } from '#view/model/entries.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
+import { latestSlot, slotOf } from '#view/model/slots.ts';
+import { rankPhrase, readable, slotWord } from '#view/model/words.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import UiEmpty from '../../components/UiEmpty.vue';

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** The inspector for a server or client: its status, memory, disk and actions. */
 import { computed } from 'vue';
-import { isClient, nameOf } from '../../../src/kit/protocol.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
 import { isAlone } from '../../actions/partition.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import SplitAction from '../../components/SplitAction.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { hasRoles, rolesOf } from '../../../src/view/model/voters.ts';
+import { hasRoles, rolesOf } from '#view/model/voters.ts';
 import { stableObject } from '../../lib/stable.ts';
-import { shownText } from '../../../src/view/model/withheld.ts';
+import { shownText } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { stderrOf } from '../program/stderr.ts';
@@ -19,7 +19,7 @@ import ClientFacts from './ClientFacts.vue';
 import ReplicaFacts from './ReplicaFacts.vue';
 import StateTree from './StateTree.vue';
 import { useInspection } from './use-inspection.ts';
-import { waitsForDisk } from '../../../src/engine/cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 
 const restarts = ['restart', 'restart-last-lost', 'restart-last-torn', 'restart-erased'];
 const crashes = ['crash', 'crash-before-step', 'crash-after-save', 'crash-after-step'];

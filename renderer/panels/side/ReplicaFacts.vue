@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { InspectorLine } from '../../../src/kit/face/face.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { pluralOf } from '../../../src/util/plural.ts';
+import type { InspectorLine } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { pluralOf } from '#util/plural.ts';
 import RankTag from '../../components/RankTag.vue';
 import NodeDot from '../../components/NodeDot.vue';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { stableObject, stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 

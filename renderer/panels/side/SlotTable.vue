@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** What each server has promised and holds in one slot. */
 import { computed } from 'vue';
-import type { ChosenWorld } from '../../../src/engine/cluster/world/world.ts';
-import type { LabelledValue } from '../../../src/kit/face/face.ts';
-import { isClient, nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import type { ChosenWorld } from '#engine/cluster/world/world.ts';
+import type { LabelledValue } from '#kit/face/face.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
-import { isDecided } from '../../../src/view/model/chosen.ts';
-import { rankOf } from '../../../src/view/model/cluster.ts';
-import { chosenEntry } from '../../../src/view/model/entries.ts';
-import { readable } from '../../../src/view/model/words.ts';
+import { isDecided } from '#view/model/chosen.ts';
+import { rankOf } from '#view/model/cluster.ts';
+import { chosenEntry } from '#view/model/entries.ts';
+import { readable } from '#view/model/words.ts';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

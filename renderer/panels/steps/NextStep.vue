@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The steps that begin at a node: a new rank or value, learning, a timeout, a crash or a restart. */
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { nextRound } from '../../../src/engine/cluster/hand/world-view.ts';
-import { slotWord } from '../../../src/kit/face/face.ts';
-import { TEXT_LENGTH_MAX, type NodeId } from '../../../src/kit/protocol.ts';
-import { namer, type TraceStep } from '../../../src/kit/trace.ts';
-import { slotInFocus } from '../../../src/view/model/slots.ts';
-import { hasRoles, rolesOf } from '../../../src/view/model/voters.ts';
+import { nextRound } from '#engine/cluster/hand/world-view.ts';
+import { slotWord } from '#kit/face/face.ts';
+import { TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { namer, type TraceStep } from '#kit/trace.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import { hasRoles, rolesOf } from '#view/model/voters.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The steps as text, a line each. A whole scenario may be pasted too. */
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
-import { readTrace } from '../../../src/engine/cluster/hand/read-step.ts';
-import { asSentences } from '../../../src/view/model/moment-text.ts';
+import { readTrace } from '#engine/cluster/hand/read-step.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';

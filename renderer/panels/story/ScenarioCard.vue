@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { commandText } from '../../../src/contract/command-text.ts';
-import type { LibraryListing } from '../../../src/contract/index.ts';
-import { patternText } from '../../../src/engine/cluster/script/pattern-text.ts';
-import type { ScriptedCommand } from '../../../src/engine/cluster/script/scripted.ts';
-import { capital, latencyText } from '../../../src/util/format.ts';
+import { commandText } from '#contract/command-text.ts';
+import type { LibraryListing } from '#contract/index.ts';
+import { patternText } from '#engine/cluster/script/pattern-text.ts';
+import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
+import { capital, latencyText } from '#util/format.ts';
 import NodeText from '../../components/NodeText.vue';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,13 +1,13 @@
 /** Works out what a settings or partition event changed, since the event holds only the complete new state. */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { FaultField } from '../../../src/engine/network/faults/fault.ts';
-import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
-import type { NetworkSettings } from '../../../src/engine/network/settings.ts';
-import { directionKey, type Groups } from '../../../src/engine/network/topology.ts';
-import type { AnyProtocol, NodeId } from '../../../src/kit/protocol.ts';
-import type { Setting } from '../../../src/kit/settings.ts';
-import { describeQuorums, quorumsIn } from '../../../src/kit/votes/quorum.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { FaultField } from '#engine/network/faults/fault.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { directionKey, type Groups } from '#engine/network/topology.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { Setting } from '#kit/settings.ts';
+import { describeQuorums, quorumsIn } from '#kit/votes/quorum.ts';
 import { listText, withUnit } from '../settings/fault-fields.ts';
 import { partitionTitle } from './partitions.ts';
 

@@ -1,16 +1,16 @@
-import type { ChosenWorld, World } from '../../../src/engine/cluster/world/world.ts';
-import { phrase, say, type Statement } from '../../../src/kit/face/claim.ts';
-import { inRank, type Face } from '../../../src/kit/face/face.ts';
-import { shortList } from '../../../src/kit/face/phrases.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { countUpTo } from '../../../src/util/bisect.ts';
-import { capital } from '../../../src/util/format.ts';
-import { isDecided, onlyBelieved } from '../../../src/view/model/chosen.ts';
-import { clusterOf, faceIn } from '../../../src/view/model/cluster.ts';
-import { carrierOf } from '../../../src/view/model/entries.ts';
-import { groundsOf, quorumVoted } from '../../../src/view/model/grounds.ts';
-import { slotSuffix } from '../../../src/view/model/phases.ts';
-import { fateOf, isAborted, isPlainWord, slotWord, withoutClient } from '../../../src/view/model/words.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { phrase, say, type Statement } from '#kit/face/claim.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { countUpTo } from '#util/bisect.ts';
+import { capital } from '#util/format.ts';
+import { isDecided, onlyBelieved } from '#view/model/chosen.ts';
+import { clusterOf, faceIn } from '#view/model/cluster.ts';
+import { carrierOf } from '#view/model/entries.ts';
+import { groundsOf, quorumVoted } from '#view/model/grounds.ts';
+import { slotSuffix } from '#view/model/phases.ts';
+import { fateOf, isAborted, isPlainWord, slotWord, withoutClient } from '#view/model/words.ts';
 import type { StoryEntry } from './entries.ts';
 
 /** Without a log, this many of the latest decisions keep their own entries. */

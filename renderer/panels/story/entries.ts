@@ -1,9 +1,9 @@
-import type { Incident } from '../../../src/check/incident/incident.ts';
-import type { Claim } from '../../../src/kit/face/claim.ts';
-import { shortList } from '../../../src/kit/face/phrases.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import { namesOf } from '../../../src/view/model/why/reason.ts';
-import { shownText } from '../../../src/view/model/withheld.ts';
+import type { Incident } from '#check/incident/incident.ts';
+import type { Claim } from '#kit/face/claim.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { namesOf } from '#view/model/why/reason.ts';
+import { shownText } from '#view/model/withheld.ts';
 
 /** One moment of the story. A later event gets an entry of its own, so that the story is always in order of time. */
 export interface StoryEntry {

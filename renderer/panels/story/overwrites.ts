@@ -1,7 +1,7 @@
 /** Detects overwritten log entries from a node's `save` events. */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { AnyProtocol, Json, NodeId } from '../../../src/kit/protocol.ts';
-import { type Rank, sameRank } from '../../../src/kit/votes/rank.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { AnyProtocol, Json, NodeId } from '#kit/protocol.ts';
+import { type Rank, sameRank } from '#kit/votes/rank.ts';
 
 const KEPT_MAX = 1000;
 

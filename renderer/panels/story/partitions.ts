@@ -1,7 +1,7 @@
 /** Describes what a partition changed, since its event holds only the new islands. */
-import { cutOff, sameGroups, serverCountOf, type Groups } from '../../../src/engine/network/topology.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import { cutOff, sameGroups, serverCountOf, type Groups } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 export function partitionTitle(before: Groups | null, now: Groups, isUsers = false): string {
   const cutText = (nodes: readonly NodeId[]): string =>

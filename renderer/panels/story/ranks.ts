@@ -1,16 +1,16 @@
 /** The story's entries about ranks: every rank of a duel, and each value that an earlier vote forced. */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import { joined, phrase, say, type Statement } from '../../../src/kit/face/claim.ts';
-import type { Face } from '../../../src/kit/face/face.ts';
-import type { PhaseReader, PhaseRequest } from '../../../src/kit/face/phases.ts';
-import { shortList, wantedValue } from '../../../src/kit/face/phrases.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '../../../src/kit/protocol.ts';
-import { sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
-import { Reader } from '../../../src/util/codec.ts';
-import { pluralOf } from '../../../src/util/plural.ts';
-import { attemptsIn } from '../../../src/view/model/attempts.ts';
-import { forcingOf, mustPropose, reportedItsVote, slotSuffix, valueText } from '../../../src/view/model/phases.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
+import { shortList, wantedValue } from '#kit/face/phrases.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import { Reader } from '#util/codec.ts';
+import { pluralOf } from '#util/plural.ts';
+import { attemptsIn } from '#view/model/attempts.ts';
+import { forcingOf, mustPropose, reportedItsVote, slotSuffix, valueText } from '#view/model/phases.ts';
 import type { StoryEntry } from './entries.ts';
 
 /** A duel keeps an entry for this many of its first ranks and of its latest. Those between fold into one. */

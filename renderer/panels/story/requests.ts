@@ -1,11 +1,11 @@
 /** What the story says about a requested value after the request: how far it has got, and how it ended. */
-import type { UserRequest, World } from '../../../src/engine/cluster/world/world.ts';
-import { say, type Statement } from '../../../src/kit/face/claim.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { faceIn } from '../../../src/view/model/cluster.ts';
-import { awaited, decisionFor } from '../../../src/view/model/endings.ts';
-import { ownValueOf } from '../../../src/view/model/own-value.ts';
-import { slotOf, tallyAt } from '../../../src/view/model/slots.ts';
+import type { UserRequest, World } from '#engine/cluster/world/world.ts';
+import { say, type Statement } from '#kit/face/claim.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { awaited, decisionFor } from '#view/model/endings.ts';
+import { ownValueOf } from '#view/model/own-value.ts';
+import { slotOf, tallyAt } from '#view/model/slots.ts';
 import type { StoryEntry } from './entries.ts';
 
 type Revision = Pick<StoryEntry, 'detail' | 'claims' | 'again' | 'isVerdict'>;

@@ -1,9 +1,9 @@
 /** Follows each candidate's requests and their answers, to say who elected it. */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { Candidacy, ElectionReader } from '../../../src/kit/face/election.ts';
-import { shortList } from '../../../src/kit/face/phrases.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '../../../src/kit/protocol.ts';
-import { Reader } from '../../../src/util/codec.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { Candidacy, ElectionReader } from '#kit/face/election.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
 
 interface Canvass {
   readonly candidacy: Candidacy;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The virtual clock. It is a separate component, so that its updates re-render nothing else. */
 import { computed, shallowRef, watch } from 'vue';
-import { clockText } from '../../../src/util/format.ts';
+import { clockText } from '#util/format.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A bar for each leader's term, above the timeline. Overlapping terms use a second lane. */
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
-import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
+import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';

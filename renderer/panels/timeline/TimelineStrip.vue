@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import { inOwnFrame } from '../../lib/animation-frames.ts';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useTimeline } from '../../stores/timeline.ts';

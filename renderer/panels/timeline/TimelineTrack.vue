@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useDecisions } from '../../stores/decisions.ts';

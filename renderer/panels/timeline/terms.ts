@@ -3,12 +3,12 @@
  * here. Terms that the window never saw (the run was loaded, or the window was hidden) are inferred from marks, and
  * assumed to end when the leader crashes or another is elected.
  */
-import type { TimelineMark } from '../../../src/engine/cluster/timeline.ts';
-import type { Term } from '../../../src/engine/cluster/world/world.ts';
-import type { Face } from '../../../src/kit/face/face.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import type { Rank } from '../../../src/kit/votes/rank.ts';
-import { rankPhrase } from '../../../src/view/model/words.ts';
+import type { TimelineMark } from '#engine/cluster/timeline.ts';
+import type { Term } from '#engine/cluster/world/world.ts';
+import type { Face } from '#kit/face/face.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { rankPhrase } from '#view/model/words.ts';
 
 /** One leader's term. `text` is its label: `n2 7.2`, or `n2` if it is known only from a mark. */
 export interface TermSpan {

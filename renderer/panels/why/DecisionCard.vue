@@ -2,13 +2,13 @@
 /** Shows the last moment at which another value could have been chosen, and offers to play that alternative. */
 import { Flag, Play } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ChosenWorld } from '../../../src/engine/cluster/world/world.ts';
+import type { ChosenWorld } from '#engine/cluster/world/world.ts';
 import NodeText from '../../components/NodeText.vue';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
 import { useDecisions } from '../../stores/decisions.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
-import { readable } from '../../../src/view/model/words.ts';
+import { readable } from '#view/model/words.ts';
 import { useWhy } from '../../stores/why.ts';
 
 const props = defineProps<{ chosen: ChosenWorld }>();

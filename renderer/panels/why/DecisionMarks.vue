@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Timeline marks for the moments after which no other outcome was found. */
 import { computed } from 'vue';
-import { preciseTime } from '../../../src/view/model/moment-text.ts';
-import { readable } from '../../../src/view/model/words.ts';
+import { preciseTime } from '#view/model/moment-text.ts';
+import { readable } from '#view/model/words.ts';
 import { useDecisions } from '../../stores/decisions.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';

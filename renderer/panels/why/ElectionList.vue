@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { clockText } from '../../../src/util/format.ts';
+import { clockText } from '#util/format.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';
 import { useWhy } from '../../stores/why.ts';

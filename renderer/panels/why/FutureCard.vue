@@ -9,7 +9,7 @@ import {
   futurePathText,
   paperText,
   type FutureAnswer,
-} from '../../../src/contract/index.ts';
+} from '#contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 

@@ -2,14 +2,14 @@
 /** Explains an outcome as numbered reasons. Each jumps to its moment and is highlighted in the diagram. */
 import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import { clockText } from '../../../src/util/format.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { clockText } from '#util/format.ts';
 import { useActions } from '../../actions/actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import UiTip from '../../components/UiTip.vue';
-import { slotInFocus } from '../../../src/view/model/slots.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import { slotWord } from '#view/model/words.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
@@ -19,7 +19,7 @@ import { useWhy } from '../../stores/why.ts';
 import DecisionCard from './DecisionCard.vue';
 import FutureCard from './FutureCard.vue';
 import ElectionList from './ElectionList.vue';
-import type { Reason } from '../../../src/view/model/why/reason.ts';
+import type { Reason } from '#view/model/why/reason.ts';
 
 const run = useRun();
 const ui = useUi();

@@ -5,14 +5,14 @@
  */
 import { Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
-import { memberCountText } from '../../../src/view/model/member-texts.ts';
-import { slotWord } from '../../../src/view/model/words.ts';
+import { memberCountText } from '#view/model/member-texts.ts';
+import { slotWord } from '#view/model/words.ts';
 
 const props = defineProps<{
   empty: boolean;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The spare server while it is dragged from the dock. The animation loop positions it. */
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 
 defineProps<{ node: NodeId }>();
 </script>

@@ -1,7 +1,7 @@
 /** A DOM-free state machine for dragging on the stage. */
-import { isolate, join, normalise, sameGroups, type Groups } from '../../../src/engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { rectBetween, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { isolate, join, normalise, sameGroups, type Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 
 export type Grip =
   | { readonly type: 'nodes'; readonly nodes: readonly NodeId[] }

@@ -1,8 +1,8 @@
 /** Finds the links that a knife stroke crosses. Coordinates are in px. */
-import type { Direction, Groups } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
-import { isLinked, type LinkPair } from '../../../src/view/model/links.ts';
+import type { Direction, Groups } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
+import { isLinked, type LinkPair } from '#view/model/links.ts';
 
 /** The centres of the nodes, indexed by node id. */
 export interface NodeCentres {

@@ -1,8 +1,8 @@
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { isLinked, type LinkPair } from '../../../src/view/model/links.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { isLinked, type LinkPair } from '#view/model/links.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
 
 type NodeDiscs = Pick<NodeMotion, 'x' | 'y' | 'reach'>;
 

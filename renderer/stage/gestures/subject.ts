@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { LinkPair } from '../../../src/view/model/links.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { LinkPair } from '#view/model/links.ts';
 
 export type StageSubject =
   | { readonly type: 'node'; readonly node: NodeId }

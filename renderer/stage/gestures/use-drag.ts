@@ -1,6 +1,6 @@
 import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import type { Groups } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import {
   fitsBin,
   heldNodes,
@@ -14,11 +14,11 @@ import {
   type DragOutcome,
   type DropTarget,
 } from './drag.ts';
-import { isWithin, rectBetween, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
-import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import { contains, DIRECTIONS, outline } from '../../../src/view/stage/layout/shore.ts';
+import { isWithin, rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
+import type { StageLayout } from '#view/stage/layout/layout.ts';
+import type { NodeLook } from '#view/stage/layout/look.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
 
 interface DragOptions {
   readonly root: Ref<HTMLElement | null>;

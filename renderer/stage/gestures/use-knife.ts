@@ -1,14 +1,14 @@
 /** The knife tool: pointer strokes that cut links, and the keys that toggle it. */
 import { computed, onMounted, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import type { Direction, Groups } from '../../../src/engine/network/topology.ts';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import type { Direction, Groups } from '#engine/network/topology.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { cut } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
 import { crossings, directionsCut, extend, type Crossing } from './knife.ts';
-import { uncutDirections } from '../../../src/view/model/links.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
+import { uncutDirections } from '#view/model/links.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import type { PaintScene } from '../paint/painter.ts';
 
 interface KnifeOptions {

@@ -1,13 +1,13 @@
 /** Previews a drop: the links that it would cut and heal, and a description. */
 import { computed, type Ref } from 'vue';
-import { cutLinks, healedLinks, type Groups } from '../../../src/engine/network/topology.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { cutLinks, healedLinks, type Groups } from '#engine/network/topology.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Drag } from './drag.ts';
-import { dropText } from '../../../src/view/model/islands.ts';
-import { isLinked, type LinkPair } from '../../../src/view/model/links.ts';
-import { addText, removeText } from '../../../src/view/model/member-texts.ts';
+import { dropText } from '#view/model/islands.ts';
+import { isLinked, type LinkPair } from '#view/model/links.ts';
+import { addText, removeText } from '#view/model/member-texts.ts';
 
 const none: readonly NodeId[] = [];
 

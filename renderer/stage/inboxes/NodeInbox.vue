@@ -2,8 +2,8 @@
 /** The messages that wait at one node. A click delivers one. Gossip and timers are folded. */
 import { ChevronDown, ChevronUp, Ellipsis, Timer } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import type { Inbox } from '../../../src/view/model/inboxes.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { Inbox } from '#view/model/inboxes.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';

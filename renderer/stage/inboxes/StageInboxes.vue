@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Each node's waiting messages, in the water beside it. */
 import { computed, onUnmounted, watchEffect } from 'vue';
-import { placeInboxes } from '../../../src/view/stage/layout/inbox-places.ts';
-import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
+import { placeInboxes } from '#view/stage/layout/inbox-places.ts';
+import type { StageLayout } from '#view/stage/layout/layout.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import NodeInbox from './NodeInbox.vue';
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { countTexts } from '../../../src/view/model/islands.ts';
-import { captionOf } from '../../../src/view/stage/captions.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { countTexts } from '#view/model/islands.ts';
+import { captionOf } from '#view/stage/captions.ts';
 import type { IslandView } from '../scene.ts';
 
 const props = defineProps<{ island: IslandView; fontSize: number }>();

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** What a partition offers: *Heal* between the islands, and a write for a leader that is cut off. */
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
-import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import type { NodeCard } from '../../../src/view/stage/nodes/cards.ts';
-import { figureOf } from '../../../src/view/stage/nodes/figure.ts';
-import { offerRect } from '../../../src/view/stage/layout/offer.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
+import type { StageLayout } from '#view/stage/layout/layout.ts';
+import type { NodeCard } from '#view/stage/nodes/cards.ts';
+import { figureOf } from '#view/stage/nodes/figure.ts';
+import { offerRect } from '#view/stage/layout/offer.ts';
 import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';

@@ -1,8 +1,8 @@
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { Phase } from '../../../src/kit/votes/quorum.ts';
-import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import { blend, DIRECTIONS, outline, shorePath } from '../../../src/view/stage/layout/shore.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import type { NodeLook } from '#view/stage/layout/look.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import { blend, DIRECTIONS, outline, shorePath } from '#view/stage/layout/shore.ts';
 
 /** The exponential rate at which a hull approaches its target, per second. */
 const EASE_RATE = 14;

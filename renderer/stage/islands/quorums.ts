@@ -1,7 +1,7 @@
 /** Chooses the quorums to draw on the stage, and their descriptions. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import {
   describePhase,
   disjointPair,
@@ -9,10 +9,10 @@ import {
   missingFor,
   type Phase,
   type QuorumSystem,
-} from '../../../src/kit/votes/quorum.ts';
-import { faceIn, reachableVoters } from '../../../src/view/model/cluster.ts';
-import { quorumsOf, votersOf, votersUp } from '../../../src/view/model/voters.ts';
-import { withoutClient } from '../../../src/view/model/words.ts';
+} from '#kit/votes/quorum.ts';
+import { faceIn, reachableVoters } from '#view/model/cluster.ts';
+import { quorumsOf, votersOf, votersUp } from '#view/model/voters.ts';
+import { withoutClient } from '#view/model/words.ts';
 
 /** The inputs of `quorumsShown`. Lists are strings like `1,2,3`, so that they compare by value. */
 interface QuorumFacts {

@@ -1,10 +1,10 @@
 /** Tracks the identity of islands as the partition changes, and animates their outlines. */
-import type { Groups } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import type { Side } from '../../../src/view/stage/layout/plate.ts';
-import { blend, DIRECTIONS, outline, type Resident } from '../../../src/view/stage/layout/shore.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { NodeLook } from '#view/stage/layout/look.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import type { Side } from '#view/stage/layout/plate.ts';
+import { blend, DIRECTIONS, outline, type Resident } from '#view/stage/layout/shore.ts';
 
 export interface ShownIsland {
   /** Stays the same while an island gains and loses nodes. */

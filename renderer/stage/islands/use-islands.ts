@@ -1,10 +1,10 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { Groups } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
-import { captionStatus, changeText, pendingChange } from '../../../src/view/stage/captions.ts';
-import { islandKey, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
+import { captionStatus, changeText, pendingChange } from '#view/stage/captions.ts';
+import { islandKey, type StageLayout } from '#view/stage/layout/layout.ts';
 import type { IslandView } from '../scene.ts';
 import type { ShownIsland } from './shores.ts';
 import type { usePreview } from '../gestures/use-preview.ts';

@@ -2,14 +2,8 @@
  * Lays out the islands around the cards that overlay the stage, and computes the height that they need. Sizes are in
  * px.
  */
-import { overlaps, type Rect } from '../../../src/view/stage/layout/geometry.ts';
-import {
-  layOut,
-  lookScore,
-  roomOf,
-  type StageLayout,
-  type LayoutRequest,
-} from '../../../src/view/stage/layout/layout.ts';
+import { overlaps, type Rect } from '#view/stage/layout/geometry.ts';
+import { layOut, lookScore, roomOf, type StageLayout, type LayoutRequest } from '#view/stage/layout/layout.ts';
 
 /** The smallest usable area: a height in px, and a fraction of the width. */
 const HEIGHT_MIN = 110;

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
 
 const ways: Record<string, Point> = {
   ArrowRight: { x: 1, y: 0 },

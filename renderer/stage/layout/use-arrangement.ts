@@ -1,20 +1,14 @@
 /** Recomputes the layout when the partition or the stage's size changes, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { CommandPlace } from '../../../src/contract/index.ts';
-import { sameGroups, type Groups } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { CommandPlace } from '#contract/index.ts';
+import { sameGroups, type Groups } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
-import type { Point, Rect } from '../../../src/view/stage/layout/geometry.ts';
-import {
-  centred,
-  islandKey,
-  layoutMemoryOf,
-  type StageLayout,
-  type LayoutMemory,
-} from '../../../src/view/stage/layout/layout.ts';
+import type { Point, Rect } from '#view/stage/layout/geometry.ts';
+import { centred, islandKey, layoutMemoryOf, type StageLayout, type LayoutMemory } from '#view/stage/layout/layout.ts';
 import { heightNeeded, layOutAroundCards } from './make-room.ts';
 import { useIslandPositions } from './use-island-positions.ts';
 

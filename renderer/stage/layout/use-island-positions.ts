@@ -2,13 +2,13 @@
  * Remembers island positions per partition, so the stage looks the same after an undo, a seek or a branch switch. The
  * main process saves them in run files; localStorage covers runs without a file.
  */
-import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
-import type { Groups } from '../../../src/engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { useRun } from '../../stores/run.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
-import { islandKey, type LayoutMemory } from '../../../src/view/stage/layout/layout.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
+import { islandKey, type LayoutMemory } from '#view/stage/layout/layout.ts';
 
 const STORAGE_PREFIX = 'synod.stage.';
 const RUNS_MAX = 20;

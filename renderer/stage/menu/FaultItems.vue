@@ -3,11 +3,11 @@
 import { HeartPulse, Undo2 } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nodeFaults } from '../../../src/engine/network/faults/registry.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { mendFault, setFault } from '../../actions/fault-actions.ts';
 import { useRun } from '../../stores/run.ts';
-import { activeFaults } from '../../../src/view/model/freeze.ts';
+import { activeFaults } from '#view/model/freeze.ts';
 import SubMenu from './SubMenu.vue';
 
 const props = defineProps<{ node: NodeId }>();

@@ -2,10 +2,10 @@
 import { ArrowLeft, ArrowRight, Link, SlidersHorizontal, Unlink } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf } from '../../../src/kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
-import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '../../../src/view/model/links.ts';
+import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '#view/model/links.ts';
 
 const props = defineProps<{ link: LinkPair }>();
 const emit = defineEmits<{ settings: [] }>();

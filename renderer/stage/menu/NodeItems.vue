@@ -2,14 +2,14 @@
 import { Link, Mail, ScanSearch, Skull, SlidersHorizontal, Timer, Unlink } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import UiKeys from '../../components/UiKeys.vue';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
-import { cutDirections, directionsOf, isLinked, uncutDirections } from '../../../src/view/model/links.ts';
+import { cutDirections, directionsOf, isLinked, uncutDirections } from '#view/model/links.ts';
 import { packetTitle } from '../packets/packet-text.ts';
 import CutItems from './CutItems.vue';
 import FaultItems from './FaultItems.vue';

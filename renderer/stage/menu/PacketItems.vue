@@ -2,7 +2,7 @@
 import { Hourglass } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { latencyText } from '../../../src/util/format.ts';
+import { latencyText } from '#util/format.ts';
 import { actOnPacket, choicesFor, delays } from '../../actions/packet-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { arrivalText, packetText, packetTitle } from '../packets/packet-text.ts';

@@ -2,11 +2,11 @@
 /** A node on the stage: a disc for a server or a square for a client, with a text label (the plate) for its activity. */
 import { Crown, Hourglass, RotateCw, Snowflake } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { isClient, nameOf } from '../../../src/kit/protocol.ts';
-import type { NodeCard } from '../../../src/view/stage/nodes/cards.ts';
-import { figureOf } from '../../../src/view/stage/nodes/figure.ts';
-import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
-import type { Side } from '../../../src/view/stage/layout/plate.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import type { NodeCard } from '#view/stage/nodes/cards.ts';
+import { figureOf } from '#view/stage/nodes/figure.ts';
+import type { NodeLook } from '#view/stage/layout/look.ts';
+import type { Side } from '#view/stage/layout/plate.ts';
 
 const props = defineProps<{
   card: NodeCard;

@@ -1,8 +1,8 @@
 /** Chooses the timer to draw as a countdown ring around a node. */
-import type { NodeWorld, World } from '../../../src/engine/cluster/world/world.ts';
-import { connected } from '../../../src/engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import { connected } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { leaderOf } from '#view/model/leader.ts';
 
 export interface TimerScene {
   readonly world: World;

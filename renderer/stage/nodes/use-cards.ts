@@ -1,11 +1,11 @@
 /** Computes the nodes' cards once per committed frame. An unchanged card keeps its identity. */
 import { computed, shallowRef, watch } from 'vue';
-import { slotInFocus } from '../../../src/view/model/slots.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import { cardsOf, type Focus, type NodeCard } from '../../../src/view/stage/nodes/cards.ts';
-import { isFrozen } from '../../../src/view/model/freeze.ts';
+import { cardsOf, type Focus, type NodeCard } from '#view/stage/nodes/cards.ts';
+import { isFrozen } from '#view/model/freeze.ts';
 
 /**
  * @param leaving returns the servers being removed, each with a text on what it waits for

@@ -2,9 +2,9 @@
 /** The packet kinds with their counts, and how to read the stage. It stays open while the user works on the stage. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { isHollow, shapePath } from '../../../src/picture/signs.ts';
-import { capital } from '../../../src/util/format.ts';
-import { countText } from '../../../src/view/model/moment-text.ts';
+import { isHollow, shapePath } from '#picture/signs.ts';
+import { capital } from '#util/format.ts';
+import { countText } from '#view/model/moment-text.ts';
 import UiTip from '../../components/UiTip.vue';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';

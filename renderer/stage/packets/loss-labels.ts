@@ -1,7 +1,7 @@
 /** Places the cause labels of lost packets where they cover no other text. Sizes are in px. */
-import type { LossCause } from '../../../src/engine/cluster/events/events.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
 import type { RecentLoss } from '../../run/feed.ts';
-import { isWithin, overlaps, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { isWithin, overlaps, squareAround, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 
 export interface LossLabel {
   readonly text: string;

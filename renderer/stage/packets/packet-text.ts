@@ -1,11 +1,11 @@
-import { waitText } from '../../../src/contract/index.ts';
-import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
-import { say, type Statement } from '../../../src/kit/face/claim.ts';
-import { slotWord, type Face } from '../../../src/kit/face/face.ts';
-import { nameOf, packetLabel, type AnyProtocol } from '../../../src/kit/protocol.ts';
-import { Reader } from '../../../src/util/codec.ts';
-import { latencyText } from '../../../src/util/format.ts';
-import { shortened } from '../../../src/util/graphemes.ts';
+import { waitText } from '#contract/index.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import { say, type Statement } from '#kit/face/claim.ts';
+import { slotWord, type Face } from '#kit/face/face.ts';
+import { nameOf, packetLabel, type AnyProtocol } from '#kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
+import { latencyText } from '#util/format.ts';
+import { shortened } from '#util/graphemes.ts';
 import { reportLabels } from './report-label.ts';
 
 /** For example, `prepare · n1 → n2 · duplicate`. */

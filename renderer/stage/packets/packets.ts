@@ -2,13 +2,13 @@
  * Draws packets in flight. Each is painted once on a `Sticker` (a small canvas) that the compositor moves. When there
  * are too many, they are drawn on one shared canvas instead.
  */
-import { packetProgress, type PacketWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { directionKey } from '../../../src/engine/network/topology.ts';
-import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
-import { CUT_AT, type Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { boundingBox, isWithin, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
-import { queueEndOf, queueLengths } from '../../../src/view/stage/queues.ts';
+import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { CUT_AT, type Lanes } from '#view/stage/layout/flight.ts';
+import { boundingBox, isWithin, squareAround, type Point, type Rect } from '#view/stage/layout/geometry.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
+import { queueEndOf, queueLengths } from '#view/stage/queues.ts';
 import { colourOf, Sprites } from '../paint/sprites.ts';
 import { ABREAST_GAP, ABREAST_MAX, separatePackets, type Disc, type StationaryPacket } from './separate-packets.ts';
 import { pillBox, pillCentre, type Pill } from './pills.ts';

@@ -2,11 +2,11 @@
  * Picks one packet of each broadcast to carry its label, as a pill. A pill can be as wide as the gap between two discs,
  * so it travels only the stretch of its lane on which it covers nothing. Sizes are in px.
  */
-import { packetProgress, type PacketWorld } from '../../../src/engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { textWidth } from '../../../src/picture/shapes.ts';
-import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { clamp, overlaps, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { packetProgress, type PacketWorld } from '#engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { textWidth } from '#picture/shapes.ts';
+import type { Lanes } from '#view/stage/layout/flight.ts';
+import { clamp, overlaps, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import type { Disc } from './separate-packets.ts';
 
 export const PILL = { height: 24, font: 14, padding: 5, widthMax: 270 };

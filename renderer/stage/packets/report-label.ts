@@ -1,9 +1,9 @@
 /** The label of a promise that reports an earlier vote. Such a promise is the reason for phase 1. */
-import { phrase, type Statement } from '../../../src/kit/face/claim.ts';
-import type { Face } from '../../../src/kit/face/face.ts';
-import type { PhasePromise } from '../../../src/kit/face/phases.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { valueText } from '../../../src/view/model/phases.ts';
+import { phrase, type Statement } from '#kit/face/claim.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { PhasePromise } from '#kit/face/phases.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { valueText } from '#view/model/phases.ts';
 
 const VALUE_MAX = 9;
 

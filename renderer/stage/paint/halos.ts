@@ -1,9 +1,9 @@
 /** Paints the countdown rings of timers and freezes around nodes, on one sticker per node. */
-import type { NodeWorld } from '../../../src/engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { freezeOf } from '../../../src/view/model/freeze.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import type { NodeWorld } from '#engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { freezeOf } from '#view/model/freeze.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
 import { Sticker } from './sticker.ts';
 import { inSteps, timerLeft, type TimerScene } from '../nodes/timer-ring.ts';
 

@@ -1,5 +1,5 @@
 /** Measures the nodes and text on the stage, so that painters can avoid them. */
-import { shifted, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { shifted, type Rect } from '#view/stage/layout/geometry.ts';
 
 const WORDS = '.caption, .worn, .badge, .leader, .faults, .stale-write, .plate > *';
 /** Measuring can force a layout, so results are cached this long, wall ms. */

@@ -1,11 +1,11 @@
 /** Draws the packets of an explanation as arrows along their lanes. A lost packet ends in a cross. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { Flight } from '../../../src/picture/diagram/trace.ts';
-import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { clamp } from '../../../src/view/stage/layout/geometry.ts';
-import type { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Flight } from '#picture/diagram/trace.ts';
+import type { Lanes } from '#view/stage/layout/flight.ts';
+import { clamp } from '#view/stage/layout/geometry.ts';
+import type { SvgContext } from '#view/stage/paint/svg-context.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
 
 /** `of` is the node whose colour the arrow has, or 0. */
 export interface Arrow {

@@ -1,12 +1,12 @@
 /** Paints lost packets: a cross at a cut, otherwise fragments with the cause. They fade, or stay while paused. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
+import type { World } from '#engine/cluster/world/world.ts';
 import type { RecentLoss } from '../../run/feed.ts';
 import { placeLossLabels, type LossLabel } from '../packets/loss-labels.ts';
-import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '../../../src/view/stage/layout/flight.ts';
-import type { Point, Rect } from '../../../src/view/stage/layout/geometry.ts';
-import { cross } from '../../../src/view/stage/paint/paint-links.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
-import { directionState } from '../../../src/view/model/links.ts';
+import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '#view/stage/layout/flight.ts';
+import type { Point, Rect } from '#view/stage/layout/geometry.ts';
+import { cross } from '#view/stage/paint/paint-links.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
+import { directionState } from '#view/model/links.ts';
 import { Sticker } from './sticker.ts';
 
 const FRAGMENTS = 6;

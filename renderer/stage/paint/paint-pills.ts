@@ -1,8 +1,8 @@
 /** Paints each pill once on a sticker, which the compositor then moves. */
-import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
-import type { MessageKind } from '../../../src/kit/protocol.ts';
-import { isHollow } from '../../../src/picture/signs.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import type { MessageKind } from '#kit/protocol.ts';
+import { isHollow } from '#picture/signs.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
 import { DRIFT_MS, type PacketScene } from '../packets/packets.ts';
 import { PILL, pillCentre, type Pill } from '../packets/pills.ts';
 import { Sticker } from './sticker.ts';

@@ -3,24 +3,24 @@
  * small canvases that the compositor moves and fades. One large canvas would instead be copied and blended whole on
  * every frame.
  */
-import { packetProgress, type PacketWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { directionKey } from '../../../src/engine/network/topology.ts';
-import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
-import { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';
-import { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { squareAround, type Point } from '../../../src/view/stage/layout/geometry.ts';
+import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { SvgContext } from '#view/stage/paint/svg-context.ts';
+import { Lanes } from '#view/stage/layout/flight.ts';
+import { squareAround, type Point } from '#view/stage/layout/geometry.ts';
 import { Halos, type HaloScene } from './halos.ts';
-import { HIGHEST_ACTOR, type NodeMotion } from '../../../src/view/stage/layout/motion.ts';
+import { HIGHEST_ACTOR, type NodeMotion } from '#view/stage/layout/motion.ts';
 import { Packets, type PacketHit, type PacketMoment, type PacketScene } from '../packets/packets.ts';
 import type { PacketLabels } from '../packets/packet-text.ts';
 import { pillBox, Pills, type Pill } from '../packets/pills.ts';
 import { Retraces } from '../packets/retraces.ts';
 import { PillPainter } from './paint-pills.ts';
 import { BreakPainter, type BreakScene } from './paint-breaks.ts';
-import { LinkPainter, type LinkScene } from '../../../src/view/stage/paint/paint-links.ts';
-import { paintThreads, type Thread } from '../../../src/view/stage/paint/paint-threads.ts';
+import { LinkPainter, type LinkScene } from '#view/stage/paint/paint-links.ts';
+import { paintThreads, type Thread } from '#view/stage/paint/paint-threads.ts';
 import { paintArrows, type Arrow } from './paint-arrows.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
 import { Pulses, type PulseScene } from './pulses.ts';
 import type { OccupiedAreas } from './occupied-areas.ts';
 import type { NextFrameDelay } from '../motion/use-loop.ts';

@@ -1,10 +1,10 @@
 /** Expanding rings that mark a packet's arrival or a decision at a node. Each is painted once, then animated. */
-import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { RecentArrival } from '../../run/feed.ts';
 import { enclosingRadius } from './halos.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
 import { Sticker } from './sticker.ts';
 
 export interface PulseScene {

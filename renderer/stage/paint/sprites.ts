@@ -1,8 +1,8 @@
 /** Sprite sheets of packets, drawn once off screen and then copied. */
-import type { Palette } from '../../../src/view/stage/paint/palette.ts';
-import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
-import { NO_OWNER } from '../../../src/picture/owners.ts';
-import { isHollow, shapePath } from '../../../src/picture/signs.ts';
+import type { Palette } from '#view/stage/paint/palette.ts';
+import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { NO_OWNER } from '#picture/owners.ts';
+import { isHollow, shapePath } from '#picture/signs.ts';
 
 /** `duplicate` is a copy made by the network; `dot` is used in crowds. */
 type SpriteVariant = 'plain' | 'duplicate' | 'dot';

@@ -2,8 +2,8 @@
  * A sticker is a small canvas on its own compositor layer. It moves without any repaint, which is much cheaper than
  * painting the whole stage on every frame.
  */
-import { easeOut } from '../../../src/view/stage/layout/flight.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
+import { easeOut } from '#view/stage/layout/flight.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
 import { translation } from './translation.ts';
 
 const HIDDEN = 'hidden';

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, onUnmounted, shallowRef, triggerRef } from 'vue';
-import type { Groups } from '../../../src/engine/network/topology.ts';
-import type { RegionStatus } from '../../../src/view/model/regions.ts';
-import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import { BAND_OPACITY, BAND_WIDTH, bandPath, bandsOf, LABEL_SIZE, type Band } from '../../../src/view/stage/regions.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import type { RegionStatus } from '#view/model/regions.ts';
+import type { StageLayout } from '#view/stage/layout/layout.ts';
+import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import { BAND_OPACITY, BAND_WIDTH, bandPath, bandsOf, LABEL_SIZE, type Band } from '#view/stage/regions.ts';
 
 const props = defineProps<{
   regions: readonly RegionStatus[];

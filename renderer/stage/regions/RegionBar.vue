@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { regionLabel, roundTripsText, type RegionStatus } from '../../../src/view/model/regions.ts';
-import { tintOf } from '../../../src/view/stage/regions.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { regionLabel, roundTripsText, type RegionStatus } from '#view/model/regions.ts';
+import { tintOf } from '#view/stage/regions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { useRun } from '../../stores/run.ts';
 

@@ -1,5 +1,5 @@
-import type { EventPlace } from '../../engine/cluster/events/events.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { EventPlace } from '#engine/cluster/events/events.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 /** One event, told in a sentence. */
 export interface IncidentStep extends EventPlace {

@@ -1,5 +1,5 @@
 /** The headline of a finding about a server that stays behind. A saved run has only the text, so it is also read. */
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 
 export function stuckText(node: NodeId, commit: number, highest: number): string {
   return `${nameOf(node)} never caught up: its commit index stayed at ${commit}, while the others reached ${highest}.`;

@@ -1,7 +1,7 @@
 /** Finds where a program's history is linearizable only because the program does not serve. */
-import type { EventPlace } from '../../engine/cluster/events/events.ts';
-import { requestTypes } from '../../protocols/program/lin-kv.ts';
-import { plural } from '../../util/plural.ts';
+import type { EventPlace } from '#engine/cluster/events/events.ts';
+import { requestTypes } from '#protocols/program/lin-kv.ts';
+import { plural } from '#util/plural.ts';
 import { countAnswers } from '../linearizability/answered.ts';
 import type { Call } from '../linearizability/history.ts';
 import { secondsText, type Incident } from './incident.ts';

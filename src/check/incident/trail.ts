@@ -1,6 +1,6 @@
 /** Records what a client history lacks to explain a failure: which server gave each reply, the faults and the leaders. */
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import { faultsOf, isFaultEvent, type FaultEvent } from '../linearizability/faults.ts';
 import { CALLS_MAX } from '../linearizability/history.ts';
 import { secondsText, type IncidentStep } from './incident.ts';

@@ -2,8 +2,8 @@
  * Explains a history of reads, writes and swaps that is not linearizable. Each sentence states one event. The checker
  * proves the contradiction; the earlier operations are only those most likely to show it.
  */
-import { nameOf } from '../../kit/protocol.ts';
-import { partitionPoint } from '../../util/bisect.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { partitionPoint } from '#util/bisect.ts';
 import { checkHistory, type LinearizabilityFailure } from '../linearizability/check.ts';
 import { historyBefore, type Call } from '../linearizability/history.ts';
 import { failedToSwap, tookNoEffect } from '../linearizability/model.ts';

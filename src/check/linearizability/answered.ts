@@ -2,7 +2,7 @@
  * Counts the answered operations. A history without answers is trivially linearizable, so the verdict alone says
  * little.
  */
-import { plural } from '../../util/plural.ts';
+import { plural } from '#util/plural.ts';
 import type { LinearizabilityVerdict } from './check.ts';
 import type { Call } from './history.ts';
 import { failedToSwap, tookNoEffect } from './model.ts';

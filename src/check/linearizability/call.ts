@@ -1,7 +1,7 @@
-import { checkResult, checkText } from '../../service/check.ts';
-import type { ObservedResult, ObservedOperation } from '../../service/operation.ts';
-import { objectField, show } from '../../kit/fields.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
+import { checkResult, checkText } from '#service/check.ts';
+import type { ObservedResult, ObservedOperation } from '#service/operation.ts';
+import { objectField, show } from '#kit/fields.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { LongNumber } from './decimal.ts';
 import type { Call } from './history.ts';
 import { parsePosition, type CallEntry } from './places.ts';

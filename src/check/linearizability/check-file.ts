@@ -2,7 +2,7 @@
  * Reads a history file and checks its linearizability for the window. Both steps can be slow, so they run as part of a
  * job.
  */
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import { checkHistory, type LinearizabilityVerdict } from './check.ts';
 import type { FaultSpan } from './faults.ts';
 import type { ClientHistory } from './history.ts';

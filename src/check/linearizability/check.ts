@@ -1,5 +1,5 @@
-import type { OperationResult } from '../../service/operation.ts';
-import { Refusal } from '../../util/refusal.ts';
+import type { OperationResult } from '#service/operation.ts';
+import { Refusal } from '#util/refusal.ts';
 import { appendModel } from './append-model.ts';
 import { databaseModel } from './database-model.ts';
 import type { Call, ClientHistory, ModelName } from './history.ts';

@@ -1,14 +1,8 @@
-import {
-  applyOperation,
-  createDatabase,
-  forkDatabase,
-  readKey,
-  type Database,
-} from '../../service/database/database.ts';
-import { KEYS_MAX } from '../../service/database/register.ts';
-import { sessionOf } from '../../service/database/sessions.ts';
-import { OPEN_MAX } from '../../service/database/transactions.ts';
-import { pagedEntries } from '../../util/paged.ts';
+import { applyOperation, createDatabase, forkDatabase, readKey, type Database } from '#service/database/database.ts';
+import { KEYS_MAX } from '#service/database/register.ts';
+import { sessionOf } from '#service/database/sessions.ts';
+import { OPEN_MAX } from '#service/database/transactions.ts';
+import { pagedEntries } from '#util/paged.ts';
 import type { Call } from './history.ts';
 import { changesNothing, type SequentialModel, type OperationOutcome, type AccessedObjects } from './model.ts';
 import { sightings, valueName } from './seen.ts';

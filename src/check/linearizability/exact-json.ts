@@ -1,4 +1,4 @@
-import { readJson, type JsonLimits } from '../../engine/cluster/run-file/json.ts';
+import { readJson, type JsonLimits } from '#engine/cluster/run-file/json.ts';
 import { LongNumber } from './decimal.ts';
 
 /** During parsing, a long number is wrapped in an object with this key. */

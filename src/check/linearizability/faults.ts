@@ -1,6 +1,6 @@
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { nodeFaults } from '../../engine/network/faults/registry.ts';
-import { nameOf } from '../../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import { nameOf } from '#kit/protocol.ts';
 
 export interface FaultSpan {
   readonly kind: 'down' | 'partition' | 'cut' | 'fault';

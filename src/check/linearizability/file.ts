@@ -1,10 +1,5 @@
 /** Writes history files; read-file.ts reads them. The manual's page on histories describes the format. */
-import {
-  describeOperation,
-  describeResult,
-  type ObservedResult,
-  type ObservedOperation,
-} from '../../service/operation.ts';
+import { describeOperation, describeResult, type ObservedResult, type ObservedOperation } from '#service/operation.ts';
 import type { ClientHistory } from './history.ts';
 import { parseAnswer, parseOperation } from './text.ts';
 

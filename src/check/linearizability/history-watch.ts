@@ -1,9 +1,9 @@
-import type { EventLog } from '../../engine/cluster/events/event-log.ts';
-import { eventTypes } from '../../engine/cluster/events/events.ts';
-import { readEvent } from '../../engine/cluster/events/packed-events.ts';
-import { Reader } from '../../util/codec.ts';
-import { valueSorts } from '../../kit/effects.ts';
-import { skipText, textIn } from '../../util/packed.ts';
+import type { EventLog } from '#engine/cluster/events/event-log.ts';
+import { eventTypes } from '#engine/cluster/events/events.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import { Reader } from '#util/codec.ts';
+import { valueSorts } from '#kit/effects.ts';
+import { skipText, textIn } from '#util/packed.ts';
 import { HistoryRecorder } from './history.ts';
 
 const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) =>

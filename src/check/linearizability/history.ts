@@ -3,9 +3,9 @@
  * between its invocation and its response; without a response, at any later moment or never. (Herlihy and Wing,
  * *Linearizability: A Correctness Condition for Concurrent Objects*.)
  */
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { ObservedOperation, ObservedResult, Operation, OperationResult } from '../../service/operation.ts';
-import { nameOf } from '../../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { ObservedOperation, ObservedResult, Operation, OperationResult } from '#service/operation.ts';
+import { nameOf } from '#kit/protocol.ts';
 
 export const modelNames = ['database', 'register', 'transactions'] as const;
 export type ModelName = (typeof modelNames)[number];

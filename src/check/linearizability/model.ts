@@ -2,7 +2,7 @@
  * The interface of sequential models, against which the search tests orders. A model also reports which objects each
  * operation touches, so that the search can skip equivalent orders.
  */
-import type { ObservedResult, OperationResult } from '../../service/operation.ts';
+import type { ObservedResult, OperationResult } from '#service/operation.ts';
 import type { Call } from './history.ts';
 
 /** Object names: `reads` determine an operation's answer, and `writes` may be changed by it. */

@@ -1,6 +1,6 @@
 /** Converts a file's invocation and response positions, which may be any numbers, to safe integers. */
-import { show } from '../../kit/fields.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
+import { show } from '#kit/fields.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { parseExactDecimal, LongNumber, scaleToIntegers, type Decimal } from './decimal.ts';
 import type { Call } from './history.ts';
 

@@ -1,5 +1,5 @@
 /** A heuristic for which operation the search tries first. It affects only speed: a good guess avoids backtracking. */
-import { countBelow } from '../../util/bisect.ts';
+import { countBelow } from '#util/bisect.ts';
 import type { Call } from './history.ts';
 import { sightings, valueName } from './seen.ts';
 

@@ -1,10 +1,10 @@
-import { linesOf } from '../../engine/cluster/run-file/json.ts';
-import { problemsText, PROBLEMS_MAX, RunFileError, type FileProblem } from '../../engine/cluster/run-file/error.ts';
-import { isJepsenHistory } from '../../engine/cluster/run-file/kind.ts';
-import { newerVersionText } from '../../engine/cluster/run-file/versions.ts';
-import { objectField, show } from '../../kit/fields.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { linesOf } from '#engine/cluster/run-file/json.ts';
+import { problemsText, PROBLEMS_MAX, RunFileError, type FileProblem } from '#engine/cluster/run-file/error.ts';
+import { isJepsenHistory } from '#engine/cluster/run-file/kind.ts';
+import { newerVersionText } from '#engine/cluster/run-file/versions.ts';
+import { objectField, show } from '#kit/fields.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 import { parseCall } from './call.ts';
 import type { CallEntry } from './places.ts';
 import { readExactJson } from './exact-json.ts';

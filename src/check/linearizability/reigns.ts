@@ -3,7 +3,7 @@
  * history is not linearizable if a value is read before it is written, or if two reigns of a key must each precede the
  * other. (The zones of Gibbons and Korach, *Testing Shared Memories*.)
  */
-import { countBelow } from '../../util/bisect.ts';
+import { countBelow } from '#util/bisect.ts';
 import type { Call } from './history.ts';
 import { failedToSwap } from './model.ts';
 

@@ -7,7 +7,7 @@
  * immediately. Of the other candidates, only a *stubborn set* is tried (Valmari, *Stubborn Sets for Reduced State Space
  * Generation*), so operations on different keys are never tried in both orders, and dead ends show early.
  */
-import type { OperationResult } from '../../service/operation.ts';
+import type { OperationResult } from '#service/operation.ts';
 import type { Call } from './history.ts';
 import { Lookahead } from './lookahead.ts';
 import { matchesAnswer, type SequentialModel } from './model.ts';

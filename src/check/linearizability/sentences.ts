@@ -1,4 +1,4 @@
-import { describeOperation, describeResult } from '../../service/operation.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
 import type { PartialOrder, LinearizabilityVerdict } from './check.ts';
 import type { Call } from './history.ts';
 

@@ -1,7 +1,7 @@
-import { checkOperation, checkText, type OperationRules } from '../../service/check.ts';
-import type { ObservedResult, ObservedOperation } from '../../service/operation.ts';
-import { parseValue } from '../../service/text.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
+import { checkOperation, checkText, type OperationRules } from '#service/check.ts';
+import type { ObservedResult, ObservedOperation } from '#service/operation.ts';
+import { parseValue } from '#service/text.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { LongNumber } from './decimal.ts';
 
 /** In UTF-16 code units. */

@@ -1,5 +1,5 @@
-import { describeOperation } from '../../service/operation.ts';
-import { plural } from '../../util/plural.ts';
+import { describeOperation } from '#service/operation.ts';
+import { plural } from '#util/plural.ts';
 import type { CallEntry } from './places.ts';
 
 const NAMED_MAX = 10;

@@ -1,25 +1,25 @@
 /** Describes a run in the terms of the table of measured cases. Whatever is not known to be neutral is named. */
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import { applyPresets } from '../../engine/cluster/presets.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
-import type { Disturbance, Exposure } from '../../engine/cluster/world/exposure-types.ts';
-import { HANDS_OVER, LOSES_POWER } from '../../engine/cluster/world/exposure.ts';
-import { nodeFaultNamed } from '../../engine/network/faults/conditions.ts';
-import type { Fault, FaultSettings } from '../../engine/network/faults/fault.ts';
-import { drawLatency, latency } from '../../engine/network/faults/latency.ts';
-import { linkFaults } from '../../engine/network/faults/registry.ts';
-import { roundTripsOf } from '../../engine/network/regions.ts';
-import type { NetworkSettings } from '../../engine/network/settings.ts';
-import { effectiveConfig, withEngineDefaults } from '../../kit/config/engines.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
-import type { Unit } from '../../kit/settings.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import type { KnownSystem } from '../../protocols/systems.ts';
-import type { ClientConfig } from '../../service/client/config.ts';
-import { latencyText } from '../../util/format.ts';
-import { sameJson } from '../../util/json.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { applyPresets } from '#engine/cluster/presets.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import type { Disturbance, Exposure } from '#engine/cluster/world/exposure-types.ts';
+import { HANDS_OVER, LOSES_POWER } from '#engine/cluster/world/exposure.ts';
+import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import type { Fault, FaultSettings } from '#engine/network/faults/fault.ts';
+import { drawLatency, latency } from '#engine/network/faults/latency.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { roundTripsOf } from '#engine/network/regions.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { effectiveConfig, withEngineDefaults } from '#kit/config/engines.ts';
+import { listText } from '#kit/face/listing.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Unit } from '#kit/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { KnownSystem } from '#protocols/systems.ts';
+import type { ClientConfig } from '#service/client/config.ts';
+import { latencyText } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
 
 export interface Quantity {
   readonly name: string;

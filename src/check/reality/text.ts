@@ -1,7 +1,7 @@
 import { FIGURES, figureText } from './table.ts';
 import type { Reality } from './verdict.ts';
-import { plural } from '../../util/plural.ts';
-import { capital } from '../../util/format.ts';
+import { plural } from '#util/plural.ts';
+import { capital } from '#util/format.ts';
 
 const NAMED_MAX = 5;
 

@@ -2,14 +2,14 @@
  * Says whether a run with `like` lies within what has been measured on real servers. Cases with the same faults, traits
  * and figure form a kind. A run is measured if it is of such a kind, and each quantity is within that kind's range.
  */
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { Exposure } from '../../engine/cluster/world/exposure-types.ts';
-import { ENGINE_MEASURED } from '../../kit/engine.ts';
-import { listText } from '../../kit/face/listing.ts';
-import type { Unit } from '../../kit/settings.ts';
-import { systemOf, type KnownSystem } from '../../protocols/systems.ts';
-import { latencyText } from '../../util/format.ts';
-import { sameJson } from '../../util/json.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { Exposure } from '#engine/cluster/world/exposure-types.ts';
+import { ENGINE_MEASURED } from '#kit/engine.ts';
+import { listText } from '#kit/face/listing.ts';
+import type { Unit } from '#kit/settings.ts';
+import { systemOf, type KnownSystem } from '#protocols/systems.ts';
+import { latencyText } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
 import { CLIENT_TIMEOUT, LOCAL_US, profileOf, type Profile, type Quantity } from './profile.ts';
 import { FIGURES, measuredCases, type MeasuredCase } from './table.ts';
 

@@ -1,8 +1,8 @@
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { nodeFaultNamed } from '../../engine/network/faults/conditions.ts';
-import { cutOff } from '../../engine/network/topology.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { listText } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import { cutOff } from '#engine/network/topology.ts';
 
 export interface ServiceFault {
   readonly text: string;

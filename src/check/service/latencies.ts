@@ -1,4 +1,4 @@
-import { countUpTo } from '../../util/bisect.ts';
+import { countUpTo } from '#util/bisect.ts';
 
 const EXACT_MAX = 1_000_000;
 /** Beyond EXACT_MAX samples, values are rounded to this many significant digits and counted. */

@@ -1,12 +1,12 @@
-import { membershipWith } from '../../engine/cluster/members/membership.ts';
-import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
-import { readerOf } from '../../engine/cluster/world/votes.ts';
-import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
-import { nodeFaults } from '../../engine/network/faults/registry.ts';
-import { connected } from '../../engine/network/topology.ts';
-import { hasUnknownDisk } from '../../kit/votes/log-votes.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { isQuorumMask } from '../../kit/votes/quorum.ts';
+import { membershipWith } from '#engine/cluster/members/membership.ts';
+import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
+import { readerOf } from '#engine/cluster/world/votes.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import { connected } from '#engine/network/topology.ts';
+import { hasUnknownDisk } from '#kit/votes/log-votes.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { isQuorumMask } from '#kit/votes/quorum.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface Leadership {

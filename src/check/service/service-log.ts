@@ -1,8 +1,8 @@
-import type { EventPlace, RunEvent } from '../../engine/cluster/events/events.ts';
-import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
-import { isClient, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import type { ClientConfig } from '../../service/client/config.ts';
-import { didNotHappen } from '../../service/operation.ts';
+import type { EventPlace, RunEvent } from '#engine/cluster/events/events.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { ClientConfig } from '#service/client/config.ts';
+import { didNotHappen } from '#service/operation.ts';
 import { faultOf, type ServiceFault } from './faults.ts';
 import { leadershipIn, type ErasedServers, type Leadership } from './leadership.ts';
 import { stallsAfter, type Stalls } from './stalls.ts';

@@ -1,10 +1,10 @@
 /** A disk has *stalled* while it is in a sync that takes at least as long as followers wait for their leader. */
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { waitsForDisk } from '../../engine/cluster/scheduler/saves.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import { conditionsOf } from '../../engine/network/faults/conditions.ts';
-import { ENGINE_STALLED_DISKS } from '../../kit/engine.ts';
-import type { AnyProtocol, NodeId } from '../../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { conditionsOf } from '#engine/network/faults/conditions.ts';
+import { ENGINE_STALLED_DISKS } from '#kit/engine.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 
 /** Maps each server with a stalled disk to whether the whole server waits for it. */
 export type Stalls = ReadonlyMap<NodeId, boolean>;

@@ -1,6 +1,6 @@
 /** The numbers that describe a cluster's service. Times are virtual µs. */
-import { isClient } from '../../kit/protocol.ts';
-import { quantileIndex } from '../../util/quantile.ts';
+import { isClient } from '#kit/protocol.ts';
+import { quantileIndex } from '#util/quantile.ts';
 import { Latencies } from './latencies.ts';
 import type { ServiceRequest, ServiceRecord } from './service-log.ts';
 

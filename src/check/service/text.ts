@@ -1,5 +1,5 @@
-import { latencyText } from '../../util/format.ts';
-import { plural } from '../../util/plural.ts';
+import { latencyText } from '#util/format.ts';
+import { plural } from '#util/plural.ts';
 import { P99_SAMPLES_MIN, type Service, type ServiceSpan } from './summary.ts';
 
 interface ServiceFact {

@@ -3,14 +3,7 @@
  * the model checker TLC: `generated` includes the initial state, duplicates and stuttering steps; `depth` counts
  * states.
  */
-import type {
-  Inspected,
-  Invariant,
-  Sink,
-  Specification,
-  PackedState,
-  StepProperty,
-} from '../../kit/spec/specification.ts';
+import type { Inspected, Invariant, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
 import { Visited } from './visited.ts';
 
 export interface SpecSearchOptions {

@@ -2,7 +2,7 @@
  * The visited states in discovery order, which doubles as the search queue. States are stored in blocks and indexed by
  * a hash table with linear probing.
  */
-import type { PackedState } from '../../kit/spec/specification.ts';
+import type { PackedState } from '#kit/spec/specification.ts';
 
 const BLOCK_BITS = 16;
 const BLOCK = 1 << BLOCK_BITS;

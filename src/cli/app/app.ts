@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { UsageError } from '../argument-values.ts';
 import { flagOf } from '../declare.ts';
-import { EXIT_OK } from '../../launch/exit-codes.ts';
-import { fileOrStory } from '../../launch/file-or-story.ts';
+import { EXIT_OK } from '#launch/exit-codes.ts';
+import { fileOrStory } from '#launch/file-or-story.ts';
 import type { AppOptions } from './options.ts';
 
 /** The arguments for Electron; null if no window should open. */

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { exampleOf, isAt, cellKeysOf, type AtlasCell } from '../../experiments/atlas/atlas.ts';
-import { atlasPlan, examplePlan } from '../../experiments/atlas/job.ts';
-import { removeFile } from '../../host/busy-files.ts';
-import { makeFolder } from '../../host/make-folder.ts';
-import { saveRunFile } from '../../host/run-file.ts';
-import { saveText } from '../../host/write-file.ts';
+import { exampleOf, isAt, cellKeysOf, type AtlasCell } from '#experiments/atlas/atlas.ts';
+import { atlasPlan, examplePlan } from '#experiments/atlas/job.ts';
+import { removeFile } from '#host/busy-files.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { saveRunFile } from '#host/run-file.ts';
+import { saveText } from '#host/write-file.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addToAtlas, POSTERS, savedAtlas } from './folder.ts';
 import type { AtlasMergeOptions, AtlasOptions } from './options.ts';
@@ -19,7 +19,7 @@ import {
   type AtlasSummary,
 } from './report.ts';
 import { interruptSignal } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK } from '../../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK } from '#launch/exit-codes.ts';
 import { write } from '../output.ts';
 import { journalPath, loadResume } from '../jobs/resume.ts';
 import { readShards } from '../jobs/shards.ts';

@@ -1,12 +1,12 @@
 /** The `--out` folder holds a single atlas, described in `atlas.json`. Shards of that atlas can share the folder. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AtlasParameters } from '../../experiments/atlas/atlas.ts';
-import { allRows } from '../../experiments/atlas/rows.ts';
-import { withFolderLock } from '../../host/folder-lock.ts';
-import { makeFolder } from '../../host/make-folder.ts';
-import { readRunText } from '../../host/run-file.ts';
-import { saveText } from '../../host/write-file.ts';
+import type { AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { allRows } from '#experiments/atlas/rows.ts';
+import { withFolderLock } from '#host/folder-lock.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { readRunText } from '#host/run-file.ts';
+import { saveText } from '#host/write-file.ts';
 import { UsageError } from '../argument-values.ts';
 import { jobDifference, parseShard, type ShardOutput } from '../jobs/shards.ts';
 import { atlasShards, atlasSummary, conflictIn, identityOf, atlasParametersOf, type AtlasSummary } from './report.ts';

@@ -1,8 +1,8 @@
-import { graphNamed, type AtlasParameters } from '../../experiments/atlas/atlas.ts';
-import { allGraphs } from '../../experiments/atlas/graphs.ts';
-import { allRows, rowsNamed } from '../../experiments/atlas/rows.ts';
-import { ENGINE_VERSION } from '../../engine/cluster/run.ts';
-import { matchProtocol } from '../../protocols/kits.ts';
+import { graphNamed, type AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { allGraphs } from '#experiments/atlas/graphs.ts';
+import { allRows, rowsNamed } from '#experiments/atlas/rows.ts';
+import { ENGINE_VERSION } from '#engine/cluster/run.ts';
+import { matchProtocol } from '#protocols/kits.ts';
 import { asOption, choice, count, folder, list, text, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles, threadsOf } from '../shared-options.ts';

@@ -5,13 +5,13 @@ import {
   rowNamed,
   type AtlasCell,
   type AtlasParameters,
-} from '../../experiments/atlas/atlas.ts';
-import { outcomeClasses } from '../../experiments/atlas/classes.ts';
-import type { Graph } from '../../experiments/atlas/graphs.ts';
-import { textWidth, type Shape } from '../../picture/shapes.ts';
-import { lightInk, svgOf } from '../../picture/svg.ts';
-import { graphShapes } from '../../experiments/atlas/graph-shapes.ts';
-import { atlasSections, classInks, outcomesText, rarerClasses } from '../../experiments/atlas/looks.ts';
+} from '#experiments/atlas/atlas.ts';
+import { outcomeClasses } from '#experiments/atlas/classes.ts';
+import type { Graph } from '#experiments/atlas/graphs.ts';
+import { textWidth, type Shape } from '#picture/shapes.ts';
+import { lightInk, svgOf } from '#picture/svg.ts';
+import { graphShapes } from '#experiments/atlas/graph-shapes.ts';
+import { atlasSections, classInks, outcomesText, rarerClasses } from '#experiments/atlas/looks.ts';
 
 /** Layout sizes are in pixels. */
 const MARGIN = 20;

@@ -8,10 +8,10 @@ import {
   inPosterOrder,
   type AtlasCell,
   type AtlasParameters,
-} from '../../experiments/atlas/atlas.ts';
-import { outcomeClasses } from '../../experiments/atlas/classes.ts';
-import { ENGINE_VERSION, seedSchema } from '../../engine/cluster/run.ts';
-import { sameJson } from '../../util/json.ts';
+} from '#experiments/atlas/atlas.ts';
+import { outcomeClasses } from '#experiments/atlas/classes.ts';
+import { ENGINE_VERSION, seedSchema } from '#engine/cluster/run.ts';
+import { sameJson } from '#util/json.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
 import type { ShardFormat, ShardOutput } from '../jobs/shards.ts';

@@ -1,24 +1,24 @@
 import { setImmediate } from 'node:timers/promises';
-import { Trail } from '../../check/incident/trail.ts';
-import { wrongReplyIn } from '../../check/incident/wrong-reply.ts';
-import { countAnswers, programVerdict } from '../../check/linearizability/answered.ts';
+import { Trail } from '#check/incident/trail.ts';
+import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
+import { countAnswers, programVerdict } from '#check/linearizability/answered.ts';
 import {
   checkHistorySteps,
   type HistoryCheckOptions as HistoryLimits,
   type LinearizabilityVerdict,
-} from '../../check/linearizability/check.ts';
-import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '../../check/linearizability/faults.ts';
-import { HistoryRecorder, type ClientHistory } from '../../check/linearizability/history.ts';
-import { withInitial } from '../../check/linearizability/initial.ts';
-import { historySvg } from '../../check/linearizability/picture/history-svg.ts';
-import { readHistory } from '../../check/linearizability/read-file.ts';
-import { readEvents } from '../../engine/cluster/events/packed-events.ts';
-import { isJepsenHistory } from '../../engine/cluster/run-file/kind.ts';
-import { isRunFile } from '../../engine/cluster/run-file/run-file.ts';
-import { PROGRAM } from '../../protocols/program/config.ts';
-import { tickText } from '../../util/format.ts';
-import { WriteError } from '../../host/write-file.ts';
-import { openRunFile, type OpenedRun } from '../../scenario/run-file.ts';
+} from '#check/linearizability/check.ts';
+import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '#check/linearizability/faults.ts';
+import { HistoryRecorder, type ClientHistory } from '#check/linearizability/history.ts';
+import { withInitial } from '#check/linearizability/initial.ts';
+import { historySvg } from '#check/linearizability/picture/history-svg.ts';
+import { readHistory } from '#check/linearizability/read-file.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import { isJepsenHistory } from '#engine/cluster/run-file/kind.ts';
+import { isRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { tickText } from '#util/format.ts';
+import { WriteError } from '#host/write-file.ts';
+import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
 import { UsageError } from '../argument-values.ts';
 import { selectBranch } from '../branch.ts';
 import { readRun } from '../clusters.ts';
@@ -26,7 +26,7 @@ import type { CheckCommandOptions } from './options.ts';
 import { checkSummary, checkText, NOTHING_SUCCEEDED, type CheckedHistory } from './report.ts';
 import { historyInStore } from './store.ts';
 import { interruptSignal, strictExitCode } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { replayInline } from '../inline.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { inputName, reportWriterFor, saveOutput } from '../files.ts';

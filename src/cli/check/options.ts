@@ -1,5 +1,5 @@
-import { modelNames } from '../../check/linearizability/history.ts';
-import { parseCount, parseDecimal } from '../../util/spelling.ts';
+import { modelNames } from '#check/linearizability/history.ts';
+import { parseCount, parseDecimal } from '#util/spelling.ts';
 import { choice, count, path, quantity, seconds, text } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import { branch, cluster, savedRun, strict } from '../shared-options.ts';

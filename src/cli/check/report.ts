@@ -1,8 +1,8 @@
-import { incidentLines, type Incident } from '../../check/incident/incident.ts';
-import type { AnswerCounts, ProgramVerdict } from '../../check/linearizability/answered.ts';
-import type { LinearizabilityVerdict } from '../../check/linearizability/check.ts';
-import type { Call, ClientHistory, ModelName } from '../../check/linearizability/history.ts';
-import { callText, countOf, failureText, objectsText } from '../../check/linearizability/sentences.ts';
+import { incidentLines, type Incident } from '#check/incident/incident.ts';
+import type { AnswerCounts, ProgramVerdict } from '#check/linearizability/answered.ts';
+import type { LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import type { Call, ClientHistory, ModelName } from '#check/linearizability/history.ts';
+import { callText, countOf, failureText, objectsText } from '#check/linearizability/sentences.ts';
 
 /** Only this many operations at the end of a linearization are printed. */
 const ORDER_SHOWN = 40;

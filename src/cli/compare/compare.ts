@@ -1,35 +1,30 @@
 import { randomInt } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
-import { kindOf } from '../../engine/cluster/run-file/kind.ts';
-import { ComparedCluster } from '../../experiments/compare/run/cluster.ts';
-import { parseComparisonFile } from '../../experiments/compare/run/file.ts';
-import {
-  reseeded,
-  comparisonStartOf,
-  startOfSaved,
-  type ComparisonStart,
-} from '../../experiments/compare/run/start.ts';
-import { sorted } from '../../experiments/compare/columns.ts';
-import { tableSvg } from '../../experiments/compare/table.ts';
-import { fileName } from '../../host/file-name.ts';
-import { makeFolder } from '../../host/make-folder.ts';
-import { parseComparison } from '../../scenario/comparison.ts';
-import { expectsViolation } from '../../scenario/expectations.ts';
-import { writtenExpectations } from '../../scenario/run-file.ts';
-import { unrunCommands } from '../../scenario/waiting.ts';
-import { refusalText } from '../../engine/cluster/script/script.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { parseComparisonFile } from '#experiments/compare/run/file.ts';
+import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '#experiments/compare/run/start.ts';
+import { sorted } from '#experiments/compare/columns.ts';
+import { tableSvg } from '#experiments/compare/table.ts';
+import { fileName } from '#host/file-name.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { expectsViolation } from '#scenario/expectations.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import { unrunCommands } from '#scenario/waiting.ts';
+import { refusalText } from '#engine/cluster/script/script.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { interruptSignal, strictExitCode } from '../command.ts';
 import type { CompareOptions } from './options.ts';
 import { runsCsv, runsJson, runsText, subjectText, type FinishedComparedRun } from './report.ts';
 import { mergeRepeats, repeat } from './repeat.ts';
-import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { assertFileKind } from '../file-kind.ts';
-import { printable } from '../../util/printable.ts';
+import { printable } from '#util/printable.ts';
 import { runResult, saveResults, type ResultFile } from '../result-files.ts';
 import { inputName, readInput, reportWriterFor, saveOutput, printWarnings } from '../files.ts';
-import { singleRunNotes, runRealityNotes } from '../../experiments/compare/summary.ts';
-import { chosenClusters } from '../../experiments/compare/clusters.ts';
+import { singleRunNotes, runRealityNotes } from '#experiments/compare/summary.ts';
+import { chosenClusters } from '#experiments/compare/clusters.ts';
 
 const SEED_COUNT = 2 ** 32;
 /** Default end time, µs. */

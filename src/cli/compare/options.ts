@@ -1,6 +1,6 @@
-import { comparisonStories } from '../../experiments/atlas/stories.ts';
-import { columnNamed, fileColumns } from '../../experiments/compare/columns.ts';
-import { SEEDS_MAX } from '../../scenario/sweep.ts';
+import { comparisonStories } from '#experiments/atlas/stories.ts';
+import { columnNamed, fileColumns } from '#experiments/compare/columns.ts';
+import { SEEDS_MAX } from '#scenario/sweep.ts';
 import { choice, count, duration, folder, path, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import {

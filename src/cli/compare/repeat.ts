@@ -1,8 +1,8 @@
-import { repeatPlan } from '../../experiments/compare/run/repeat.ts';
-import type { ComparisonStart } from '../../experiments/compare/run/start.ts';
-import type { SeedResult } from '../../experiments/compare/spread.ts';
-import { mediansSvg } from '../../experiments/compare/table.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { repeatPlan } from '#experiments/compare/run/repeat.ts';
+import type { ComparisonStart } from '#experiments/compare/run/start.ts';
+import type { SeedResult } from '#experiments/compare/spread.ts';
+import { mediansSvg } from '#experiments/compare/table.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { reportWriterFor, saveOutput, printWarnings } from '../files.ts';
 import { loadResume, startForResume } from '../jobs/resume.ts';
 import { runBatch, showCount } from '../jobs/run.ts';
@@ -10,8 +10,8 @@ import { runsShardFormat, runsShardJson } from '../jobs/runs-shard.ts';
 import { rangeOf, readShards } from '../jobs/shards.ts';
 import type { CompareOptions } from './options.ts';
 import { seedJson, spreadsCsv, spreadsJson, spreadsText } from './report.ts';
-import { summariseRepeats } from '../../experiments/compare/summary.ts';
-import { realityNotes } from '../../check/reality/text.ts';
+import { summariseRepeats } from '#experiments/compare/summary.ts';
+import { realityNotes } from '#check/reality/text.ts';
 
 type RepeatJob = ComparisonStart & { readonly until: number; readonly seeds: number };
 

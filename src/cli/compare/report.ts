@@ -1,4 +1,4 @@
-import type { ExpectationState } from '../../engine/cluster/timeline.ts';
+import type { ExpectationState } from '#engine/cluster/timeline.ts';
 import {
   columns,
   fileColumns,
@@ -6,22 +6,22 @@ import {
   sortedBy,
   type MeasureColumn,
   type TitledMeasurement,
-} from '../../experiments/compare/columns.ts';
-import type { ComparedStart } from '../../experiments/compare/run/cluster.ts';
-import type { ComparisonStart } from '../../experiments/compare/run/start.ts';
+} from '#experiments/compare/columns.ts';
+import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
+import type { ComparisonStart } from '#experiments/compare/run/start.ts';
 import {
   medianText,
   WINNER_SEEDS_MIN,
   type SeedResult,
   type Spread,
   type Spreads,
-} from '../../experiments/compare/spread.ts';
-import { paddedTitles, tableCsv, tableText } from '../../experiments/compare/table.ts';
-import { csvOf } from '../../util/csv.ts';
-import { latencyText } from '../../util/format.ts';
-import { targetCounts } from '../../experiments/compare/caveats.ts';
-import { printableLine } from '../../util/printable.ts';
-import { singleRunNotes, type RepeatSummary } from '../../experiments/compare/summary.ts';
+} from '#experiments/compare/spread.ts';
+import { paddedTitles, tableCsv, tableText } from '#experiments/compare/table.ts';
+import { csvOf } from '#util/csv.ts';
+import { latencyText } from '#util/format.ts';
+import { targetCounts } from '#experiments/compare/caveats.ts';
+import { printableLine } from '#util/printable.ts';
+import { singleRunNotes, type RepeatSummary } from '#experiments/compare/summary.ts';
 
 export interface FinishedComparedRun extends TitledMeasurement {
   readonly start: ComparedStart;

@@ -1,10 +1,10 @@
-import type { ExploreRequest } from '../../explore/job.ts';
-import { VALUES } from '../../explore/search/values.ts';
-import { PROTOCOL_DEFAULT } from '../../protocols/default.ts';
-import { matchProtocol, protocolNamed } from '../../protocols/kits.ts';
-import { explorable, searchedChecks, searchOf } from '../../protocols/proofs.ts';
-import { configFromUnits } from '../../scenario/units.ts';
-import { matchName } from '../../util/spelling.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { VALUES } from '#explore/search/values.ts';
+import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
+import { matchProtocol, protocolNamed } from '#protocols/kits.ts';
+import { explorable, searchedChecks, searchOf } from '#protocols/proofs.ts';
+import { configFromUnits } from '#scenario/units.ts';
+import { matchName } from '#util/spelling.ts';
 import { choice, count, folder, scenarioField, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import { branch, cluster, fileOrStory, mutant, mutantOf, savedRun, searchOptions } from '../shared-options.ts';

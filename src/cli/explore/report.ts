@@ -1,7 +1,7 @@
-import type { RetoldFinding } from '../../explore/search/as-trace.ts';
-import type { Exploration } from '../../explore/search/explore-job.ts';
-import { plural } from '../../util/plural.ts';
-import { faceOf } from '../../protocols/kits.ts';
+import type { RetoldFinding } from '#explore/search/as-trace.ts';
+import type { Exploration } from '#explore/search/explore-job.ts';
+import { plural } from '#util/plural.ts';
+import { faceOf } from '#protocols/kits.ts';
 import type { ExploreOptions } from './options.ts';
 
 export interface SavedFindingPaths {

@@ -1,15 +1,15 @@
-import { checkTarget, saveText } from '../../host/write-file.ts';
-import { openRunFile } from '../../scenario/run-file.ts';
+import { checkTarget, saveText } from '#host/write-file.ts';
+import { openRunFile } from '#scenario/run-file.ts';
 import { UsageError } from '../argument-values.ts';
 import { selectBranch } from '../branch.ts';
 import { readRun } from '../clusters.ts';
 import { interruptSignal } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK } from '../../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK } from '#launch/exit-codes.ts';
 import type { ExportOptions } from './options.ts';
-import { InexactReplay, writeRun } from '../../exports/write-run.ts';
+import { InexactReplay, writeRun } from '#exports/write-run.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { drained, write } from '../output.ts';
-import { printable } from '../../util/printable.ts';
+import { printable } from '#util/printable.ts';
 import { inputName } from '../files.ts';
 
 /** Maximum output length in characters, just below V8's string limit. */

@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import { formatNames, formats, type FormatName } from '../../exports/formats.ts';
+import { formatNames, formats, type FormatName } from '#exports/formats.ts';
 import { choice, duration, moment, path, STDIO, UsageError } from '../argument-values.ts';
 import { declareCommand, option, type RequestOf } from '../declare.ts';
 import { branch, cluster, groupsValue, savedRun, untilEvent } from '../shared-options.ts';

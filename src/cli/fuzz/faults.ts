@@ -1,4 +1,4 @@
-import { extraFaults, programFaults, usualFaults, type ProgramFault } from '../../explore/fuzz/program/target.ts';
+import { extraFaults, programFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
 import { choice, list, UsageError } from '../argument-values.ts';
 import { option } from '../declare.ts';
 

@@ -1,6 +1,6 @@
-import { LIVENESS, RECOVERY } from '../../explore/fuzz/checks.ts';
-import { programOf } from '../../protocols/program/config.ts';
-import { shellWord } from '../../util/shell-word.ts';
+import { LIVENESS, RECOVERY } from '#explore/fuzz/checks.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { shellWord } from '#util/shell-word.ts';
 import { invocation } from '../invocation.ts';
 import type { SavedFinding } from './finding-files.ts';
 

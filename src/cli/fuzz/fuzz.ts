@@ -1,12 +1,12 @@
-import { PROGRAM_NODES_DEFAULT } from '../../explore/fuzz/program/draw.ts';
-import type { Finding, FuzzRequest, JobUpdate } from '../../explore/job.ts';
-import { planOf } from '../../explore/plan.ts';
-import { makeFolder } from '../../host/make-folder.ts';
-import { mutants, mutantsOf } from '../../protocols/kits.ts';
-import { whyUnavailable } from '../../protocols/program/availability.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/draw.ts';
+import type { Finding, FuzzRequest, JobUpdate } from '#explore/job.ts';
+import { planOf } from '#explore/plan.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { mutants, mutantsOf } from '#protocols/kits.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
+import { Refusal } from '#util/refusal.ts';
 import { interruptSignal } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import type { FuzzOptions, ListMutantsOptions, MergeOptions } from './options.ts';
 import {
   describeFinding,

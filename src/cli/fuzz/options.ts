@@ -1,13 +1,13 @@
-import { LINEARIZABILITY } from '../../check/linearizability/check.ts';
-import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION, RECOVERY } from '../../explore/fuzz/checks.ts';
-import { SEED_MAX } from '../../explore/fuzz/fuzz-job.ts';
-import { PROGRAM_RUNS, PROGRAM_RUNS_BASIC } from '../../explore/fuzz/program/target.ts';
-import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '../../explore/job.ts';
-import { PROTOCOL_DEFAULT } from '../../protocols/default.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { PROGRAM } from '../../protocols/program/config.ts';
-import { checkNames, fuzzProfileOf } from '../../protocols/proofs.ts';
-import { didYouMean, matchName } from '../../util/spelling.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION, RECOVERY } from '#explore/fuzz/checks.ts';
+import { SEED_MAX } from '#explore/fuzz/fuzz-job.ts';
+import { PROGRAM_RUNS, PROGRAM_RUNS_BASIC } from '#explore/fuzz/program/target.ts';
+import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '#explore/job.ts';
+import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { checkNames, fuzzProfileOf } from '#protocols/proofs.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
 import { asOption, choice, count, folder, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, flagOf, option, type RequestOf } from '../declare.ts';
 import {

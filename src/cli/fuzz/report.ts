@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { eventLabel } from '../../contract/event-label.ts';
+import { eventLabel } from '#contract/event-label.ts';
 import {
   ANSWERED,
   countIn,
@@ -11,11 +11,11 @@ import {
   UNKNOWN,
   VIOLATIONS,
   WARNED,
-} from '../../explore/fuzz/tally.ts';
-import { TRAFFIC_READ, uncheckedInJob } from '../../explore/fuzz/program/target.ts';
-import { commandLineOf } from '../../contract/fuzz-command.ts';
-import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '../../explore/job.ts';
-import { plural } from '../../util/plural.ts';
+} from '#explore/fuzz/tally.ts';
+import { TRAFFIC_READ, uncheckedInJob } from '#explore/fuzz/program/target.ts';
+import { commandLineOf } from '#contract/fuzz-command.ts';
+import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#explore/job.ts';
+import { plural } from '#util/plural.ts';
 import { invocation } from '../invocation.ts';
 import type { SavedFinding } from './finding-files.ts';
 import { followUpText } from './follow-up.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { FuzzRequest } from '../../explore/job.ts';
+import type { FuzzRequest } from '#explore/job.ts';
 import { UsageError } from '../argument-values.ts';
 import type { Resume } from '../jobs/resume.ts';
 import { rangeOf, type ShardFormat } from '../jobs/shards.ts';

@@ -1,4 +1,4 @@
-import { challenges } from '../../protocols/challenges.ts';
+import { challenges } from '#protocols/challenges.ts';
 import { path, STDIO, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, type RequestOf } from '../declare.ts';
 import { outFile, strict } from '../shared-options.ts';

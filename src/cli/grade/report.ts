@@ -1,6 +1,6 @@
-import { scoreText, type Grade } from '../../teaching/challenge/verdict.ts';
-import { csvOf } from '../../util/csv.ts';
-import { printableLine } from '../../util/printable.ts';
+import { scoreText, type Grade } from '#teaching/challenge/verdict.ts';
+import { csvOf } from '#util/csv.ts';
+import { printableLine } from '#util/printable.ts';
 
 export interface GradedFile extends Grade {
   readonly file: string;

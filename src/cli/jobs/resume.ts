@@ -4,18 +4,18 @@
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutNewerPresets } from '../../engine/cluster/presets.ts';
-import { EXACT_ENGINES } from '../../engine/cluster/run.ts';
-import type { ComparedStart } from '../../experiments/compare/run/cluster.ts';
-import { journalOrigin, type JournalOrigin } from '../../host/jobs/job-journal.ts';
-import { systemCode } from '../../host/system-errors.ts';
-import { ENGINE_EXACT_CONDITIONS, ENGINE_VERSION, ENGINE_PRESETS } from '../../kit/engine.ts';
-import type { Expected } from '../../scenario/expect.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { withoutNewerPresets } from '#engine/cluster/presets.ts';
+import { EXACT_ENGINES } from '#engine/cluster/run.ts';
+import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
+import { journalOrigin, type JournalOrigin } from '#host/jobs/job-journal.ts';
+import { systemCode } from '#host/system-errors.ts';
+import { ENGINE_EXACT_CONDITIONS, ENGINE_VERSION, ENGINE_PRESETS } from '#kit/engine.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { Refusal } from '#util/refusal.ts';
 import { warn } from '../output.ts';
 import type { Shard } from '../shared-options.ts';
-import { hasSettingsAfter } from '../../kit/config/engines.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import { hasSettingsAfter } from '#kit/config/engines.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 export const JOURNAL_NAME = /^(?:fuzz|atlas|sweep|compare)(?:-\d+-of-\d+)?\.progress$/i;
 

@@ -1,8 +1,8 @@
 /** Splits a job into shards, and checks that the files given to `--merge` make up one whole job. */
-import { EXACT_ENGINES } from '../../engine/cluster/run.ts';
-import type { IndexRange } from '../../util/list-plan.ts';
-import { ENGINE_VERSION } from '../../kit/engine.ts';
-import { sameJson } from '../../util/json.ts';
+import { EXACT_ENGINES } from '#engine/cluster/run.ts';
+import type { IndexRange } from '#util/list-plan.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { sameJson } from '#util/json.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
 import { inputName, readInput } from '../files.ts';
 import { warn } from '../output.ts';

@@ -1,9 +1,9 @@
-import { comparisonStories } from '../../experiments/atlas/stories.ts';
-import { parseComparison } from '../../scenario/comparison.ts';
-import { exercises } from '../../scenario/exercises.ts';
-import { library, libraryFile } from '../../scenario/library.ts';
-import { experiments } from '../../experiments/sweep/experiments.ts';
-import { clustersIn } from '../../experiments/compare/clusters.ts';
+import { comparisonStories } from '#experiments/atlas/stories.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { exercises } from '#scenario/exercises.ts';
+import { library, libraryFile } from '#scenario/library.ts';
+import { experiments } from '#experiments/sweep/experiments.ts';
+import { clustersIn } from '#experiments/compare/clusters.ts';
 
 /** Lists the stories, filtered by `story` and `protocol` unless those are null. */
 export function listStories(story: string | null, protocol: string | null, json: boolean): string {

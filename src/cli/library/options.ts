@@ -1,5 +1,5 @@
-import { allStoryNames, storyText } from '../../launch/stories.ts';
-import { didYouMean, matchName } from '../../util/spelling.ts';
+import { allStoryNames, storyText } from '#launch/stories.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
 import { listStories } from './library.ts';
 import { text, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, option } from '../declare.ts';

@@ -1,13 +1,13 @@
 import { closeSync, lstatSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../../host/make-folder.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { EXIT_OK } from '../../launch/exit-codes.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { Refusal } from '#util/refusal.ts';
+import { EXIT_OK } from '#launch/exit-codes.ts';
 import { invocation } from '../invocation.ts';
 import { write } from '../output.ts';
-import { printable } from '../../util/printable.ts';
+import { printable } from '#util/printable.ts';
 import type { NewRequest } from './options.ts';
-import { projectOf, SCENARIO, type ProjectFile } from '../../protocols/program/examples/templates.ts';
+import { projectOf, SCENARIO, type ProjectFile } from '#protocols/program/examples/templates.ts';
 
 /** @throws Refusal, before anything is written, if one of the files exists. */
 export async function newProject({ directory, language, example }: NewRequest): Promise<number> {

@@ -1,6 +1,6 @@
 import { choice, folder } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
-import { EXAMPLES, languages } from '../../protocols/program/examples/templates.ts';
+import { EXAMPLES, languages } from '#protocols/program/examples/templates.ts';
 
 const ALIASES = new Map([
   ['py', 'python'],

@@ -1,7 +1,7 @@
-import { matchProtocol } from '../../protocols/kits.ts';
-import { misconceptionsOf, practiceKits } from '../../protocols/practice.ts';
-import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '../../teaching/practice/set.ts';
-import { sheetParts } from '../../teaching/practice/sheet.ts';
+import { matchProtocol } from '#protocols/kits.ts';
+import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
+import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '#teaching/practice/set.ts';
+import { sheetParts } from '#teaching/practice/sheet.ts';
 import { choice, count, path, UsageError } from '../argument-values.ts';
 import { declareCommand, option, type RequestOf } from '../declare.ts';
 import { seedValue } from '../shared-options.ts';

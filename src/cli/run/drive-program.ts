@@ -1,9 +1,9 @@
 import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises';
-import { ERROR_LENGTH_MAX, type JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { outputSize, RECORDING_SIZE_MAX } from '../../engine/cluster/run-file/output.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { startPrograms, type ProgramOptions } from '../../host/program/processes.ts';
-import { programOf } from '../../protocols/program/config.ts';
+import { ERROR_LENGTH_MAX, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { outputSize, RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { startPrograms, type ProgramOptions } from '#host/program/processes.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { TURN_MS, type DriveRequest, type DriveResult } from '../drive.ts';
 import { driveResultOf, liveEventForwarder } from '../inline.ts';
 

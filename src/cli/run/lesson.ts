@@ -1,13 +1,13 @@
-import { commandText } from '../../contract/command-text.ts';
-import { rehearse, type RehearsedStep } from '../../teaching/lesson/rehearsal.ts';
-import { ScenarioError } from '../../scenario/parse.ts';
-import type { LessonStep } from '../../scenario/steps.ts';
+import { commandText } from '#contract/command-text.ts';
+import { rehearse, type RehearsedStep } from '#teaching/lesson/rehearsal.ts';
+import { ScenarioError } from '#scenario/parse.ts';
+import type { LessonStep } from '#scenario/steps.ts';
 import { UsageError } from '../argument-values.ts';
-import { EXIT_BROKEN, EXIT_OK } from '../../launch/exit-codes.ts';
+import { EXIT_BROKEN, EXIT_OK } from '#launch/exit-codes.ts';
 import { strictExitCode } from '../command.ts';
 import { printWarnings } from '../files.ts';
 import { write } from '../output.ts';
-import { printableLine } from '../../util/printable.ts';
+import { printableLine } from '#util/printable.ts';
 import type { PlayOptions } from './play.ts';
 
 export function runLesson(title: string, steps: readonly LessonStep[], file: string, options: PlayOptions): number {

@@ -1,7 +1,7 @@
-import { SPEED_MAX, SPEED_MIN, type Speed } from '../../engine/cluster/events/frames.ts';
-import { LATENCY_MAX_US } from '../../engine/network/faults/latency.ts';
-import { share, timeUs } from '../../scenario/quantity.ts';
-import { parseDecimal } from '../../util/spelling.ts';
+import { SPEED_MAX, SPEED_MIN, type Speed } from '#engine/cluster/events/frames.ts';
+import { LATENCY_MAX_US } from '#engine/network/faults/latency.ts';
+import { share, timeUs } from '#scenario/quantity.ts';
+import { parseDecimal } from '#util/spelling.ts';
 import { duration, path, quantity, UsageError, type ValueParser } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import {
@@ -16,7 +16,7 @@ import {
   stderr,
   strict,
 } from '../shared-options.ts';
-import { launchedProtocol } from '../../scenario/default-run.ts';
+import { launchedProtocol } from '#scenario/default-run.ts';
 
 const factor = quantity('X', 'from 1/64 to 64, or max', [SPEED_MIN, SPEED_MAX], (given) => {
   const [over, under = 1, ...rest] = given

@@ -1,25 +1,25 @@
 import { join } from 'node:path';
-import { solvesItself } from '../../teaching/challenge/grade.ts';
-import { runFileText } from '../../engine/cluster/run-file/run-file.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { makeWorkFolder } from '../../host/work-folder.ts';
-import { completeNetwork } from '../../engine/network/settings.ts';
-import { writtenExpectations } from '../../scenario/run-file.ts';
-import type { ScenarioRun } from '../../scenario/start.ts';
-import { expandFaultShorthands } from '../../scenario/units.ts';
-import { unrunCommands } from '../../scenario/waiting.ts';
+import { solvesItself } from '#teaching/challenge/grade.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
+import { expandFaultShorthands } from '#scenario/units.ts';
+import { unrunCommands } from '#scenario/waiting.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
 import { conclude } from '../command.ts';
-import { DigestWatch } from '../../scenario/digest-watch.ts';
+import { DigestWatch } from '#scenario/digest-watch.ts';
 import type { DriveRequest, DriveResult } from '../drive.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '../../launch/exit-codes.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
 import { drained, isOutputClosed } from '../output.ts';
 import { saveStderr } from '../program-stderr.ts';
 import { RunReport, type RunEnding } from '../report.ts';
 import type { RunOptions } from './options.ts';
-import { refitted } from '../../engine/cluster/presets.ts';
+import { refitted } from '#engine/cluster/presets.ts';
 
 export function plainRun(header: RunHeader): ScenarioRun {
   return { title: '', header, until: null, expected: null, remarks: [], notes: [] };

@@ -1,9 +1,9 @@
 import { randomInt } from 'node:crypto';
-import { checkTarget, WriteError } from '../../host/write-file.ts';
-import { parseScenario, type ReadScenario } from '../../scenario/parse.ts';
-import { scenarioRun, type ScenarioRun } from '../../scenario/start.ts';
-import { withUntil } from '../../scenario/trace.ts';
-import { challengeWarnings } from '../../teaching/challenge/slips.ts';
+import { checkTarget, WriteError } from '#host/write-file.ts';
+import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
+import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
+import { withUntil } from '#scenario/trace.ts';
+import { challengeWarnings } from '#teaching/challenge/slips.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
 import { interruptSignal, UNSEEN_MS } from '../command.ts';
 import { flagOf } from '../declare.ts';
@@ -17,7 +17,7 @@ import { runLesson } from './lesson.ts';
 import type { RunOptions } from './options.ts';
 import { plainRun, play } from './play.ts';
 import { runProgram } from './program.ts';
-import { defaultRun } from '../../scenario/default-run.ts';
+import { defaultRun } from '#scenario/default-run.ts';
 
 export const SEED_COUNT = 2 ** 32;
 

@@ -1,4 +1,4 @@
-import { schemaText } from '../../scenario/json-schema.ts';
+import { schemaText } from '#scenario/json-schema.ts';
 import { declareCommand } from '../declare.ts';
 
 export const schemaCommand = declareCommand(

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { mutantsOf, specKitOf, specOf } from '../../protocols/specifications.ts';
-import { SpecSearch, type SpecSearchOutcome, type SpecSearchProgress } from '../../check/spec/search.ts';
-import type { Inspected, Specification } from '../../kit/spec/specification.ts';
+import { mutantsOf, specKitOf, specOf } from '#protocols/specifications.ts';
+import { SpecSearch, type SpecSearchOutcome, type SpecSearchProgress } from '#check/spec/search.ts';
+import type { Inspected, Specification } from '#kit/spec/specification.ts';
 import { interruptSignal, searchExitCode } from '../command.ts';
-import { EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { write } from '../output.ts';
 import type { SpecOptions } from './options.ts';
 

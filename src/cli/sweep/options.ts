@@ -1,8 +1,8 @@
-import { sweepColumns } from '../../experiments/compare/columns.ts';
-import { chartKinds, SEEDS_MAX } from '../../scenario/sweep.ts';
-import { experiments } from '../../experiments/sweep/experiments.ts';
-import { POINTS_MAX, RUNS_MAX, SEEDS_DEFAULT, VALUES_MAX } from '../../experiments/sweep/limits.ts';
-import { splitValues } from '../../experiments/sweep/values.ts';
+import { sweepColumns } from '#experiments/compare/columns.ts';
+import { chartKinds, SEEDS_MAX } from '#scenario/sweep.ts';
+import { experiments } from '#experiments/sweep/experiments.ts';
+import { POINTS_MAX, RUNS_MAX, SEEDS_DEFAULT, VALUES_MAX } from '#experiments/sweep/limits.ts';
+import { splitValues } from '#experiments/sweep/values.ts';
 import {
   choice,
   count,

@@ -1,7 +1,7 @@
-import type { MeasureColumn } from '../../experiments/compare/columns.ts';
-import { paddedTitles } from '../../experiments/compare/table.ts';
-import { runCount, type SweepResults } from '../../experiments/sweep/results.ts';
-import type { SweepReport } from '../../experiments/sweep/sweep.ts';
+import type { MeasureColumn } from '#experiments/compare/columns.ts';
+import { paddedTitles } from '#experiments/compare/table.ts';
+import { runCount, type SweepResults } from '#experiments/sweep/results.ts';
+import type { SweepReport } from '#experiments/sweep/sweep.ts';
 import {
   caveatsOf,
   measureOf,
@@ -13,7 +13,7 @@ import {
   worstWord,
   besideText,
   pointRealityText,
-} from '../../experiments/sweep/text.ts';
+} from '#experiments/sweep/text.ts';
 
 export function sweepText(reports: readonly SweepReport[]): string {
   const first = reports[0]!;

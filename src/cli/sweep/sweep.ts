@@ -1,25 +1,25 @@
-import { columnNamed } from '../../experiments/compare/columns.ts';
-import type { RecordedSeedRun, RecordPiece } from '../../experiments/compare/run/repeat.ts';
-import { fileName } from '../../host/file-name.ts';
-import { ListPlan } from '../../util/list-plan.ts';
-import { checkTarget } from '../../host/write-file.ts';
-import { defaultChart } from '../../experiments/sweep/chart/option.ts';
-import { sweepCsv, measuresWith } from '../../experiments/sweep/csv.ts';
-import { sweepIn, type FileSweep } from '../../experiments/sweep/read.ts';
-import { recordPiece, runCount, sweepPlan, SweepResults, type SweepRow } from '../../experiments/sweep/results.ts';
-import type { Sweep, SweepReport } from '../../experiments/sweep/sweep.ts';
+import { columnNamed } from '#experiments/compare/columns.ts';
+import type { RecordedSeedRun, RecordPiece } from '#experiments/compare/run/repeat.ts';
+import { fileName } from '#host/file-name.ts';
+import { ListPlan } from '#util/list-plan.ts';
+import { checkTarget } from '#host/write-file.ts';
+import { defaultChart } from '#experiments/sweep/chart/option.ts';
+import { sweepCsv, measuresWith } from '#experiments/sweep/csv.ts';
+import { sweepIn, type FileSweep } from '#experiments/sweep/read.ts';
+import { recordPiece, runCount, sweepPlan, SweepResults, type SweepRow } from '#experiments/sweep/results.ts';
+import type { Sweep, SweepReport } from '#experiments/sweep/sweep.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { inputName, readInput, reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '../files.ts';
 import { loadResume, startForResume } from '../jobs/resume.ts';
 import { runBatch, showCount } from '../jobs/run.ts';
 import { runsShardFormat, runsShardJson } from '../jobs/runs-shard.ts';
 import { rangeOf, readShards } from '../jobs/shards.ts';
 import { assertFileKind } from '../file-kind.ts';
-import { printable } from '../../util/printable.ts';
-import { kindOf } from '../../engine/cluster/run-file/kind.ts';
+import { printable } from '#util/printable.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { runResult, saveResults } from '../result-files.ts';
 import { checkShard } from '../shared-options.ts';
 import type { SweepOptions } from './options.ts';
@@ -59,7 +59,7 @@ export async function sweep(options: SweepOptions): Promise<number> {
   if (format === 'csv')
     for (const warning of main.warnings) process.stderr.write(`synod: warning: ${printable(warning)}\n`);
   if (svg !== null) {
-    const { sweepSvg } = await import('../../experiments/sweep/chart/svg.ts');
+    const { sweepSvg } = await import('#experiments/sweep/chart/svg.ts');
     await saveOutput(svg, sweepSvg(main, job.chart ?? defaultChart(job)));
   }
   const done =

@@ -1,4 +1,4 @@
-import { TEST_SECONDS } from '../../explore/test/stages.ts';
+import { TEST_SECONDS } from '#explore/test/stages.ts';
 import { folder, seconds, UsageError } from '../argument-values.ts';
 import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
 import { faultOptions, faultsOf } from '../fuzz/faults.ts';

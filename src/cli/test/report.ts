@@ -1,7 +1,7 @@
-import type { JobProgress } from '../../explore/job.ts';
-import { coverageText } from '../../explore/test/coverage.ts';
-import type { StageReport, TestReport } from '../../explore/test/report.ts';
-import type { ProgramMode } from '../../protocols/program/config.ts';
+import type { JobProgress } from '#explore/job.ts';
+import { coverageText } from '#explore/test/coverage.ts';
+import type { StageReport, TestReport } from '#explore/test/report.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
 import type { SavedFinding } from '../fuzz/finding-files.ts';
 import { followUpOf, followUpText } from '../fuzz/follow-up.ts';
 import { rounded } from '../fuzz/report.ts';

@@ -1,11 +1,11 @@
-import { PROGRAM_NODES_DEFAULT } from '../../explore/fuzz/program/draw.ts';
-import type { JobProgress } from '../../explore/job.ts';
-import { TestPlan } from '../../explore/test/plan.ts';
-import { wallClockFaults } from '../../explore/test/stages.ts';
-import type { TestReport, TestVerdict } from '../../explore/test/report.ts';
-import type { TestRequest } from '../../explore/test/test.ts';
-import { realClock } from '../../host/jobs/real-clock.ts';
-import { StartFailure } from '../../host/program/probe.ts';
+import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/draw.ts';
+import type { JobProgress } from '#explore/job.ts';
+import { TestPlan } from '#explore/test/plan.ts';
+import { wallClockFaults } from '#explore/test/stages.ts';
+import type { TestReport, TestVerdict } from '#explore/test/report.ts';
+import type { TestRequest } from '#explore/test/test.ts';
+import { realClock } from '#host/jobs/real-clock.ts';
+import { StartFailure } from '#host/program/probe.ts';
 import {
   EXIT_DIVERGED,
   EXIT_INTERRUPTED,
@@ -13,9 +13,9 @@ import {
   EXIT_PROGRAM,
   EXIT_UNKNOWN,
   EXIT_VIOLATION,
-} from '../../launch/exit-codes.ts';
-import { PROGRAM, type ProgramMode } from '../../protocols/program/config.ts';
-import { Refusal } from '../../util/refusal.ts';
+} from '#launch/exit-codes.ts';
+import { PROGRAM, type ProgramMode } from '#protocols/program/config.ts';
+import { Refusal } from '#util/refusal.ts';
 import { UsageError } from '../argument-values.ts';
 import { interruptSignal, strictExitCode } from '../command.ts';
 import { FindingFiles, TEMPORARY, type SavedFinding } from '../fuzz/finding-files.ts';

@@ -1,18 +1,18 @@
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import { applyEvent, applyView, createWorld } from '../../engine/cluster/world/world.ts';
-import { clockText } from '../../util/format.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { replayTo } from '../../simulator/replay.ts';
-import { slotInFocus } from '../../view/model/slots.ts';
-import { campaignsOf } from '../../view/model/why/campaigns.ts';
-import { whyElection } from '../../view/model/why/election.ts';
-import type { WhyContext } from '../../view/model/why/waiting.ts';
-import { Trace } from '../../picture/diagram/trace.ts';
-import { faceOf } from '../../protocols/kits.ts';
-import type { OpenedRun } from '../../scenario/run-file.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
+import { clockText } from '#util/format.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import { campaignsOf } from '#view/model/why/campaigns.ts';
+import { whyElection } from '#view/model/why/election.ts';
+import type { WhyContext } from '#view/model/why/waiting.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { faceOf } from '#protocols/kits.ts';
+import type { OpenedRun } from '#scenario/run-file.ts';
 import { UsageError } from '../argument-values.ts';
 import type { WhyOptions } from './options.ts';
-import { FIRST_LOG_MARK } from '../../explore/search/replay-path.ts';
+import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
 
 /** Returns the text to print. @param at virtual time, µs. @throws UsageError if the protocol holds no elections. */
 export function electionsReport(opened: OpenedRun, at: number, { slot, json }: WhyOptions): string {

@@ -1,4 +1,4 @@
-import type { AnyProtocol, NodeId } from '../../kit/protocol.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import type { Packet } from '../network/packet.ts';
 import type { Router } from '../network/router.ts';
 import type { Groups } from '../network/topology.ts';

@@ -7,7 +7,7 @@ import {
   ProtocolError,
   type AnyProtocol,
   type NodeId,
-} from '../../kit/protocol.ts';
+} from '#kit/protocol.ts';
 import {
   LEADERS_REGION,
   REGION_NAME_MAX,
@@ -17,8 +17,8 @@ import {
   ROUND_TRIP_MAX_US,
   type Region,
 } from '../network/regions.ts';
-import { systemNames } from '../../protocols/systems.ts';
-import { timerNames } from '../../kit/timing.ts';
+import { systemNames } from '#protocols/systems.ts';
+import { timerNames } from '#kit/timing.ts';
 
 /** How messages travel: as single packets that can be lost, or over TCP connections. */
 export const transports = ['packets', 'tcp'] as const;

@@ -1,9 +1,9 @@
 /** Reads the servers' initial disk contents from the `given` field of a run's header. */
-import type { GivenKit, GivenStart, GivenState } from '../../kit/given.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { ProtocolError, type NodeId, type NodeSetup } from '../../kit/protocol.ts';
-import { REACHABLE, type Reachability, type StateHistory } from '../../kit/reachability.ts';
-import { kitNamed, kits, protocolNamed } from '../../protocols/kits.ts';
+import type { GivenKit, GivenStart, GivenState } from '#kit/given.ts';
+import { listText } from '#kit/face/listing.ts';
+import { ProtocolError, type NodeId, type NodeSetup } from '#kit/protocol.ts';
+import { REACHABLE, type Reachability, type StateHistory } from '#kit/reachability.ts';
+import { kitNamed, kits, protocolNamed } from '#protocols/kits.ts';
 import { diskWith, type DiskData } from './disk/disk.ts';
 import { stepText } from './hand/step-text.ts';
 import { foundersOf, type Deployment } from './deployment.ts';

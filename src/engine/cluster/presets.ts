@@ -1,8 +1,8 @@
 /** Turns `like`, `timers` and `transport` into a protocol's settings, and back. */
-import { hasSettingsAfter } from '../../kit/config/engines.ts';
-import type { TimerName, Timing } from '../../kit/timing.ts';
-import { kitNamed } from '../../protocols/kits.ts';
-import { systemNamed } from '../../protocols/systems.ts';
+import { hasSettingsAfter } from '#kit/config/engines.ts';
+import type { TimerName, Timing } from '#kit/timing.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
 import type { Deployment, Presets, Transport } from './deployment.ts';
 import type { RunHeader } from './run.ts';
 import { longestRoundTrip, timingOf } from './timer-presets.ts';

@@ -1,8 +1,8 @@
-import { CLIENTS_MAX, type NodeId } from '../../kit/protocol.ts';
+import { CLIENTS_MAX, type NodeId } from '#kit/protocol.ts';
 import { completeNetwork, type NetworkSettings } from '../network/settings.ts';
-import { programOf, type ProgramConfig } from '../../protocols/program/config.ts';
-import { isObject, parsed } from '../../protocols/program/json-text.ts';
-import { program } from '../../protocols/program/machine.ts';
+import { programOf, type ProgramConfig } from '#protocols/program/config.ts';
+import { isObject, parsed } from '#protocols/program/json-text.ts';
+import { program } from '#protocols/program/machine.ts';
 import type { Command } from './commands/commands.ts';
 import { createHeader, type Run, type RunHeader } from './run.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId, NodeView } from '../../kit/protocol.ts';
+import type { NodeId, NodeView } from '#kit/protocol.ts';
 import type { PackedEvents } from './events/event-log.ts';
 import type { World } from './world/world.ts';
 

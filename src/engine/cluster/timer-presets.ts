@@ -1,5 +1,5 @@
 /** Timers that suit a network. docs/guide/regions.md has the rules and their sources. */
-import { timerNames, type Timing, type TimerName } from '../../kit/timing.ts';
+import { timerNames, type Timing, type TimerName } from '#kit/timing.ts';
 import { drawLatency } from '../network/faults/latency.ts';
 import type { Region } from '../network/regions.ts';
 import type { NetworkSettings } from '../network/settings.ts';

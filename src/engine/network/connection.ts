@@ -2,7 +2,7 @@
  * The state of a TCP-like connection between two servers, which delivers in order or breaks and notifies both ends.
  * ordered-transport.ts and tcp/ implement the behaviour.
  */
-import { isClient, type NodeId } from '../../kit/protocol.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { directionKey } from './topology.ts';
 import type { Packet } from './packet.ts';
 

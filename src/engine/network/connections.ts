@@ -1,5 +1,5 @@
 /** A transport's connections. A user's action on a packet also moves its neighbours, to keep them in order. */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { createConnection, endOf, isBreakNotice, pairKey, type Connection } from './connection.ts';
 import { PacketError, type Packet, type PacketLoss } from './packet.ts';
 import type { SinglePacketControls } from './packet-controls.ts';

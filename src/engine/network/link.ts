@@ -2,8 +2,8 @@
  * One direction of a link. Each fault has its own random generators per direction, so that other traffic and other
  * faults do not affect its draws.
  */
-import type { NodeId } from '../../kit/protocol.ts';
-import { createRandom, mix, nextFloat, type Random } from '../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { createRandom, mix, nextFloat, type Random } from '#util/random.ts';
 import type { FaultSettings, Judgement, LinkFault } from './faults/fault.ts';
 import { linkFaults } from './faults/registry.ts';
 import { clone } from './clone.ts';

@@ -6,7 +6,7 @@
  * minimum latency later, after all earlier packets to that end. Packets that an end sends before its notice are lost;
  * later ones arrive after the peer's notice. None of this depends on the length of the scheduler's time slices.
  */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { areConnected, breakNotice, endOf, type Connection } from './connection.ts';
 import { Connections } from './connections.ts';
 import { DatagramTransport } from './datagram-transport.ts';

@@ -1,5 +1,5 @@
 /** A user's actions on a packet, without regard to other packets. */
-import { nameOf } from '../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { earliestLoss, PacketError, type Packet } from './packet.ts';
 import { retime, timeLeft } from './traffic.ts';
 import type { Network, PacketControls } from './transport.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 
 /**
  * Causes of packet loss: random loss, a cut link, a receiver that is down, a bad checksum, a full queue, a drop by the

@@ -1,5 +1,5 @@
 /** Reachability. A direction is open if both nodes are in the same partition group and the direction is not cut. */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import {
   directionKey,
   directionOf,

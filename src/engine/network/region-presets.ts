@@ -1,5 +1,5 @@
 /** Ready-made regions for any number of servers. Their round trips are round, illustrative figures. */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Region } from './regions.ts';
 import { completeNetwork } from './settings.ts';
 

@@ -2,7 +2,7 @@
  * Regions: named groups of servers and clients. Half the round trip between two regions is added to their packets'
  * latency.
  */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Groups } from './topology.ts';
 
 export interface Region {

@@ -2,7 +2,7 @@
  * The simulated network: its links, cuts and packets in flight. Its transport decides what becomes of each message.
  * It knows nothing of threads or the event log; the scheduler calls it and logs the results.
  */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { isBreakNotice } from './connection.ts';
 import { DatagramTransport } from './datagram-transport.ts';
 import { Link, type LinkState } from './link.ts';

@@ -1,4 +1,4 @@
-import { ENGINE_VERSION } from '../../kit/engine.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
 import type { FaultSettings } from './faults/fault.ts';
 import { defaultsOf } from './faults/fault.ts';
 import { completeSettings, plainObject, SettingsError } from './faults/fields.ts';

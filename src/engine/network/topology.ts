@@ -2,8 +2,8 @@
  * Network partitions. The cluster is split into groups (islands), and packets travel only within a group. These pure
  * functions serve both the scheduler and the window's preview while a node is dragged.
  */
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 
 /** A partition: every node is in exactly one group. Groups are sorted, and ordered by their first node. */
 export type Groups = readonly (readonly NodeId[])[];

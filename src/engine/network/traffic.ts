@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { copyPacket, earlier, progressAt, type PacketLoss, type Packet } from './packet.ts';
 import { MinQueue } from './queue.ts';
 

@@ -1,5 +1,5 @@
 /** What a router and its transport know of each other. Times are virtual µs. */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Connection } from './connection.ts';
 import type { Link } from './link.ts';
 import type { Packet, PacketLoss } from './packet.ts';

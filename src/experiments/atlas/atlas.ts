@@ -1,4 +1,4 @@
-import { ProtocolError } from '../../kit/protocol.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { outcomeClasses, type OutcomeClass, type OutcomeClassName, type Letter } from './classes.ts';
 import { allGraphs, type Graph } from './graphs.ts';
 import { allRows, type AtlasRow } from './rows.ts';

@@ -1,6 +1,6 @@
-import type { RunFile } from '../../engine/cluster/run-file/run-file.ts';
-import { nameOf } from '../../kit/protocol.ts';
-import { capital } from '../../util/format.ts';
+import type { RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
 import { graphNamed, rowNamed, type AtlasExample } from './atlas.ts';
 import { outcomeClasses } from './classes.ts';
 import { playTrial, type StartCluster } from './trial.ts';

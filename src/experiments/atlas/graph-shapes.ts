@@ -1,4 +1,4 @@
-import type { Shape } from '../../picture/shapes.ts';
+import type { Shape } from '#picture/shapes.ts';
 import { reaches, type Graph } from './graphs.ts';
 
 /** Sizes are in pixels. */

@@ -1,6 +1,6 @@
 /** The atlas as a job. Each deterministic piece is one cell or one example run. */
-import type { RunFile } from '../../engine/cluster/run-file/run-file.ts';
-import { ListPlan } from '../../util/list-plan.ts';
+import type { RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { ListPlan } from '#util/list-plan.ts';
 import {
   graphNamed,
   rowNamed,

@@ -1,6 +1,6 @@
-import type { ProtocolVariant } from '../../kit/kit.ts';
-import { kits } from '../../protocols/kits.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
+import type { ProtocolVariant } from '#kit/kit.ts';
+import { kits } from '#protocols/kits.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 
 export interface AtlasRow extends ProtocolVariant {
   readonly protocol: string;

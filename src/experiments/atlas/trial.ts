@@ -2,16 +2,16 @@
  * One atlas run: wait for a leader to commit, cut the network to the graph, then heal it. The single client always
  * reaches every server, so only the servers are measured.
  */
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import { eventTypes } from '../../engine/cluster/events/events.ts';
-import { readEvent } from '../../engine/cluster/events/packed-events.ts';
-import type { EventLog } from '../../engine/cluster/events/event-log.ts';
-import { createHeader, ENGINE_VERSION, type Run, type RunHeader } from '../../engine/cluster/run.ts';
-import { completeNetwork } from '../../engine/network/settings.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { Reader } from '../../util/codec.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { createRandom, nextInteger } from '../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { eventTypes } from '#engine/cluster/events/events.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import type { EventLog } from '#engine/cluster/events/event-log.ts';
+import { createHeader, ENGINE_VERSION, type Run, type RunHeader } from '#engine/cluster/run.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
 import { isSettled, outcomeOf, type AtlasOutcome } from './classes.ts';
 import { reaches, type Graph } from './graphs.ts';
 import type { AtlasRow } from './rows.ts';

@@ -1,10 +1,10 @@
-import { P99_SAMPLES_MIN } from '../../check/service/summary.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { latencyText } from '../../util/format.ts';
+import { P99_SAMPLES_MIN } from '#check/service/summary.ts';
+import { listText } from '#kit/face/listing.ts';
+import { latencyText } from '#util/format.ts';
 import type { TitledMeasurement } from './columns.ts';
 import { BIASES, type Bias, type Measured } from './measured.ts';
 import type { SeedResult } from './spread.ts';
-import { plural } from '../../util/plural.ts';
+import { plural } from '#util/plural.ts';
 import type { RegionHit } from './targets.ts';
 
 const TIMEOUT = 'Latency and outage include that timeout; failover does not.';

@@ -1,12 +1,12 @@
 /** The clusters of a scenario or comparison, and those that the command line puts in their place. */
-import type { Transport } from '../../engine/cluster/deployment.ts';
-import { timingFor } from '../../engine/cluster/presets.ts';
-import { kindOf } from '../../engine/cluster/run-file/kind.ts';
-import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
-import { ENGINE_PRESETS, ENGINE_VERSION } from '../../kit/engine.ts';
-import { kitNamed, protocolNamed } from '../../protocols/kits.ts';
-import { systemNamed } from '../../protocols/systems.ts';
-import type { ComparedEntry } from '../../scenario/compared.ts';
+import type { Transport } from '#engine/cluster/deployment.ts';
+import { timingFor } from '#engine/cluster/presets.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import { ENGINE_PRESETS, ENGINE_VERSION } from '#kit/engine.ts';
+import { kitNamed, protocolNamed } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
+import type { ComparedEntry } from '#scenario/compared.ts';
 import {
   entriesIn,
   isComparisonText,
@@ -14,13 +14,13 @@ import {
   scenarioFor,
   titlesOf,
   type ReadComparison,
-} from '../../scenario/comparison.ts';
-import { isComparison, parseScenario, readScenarioSource, scenarioIn } from '../../scenario/parse.ts';
-import { timeText } from '../../scenario/quantity.ts';
-import { nodesOf, type Scenario } from '../../scenario/schema.ts';
-import type { Plain } from '../../scenario/units.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { configWithNative } from '../../scenario/native.ts';
+} from '#scenario/comparison.ts';
+import { isComparison, parseScenario, readScenarioSource, scenarioIn } from '#scenario/parse.ts';
+import { timeText } from '#scenario/quantity.ts';
+import { nodesOf, type Scenario } from '#scenario/schema.ts';
+import type { Plain } from '#scenario/units.ts';
+import { Refusal } from '#util/refusal.ts';
+import { configWithNative } from '#scenario/native.ts';
 
 export interface ClusterOverrides {
   readonly protocols?: readonly string[] | null;

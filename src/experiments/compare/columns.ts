@@ -1,6 +1,6 @@
-import { latencyText } from '../../util/format.ts';
+import { latencyText } from '#util/format.ts';
 import type { Latency, Measured } from './measured.ts';
-import { P99_SAMPLES_MIN } from '../../check/service/summary.ts';
+import { P99_SAMPLES_MIN } from '#check/service/summary.ts';
 
 export interface MeasureColumn {
   /** The column's name in files and on the command line. */

@@ -1,9 +1,9 @@
 /** Finds differences between clusters that the user did not choose. A comparison with any of them has no winner. */
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { timingOf } from '../../engine/cluster/timer-presets.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { kitNamed, protocolNamed } from '../../protocols/kits.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { timingOf } from '#engine/cluster/timer-presets.ts';
+import { listText } from '#kit/face/listing.ts';
+import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import type { Measured } from './measured.ts';
 import { strikesLeadersRegion } from './targets.ts';
 

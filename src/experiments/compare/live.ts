@@ -1,12 +1,12 @@
-import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
-import type { RunFile } from '../../engine/cluster/run-file/run-file.ts';
-import type { NodeInspection, RunPlace, Run } from '../../engine/cluster/run.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import type { RunFile } from '#engine/cluster/run-file/run-file.ts';
+import type { NodeInspection, RunPlace, Run } from '#engine/cluster/run.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { LeaderlessGap, Measured } from './measured.ts';
-import type { ServiceSeries } from '../../check/service/series.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
 
 /** A fault injected into the clusters; `at` is in virtual µs. */
 export interface ComparedFault extends Pick<JournalEntry, 'at' | 'command'> {

@@ -1,6 +1,6 @@
-import type { Service } from '../../check/service/summary.ts';
+import type { Service } from '#check/service/summary.ts';
 import type { FaultTarget, RegionHit } from './targets.ts';
-import type { Reality } from '../../check/reality/verdict.ts';
+import type { Reality } from '#check/reality/verdict.ts';
 
 export interface Latency {
   readonly us: number;

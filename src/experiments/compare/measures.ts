@@ -1,17 +1,17 @@
-import { ServiceLog, type ServiceRecord } from '../../check/service/service-log.ts';
-import { ServiceTally } from '../../check/service/summary.ts';
-import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { applyEvent, createWorld, forkWorld, type World } from '../../engine/cluster/world/world.ts';
-import { isClient, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import { ServiceLog, type ServiceRecord } from '#check/service/service-log.ts';
+import { ServiceTally } from '#check/service/summary.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { Bias, LeaderlessGap, Measured } from './measured.ts';
 import { ReadWatch } from './reads.ts';
 import { targetsOf, regionsHitIn } from './targets.ts';
 import { NeedlessElections } from './needless-elections.ts';
-import { ENGINE_PRESETS, ENGINE_MEASURED } from '../../kit/engine.ts';
-import { realityOf } from '../../check/reality/verdict.ts';
+import { ENGINE_PRESETS, ENGINE_MEASURED } from '#kit/engine.ts';
+import { realityOf } from '#check/reality/verdict.ts';
 
 export class Measures {
   readonly world: World;

@@ -1,8 +1,8 @@
 /** Notes on how far a result holds for real systems. They follow from the clusters' set-up alone. */
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { systems } from '../../protocols/systems.ts';
-import type { ClientConfig } from '../../service/client/config.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { listText } from '#kit/face/listing.ts';
+import { systems } from '#protocols/systems.ts';
+import type { ClientConfig } from '#service/client/config.ts';
 import type { TitledHeader } from './fairness.ts';
 
 /** Says in one line what the model leaves out. */

@@ -1,7 +1,7 @@
-import { frozenUntil, leadershipIn } from '../../check/service/leadership.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
+import { frozenUntil, leadershipIn } from '#check/service/leadership.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 
 /** Counts the elections that replaced a leader which was only slow, or paused and has since resumed. */
 export class NeedlessElections {

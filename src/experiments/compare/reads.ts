@@ -2,12 +2,12 @@
  * Counts reads that a leader left unanswered when it was deposed, and which could have been stale. Only client messages
  * are decoded.
  */
-import type { World } from '../../engine/cluster/world/world.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { compareRanks } from '../../kit/votes/rank.ts';
-import { Reader } from '../../util/codec.ts';
-import { isClient, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import type { ClientMessage } from '../../service/messages/client-messages.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
+import { Reader } from '#util/codec.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { ClientMessage } from '#service/messages/client-messages.ts';
 
 export class ReadWatch {
   private readonly protocol: AnyProtocol;

@@ -1,4 +1,4 @@
-import { quantile, quantileIndex } from '../../util/quantile.ts';
+import { quantile, quantileIndex } from '#util/quantile.ts';
 import { fileColumns, type MeasureColumn } from './columns.ts';
 import type { Measured } from './measured.ts';
 

@@ -3,8 +3,8 @@ import { columns, type TitledMeasurement } from './columns.ts';
 import { unchosenSettings, unfairness, type TitledHeader } from './fairness.ts';
 import { modelLine, setupNotes } from './model-notes.ts';
 import { spreadsOf, winnerOf, type SeedResult, type Spreads } from './spread.ts';
-import { mergedReality, realityOf, vouchesFor, type Reality, errorFactors } from '../../check/reality/verdict.ts';
-import { realityNotes } from '../../check/reality/text.ts';
+import { mergedReality, realityOf, vouchesFor, type Reality, errorFactors } from '#check/reality/verdict.ts';
+import { realityNotes } from '#check/reality/text.ts';
 
 /** The outcome of a comparison over many seeds, as every table, picture and file shows it. */
 export interface RepeatSummary {

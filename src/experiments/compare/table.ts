@@ -1,11 +1,11 @@
-import { widthBound, type Shape } from '../../picture/shapes.ts';
-import { lightInk, svgOf } from '../../picture/svg.ts';
-import { csvOf } from '../../util/csv.ts';
-import { columnsOf } from '../../util/graphemes.ts';
+import { widthBound, type Shape } from '#picture/shapes.ts';
+import { lightInk, svgOf } from '#picture/svg.ts';
+import { csvOf } from '#util/csv.ts';
+import { columnsOf } from '#util/graphemes.ts';
 import { cellText, columnGroups, columns, fileColumns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
 import { medianText } from './spread.ts';
 import type { RepeatSummary } from './summary.ts';
-import { noteLines } from '../../picture/note-lines.ts';
+import { noteLines } from '#picture/note-lines.ts';
 
 export function paddedTitles(titles: readonly string[]): string[] {
   const lines = titles.map((title) => title.replace(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' '));

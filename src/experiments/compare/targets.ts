@@ -1,13 +1,13 @@
 /** Determines whether a script's faults hit the leader. For a named server, this depends on the protocol and seed. */
-import type { ServiceRecord } from '../../check/service/service-log.ts';
-import { namesFollower, namesLeader } from '../../engine/cluster/script/leader-placeholder.ts';
-import type { Run, RunHeader } from '../../engine/cluster/run.ts';
-import { listText } from '../../kit/face/listing.ts';
-import { isClient, nameOf } from '../../kit/protocol.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { latencyText } from '../../util/format.ts';
-import { LEADERS_REGION, regionOf, roundTripsOf, type Region } from '../../engine/network/regions.ts';
-import type { Command } from '../../engine/cluster/commands/commands.ts';
+import type { ServiceRecord } from '#check/service/service-log.ts';
+import { namesFollower, namesLeader } from '#engine/cluster/script/leader-placeholder.ts';
+import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import { listText } from '#kit/face/listing.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { latencyText } from '#util/format.ts';
+import { LEADERS_REGION, regionOf, roundTripsOf, type Region } from '#engine/network/regions.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
 
 export interface FaultTarget {
   readonly index: number;

@@ -1,5 +1,5 @@
 import { columns, sweepColumns, type MeasureColumn } from '../compare/columns.ts';
-import { csvOf } from '../../util/csv.ts';
+import { csvOf } from '#util/csv.ts';
 import type { SweepResults } from './results.ts';
 
 const FIGURES = ['min', 'p25', 'median', 'p75', 'max', 'mean'] as const;

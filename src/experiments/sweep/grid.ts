@@ -1,23 +1,23 @@
 /** The whole grid of a sweep is validated here, before any run starts. */
-import { changedPaths } from '../../kit/config/change.ts';
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { quorumsIn } from '../../kit/votes/quorum.ts';
-import { protocolOf } from '../../protocols/kits.ts';
-import { timeText } from '../../scenario/quantity.ts';
-import type { SweepSpec, SweepValue } from '../../scenario/sweep.ts';
-import { isPlain } from '../../scenario/units.ts';
-import { withUnits } from '../../scenario/source-text.ts';
-import { sameJson } from '../../util/json.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { didYouMean, matchName } from '../../util/spelling.ts';
+import { changedPaths } from '#kit/config/change.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { quorumsIn } from '#kit/votes/quorum.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { timeText } from '#scenario/quantity.ts';
+import type { SweepSpec, SweepValue } from '#scenario/sweep.ts';
+import { isPlain } from '#scenario/units.ts';
+import { withUnits } from '#scenario/source-text.ts';
+import { sameJson } from '#util/json.ts';
+import { Refusal } from '#util/refusal.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
 import { AXES_MAX, POINTS_MAX, RUNS_MAX, VALUES_MAX } from './limits.ts';
 import { SERVERS, variablesOf, type Variable } from './settings.ts';
 import type { Axis, SweepOutline, SweepStart, Sweep } from './sweep.ts';
 import { countText, positionText, singleLine } from './text.ts';
 import { mixedUnits, type VariedValue } from './values.ts';
-import { ENGINE_PRESETS, ENGINE_VERSION } from '../../kit/engine.ts';
-import { refitted } from '../../engine/cluster/presets.ts';
+import { ENGINE_PRESETS, ENGINE_VERSION } from '#kit/engine.ts';
+import { refitted } from '#engine/cluster/presets.ts';
 import { pointWarnings } from './point-warnings.ts';
 
 export class SweepError extends Refusal {

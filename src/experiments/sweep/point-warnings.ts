@@ -1,11 +1,11 @@
 /** Warns about the points of a sweep that a real system cannot run, or that their timers no longer fit. */
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
-import { kitNamed } from '../../protocols/kits.ts';
-import type { Plain } from '../../scenario/units.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import type { Plain } from '#scenario/units.ts';
 import type { Sweep, SweepStart } from './sweep.ts';
-import { mergedReality, type Reality } from '../../check/reality/verdict.ts';
-import { realityNotes, STATUS_TEXTS } from '../../check/reality/text.ts';
+import { mergedReality, type Reality } from '#check/reality/verdict.ts';
+import { realityNotes, STATUS_TEXTS } from '#check/reality/text.ts';
 
 const POINTS_NAMED_MAX = 5;
 

@@ -1,11 +1,11 @@
-import { kindOf } from '../../engine/cluster/run-file/kind.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { sweepColumns } from '../compare/columns.ts';
 import { parseComparisonFile } from '../compare/run/file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
-import { lineOf, readScenarioSource, ScenarioError } from '../../scenario/parse.ts';
-import type { ChartKind, SweepSpec } from '../../scenario/sweep.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { matchName } from '../../util/spelling.ts';
+import { lineOf, readScenarioSource, ScenarioError } from '#scenario/parse.ts';
+import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';
+import { Refusal } from '#util/refusal.ts';
+import { matchName } from '#util/spelling.ts';
 import { gridOf, SweepError } from './grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from './limits.ts';
 import type { Sweep } from './sweep.ts';

@@ -1,14 +1,14 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import { checkDeployment, type Deployment } from '../../engine/cluster/deployment.ts';
-import { actorsOf, type RunHeader } from '../../engine/cluster/run.ts';
-import { isRole } from '../../engine/cluster/script/leader.ts';
-import { nodesNamedIn } from '../../engine/cluster/script/leader-placeholder.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { assignToRegions, regionPresets } from '../../engine/network/region-presets.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import type { Plain } from '../../scenario/units.ts';
-import { sameJson } from '../../util/json.ts';
-import { Refusal } from '../../util/refusal.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { checkDeployment, type Deployment } from '#engine/cluster/deployment.ts';
+import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
+import { isRole } from '#engine/cluster/script/leader.ts';
+import { nodesNamedIn } from '#engine/cluster/script/leader-placeholder.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { Plain } from '#scenario/units.ts';
+import { sameJson } from '#util/json.ts';
+import { Refusal } from '#util/refusal.ts';
 
 /**
  * Partitions lose the nodes that are gone, and new servers join their largest group.

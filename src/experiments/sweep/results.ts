@@ -4,13 +4,13 @@ import { columns, needlessElections, type MeasureColumn } from '../compare/colum
 import { BIASES, type Measured } from '../compare/measured.ts';
 import { seedAt, type RecordPiece, type RepeatPiece } from '../compare/run/repeat.ts';
 import type { SeedResult } from '../compare/spread.ts';
-import { ListPlan, type IndexRange } from '../../util/list-plan.ts';
+import { ListPlan, type IndexRange } from '#util/list-plan.ts';
 import type { SweepPoint, Sample, Statistics, Sweep, SweepReport, RunTally } from './sweep.ts';
 import { unchosenSettings } from '../compare/fairness.ts';
 import { modelLine, setupNotes } from '../compare/model-notes.ts';
 import type { RegionHit } from '../compare/targets.ts';
-import type { Region } from '../../engine/network/regions.ts';
-import { mergedReality, realityOf, type Reality } from '../../check/reality/verdict.ts';
+import type { Region } from '#engine/network/regions.ts';
+import { mergedReality, realityOf, type Reality } from '#check/reality/verdict.ts';
 import { pointRealityNotes } from './point-warnings.ts';
 
 /**

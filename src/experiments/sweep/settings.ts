@@ -1,17 +1,17 @@
-import { foundersOf, transports } from '../../engine/cluster/deployment.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { CLIENTS_MAX, NODES_MAX } from '../../kit/protocol.ts';
-import { hasQuorums, quorumsIn } from '../../kit/votes/quorum.ts';
-import { effectiveConfig } from '../../kit/config/engines.ts';
-import { isShown, type Setting, type Unit } from '../../kit/settings.ts';
-import type { LinkFault } from '../../engine/network/faults/fault.ts';
-import { linkFaults } from '../../engine/network/faults/registry.ts';
-import { completeNetwork, everyFault, latencyMin } from '../../engine/network/settings.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { isPlain, type Plain } from '../../scenario/units.ts';
-import { capital } from '../../util/format.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { kebabCase } from '../../util/spelling.ts';
+import { foundersOf, transports } from '#engine/cluster/deployment.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { CLIENTS_MAX, NODES_MAX } from '#kit/protocol.ts';
+import { hasQuorums, quorumsIn } from '#kit/votes/quorum.ts';
+import { effectiveConfig } from '#kit/config/engines.ts';
+import { isShown, type Setting, type Unit } from '#kit/settings.ts';
+import type { LinkFault } from '#engine/network/faults/fault.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { completeNetwork, everyFault, latencyMin } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { isPlain, type Plain } from '#scenario/units.ts';
+import { capital } from '#util/format.ts';
+import { Refusal } from '#util/refusal.ts';
+import { kebabCase } from '#util/spelling.ts';
 import { resized } from './resize.ts';
 import {
   choiceReader,
@@ -23,7 +23,7 @@ import {
   type VariedValueParser,
   type VariedValue,
 } from './values.ts';
-import { systemOf } from '../../protocols/systems.ts';
+import { systemOf } from '#protocols/systems.ts';
 
 export interface Variable {
   readonly name: string;

@@ -1,6 +1,6 @@
-import type { RunHeader } from '../../engine/cluster/run.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
 import type { Spread } from '../compare/spread.ts';
-import type { Reality } from '../../check/reality/verdict.ts';
+import type { Reality } from '#check/reality/verdict.ts';
 
 export interface SweepStart {
   readonly title: string;

@@ -1,9 +1,9 @@
 import { columnNamed, type MeasureColumn } from '../compare/columns.ts';
-import { latencyText } from '../../util/format.ts';
-import { plural } from '../../util/plural.ts';
+import { latencyText } from '#util/format.ts';
+import { plural } from '#util/plural.ts';
 import type { SweepOutline, SweepPoint, GridPosition, Sample, Statistics, SweepReport } from './sweep.ts';
-import { vouchesFor } from '../../check/reality/verdict.ts';
-import { STATUS_TEXTS } from '../../check/reality/text.ts';
+import { vouchesFor } from '#check/reality/verdict.ts';
+import { STATUS_TEXTS } from '#check/reality/text.ts';
 
 export const countText = (count: number): string => count.toLocaleString('en');
 export const singleLine = (text: string): string => text.replace(/[\s\p{Cc}\p{Bidi_Control}\uFFFE\uFFFF]+/gu, ' ');

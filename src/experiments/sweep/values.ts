@@ -1,7 +1,7 @@
-import type { Unit } from '../../kit/settings.ts';
-import { rangeEnds, rate, rateText, share, timeText, timeUs } from '../../scenario/quantity.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { matchName, parseDecimal, parseSwitch } from '../../util/spelling.ts';
+import type { Unit } from '#kit/settings.ts';
+import { rangeEnds, rate, rateText, share, timeText, timeUs } from '#scenario/quantity.ts';
+import { Refusal } from '#util/refusal.ts';
+import { matchName, parseDecimal, parseSwitch } from '#util/spelling.ts';
 
 export interface VariedValue {
   /** In the engine's units; for a range, the lower end. */

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml';
-import { CommandError } from '../../engine/cluster/commands/command-error.ts';
-import { comparisonText } from '../../scenario/comparison-text.ts';
-import type { SweepSpec } from '../../scenario/sweep.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { comparisonText } from '#scenario/comparison-text.ts';
+import type { SweepSpec } from '#scenario/sweep.ts';
 import type { SweepStart } from './sweep.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Decides which outcomes a slot can still have, from the quorums that could still form (docs/guide/search.md). */
-import { MEMBERS_CHANGE, type AnyExactKit, type Outside, type PossibleOutcome } from '../../kit/proofs/exact.ts';
-import type { PaperDifference } from '../../kit/proofs/exact.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { exactKitOf } from '../../protocols/proofs.ts';
+import { MEMBERS_CHANGE, type AnyExactKit, type Outside, type PossibleOutcome } from '#kit/proofs/exact.ts';
+import type { PaperDifference } from '#kit/proofs/exact.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { exactKitOf } from '#protocols/proofs.ts';
 import type { RunMoment } from '../moment.ts';
 import { clusterStatesOf, type AnyClusterState } from './cluster-states.ts';
 

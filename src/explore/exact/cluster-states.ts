@@ -1,13 +1,13 @@
 /** Collects everything that can influence a cluster's future: memory, disks, and messages wherever they wait. */
-import { nodeSetup, INCARNATION_FIRST } from '../../engine/cluster/scheduler/node-state.ts';
-import { isBreakNotice } from '../../engine/network/connection.ts';
-import { waitingPackets } from '../../engine/network/transport.ts';
-import type { Packet } from '../../engine/network/packet.ts';
-import type { InlineCluster } from '../../simulator/inline.ts';
-import type { RunnerData } from '../../simulator/runner/data.ts';
-import type { Outside, ClusterState, PacketInFlight } from '../../kit/proofs/exact.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import { Reader } from '../../util/codec.ts';
+import { nodeSetup, INCARNATION_FIRST } from '#engine/cluster/scheduler/node-state.ts';
+import { isBreakNotice } from '#engine/network/connection.ts';
+import { waitingPackets } from '#engine/network/transport.ts';
+import type { Packet } from '#engine/network/packet.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import type { RunnerData } from '#simulator/runner/data.ts';
+import type { Outside, ClusterState, PacketInFlight } from '#kit/proofs/exact.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
 import { deliverablePackets, isIntact } from '../search/replay-path.ts';
 
 export type AnyClusterState = ClusterState<unknown, unknown>;

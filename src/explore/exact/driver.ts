@@ -1,7 +1,7 @@
 /** Plays a schedule on a copy of the run. Every step is an ordinary command, so the result replays and is checked. */
-import { CommandError, type Command } from '../../engine/cluster/commands/commands.ts';
-import { FRESH_VALUE, type Driver, type PacketFilter } from '../../kit/proofs/exact.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import { FRESH_VALUE, type Driver, type PacketFilter } from '#kit/proofs/exact.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { RunMoment } from '../moment.ts';
 import { deliverablePackets, takeOverNetwork } from '../search/replay-path.ts';
 import { STEP_GAP_US, type Witness } from '../trials.ts';

@@ -1,6 +1,6 @@
 /** Confirms an outcome of the exact analysis by playing a witness schedule to it on the engine. */
-import type { InlineCluster } from '../../simulator/inline.ts';
-import { isClient } from '../../kit/protocol.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { isClient } from '#kit/protocol.ts';
 import type { RunMoment } from '../moment.ts';
 import { clearNodeFaults, settleConnections } from '../search/replay-path.ts';
 import { STEP_GAP_US, type Witness } from '../trials.ts';

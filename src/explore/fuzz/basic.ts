@@ -3,11 +3,11 @@
  * 2012), each run enables a random subset of fault kinds, because some bugs only show when a fault is absent. Released
  * seeds must keep giving the same runs.
  */
-import { deploymentOf, foundersOf } from '../../engine/cluster/deployment.ts';
-import { createHeader, type RunHeader } from '../../engine/cluster/run.ts';
-import type { AnyFuzzProfile } from '../../kit/proofs/fuzz.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import { deploymentOf, foundersOf } from '#engine/cluster/deployment.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { HEALTHY_NETWORK, drawHealing } from './healing.ts';
 import { drawProposals, lateProposals } from './draw-proposals.ts';
 import { drawErasures, drawMembers, kindsOf } from './kinds.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../kit/protocol.ts';
-import { nextInteger, shuffled, type Random } from '../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger, shuffled, type Random } from '#util/random.ts';
 
 export function drawCore(
   random: Random,

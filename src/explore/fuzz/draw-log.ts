@@ -1,7 +1,7 @@
-import { actorsOf, type RunHeader } from '../../engine/cluster/run.ts';
-import { NODES_MAX, type NodeId } from '../../kit/protocol.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
+import { NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 export function hasMembership({ protocol }: RunHeader): boolean {
   return protocolNamed(protocol).membership;

@@ -1,10 +1,10 @@
-import { packetActions, type Command } from '../../engine/cluster/commands/commands.ts';
-import { actorsOf, type RunHeader } from '../../engine/cluster/run.ts';
-import { drawLatency } from '../../engine/network/faults/latency.ts';
-import type { NetworkSettings } from '../../engine/network/settings.ts';
-import { directionsWhere, type Direction } from '../../engine/network/topology.ts';
-import { NODES_MAX, type NodeId } from '../../kit/protocol.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
+import { packetActions, type Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
+import { drawLatency } from '#engine/network/faults/latency.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { directionsWhere, type Direction } from '#engine/network/topology.ts';
+import { NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { drawnCutFaults, drawnLinkFaults } from './drawn-faults.ts';
 
 /** The maximum number of links in a cut whose links are picked at random. */

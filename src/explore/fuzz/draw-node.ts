@@ -1,8 +1,8 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { nextItem, type Random } from '../../util/random.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextItem, type Random } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { drawnNodeFaults } from './drawn-faults.ts';
 import { hasMembership, randomActor } from './draw-log.ts';
 

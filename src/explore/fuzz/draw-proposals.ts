@@ -1,8 +1,8 @@
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { TimedCommand } from '../../engine/cluster/script/scripted.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { nextInteger, nextItem, shuffled, type Random } from '../../util/random.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 
 interface Proposals {

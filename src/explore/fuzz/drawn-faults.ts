@@ -3,8 +3,8 @@
  * fault would change the runs that released seeds produce, so only the `full` plan picks newer faults
  * (full/newer-faults.ts).
  */
-import { cutFaults, linkFaults, nodeFaults } from '../../engine/network/faults/registry.ts';
-import { ENGINE_FIRST_KEPT, isKnownTo } from '../../kit/engine.ts';
+import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { ENGINE_FIRST_KEPT, isKnownTo } from '#kit/engine.ts';
 
 export const drawnLinkFaults = linkFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
 export const drawnNodeFaults = nodeFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));

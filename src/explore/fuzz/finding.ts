@@ -1,9 +1,9 @@
 import type { Finding, RunSize } from '../job.ts';
-import { ABOUT_MAX } from '../../engine/cluster/run-file/schema.ts';
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { mutantNamed } from '../../protocols/kits.ts';
-import { PROGRAM } from '../../protocols/program/config.ts';
-import { toScenario } from '../../scenario/to-scenario.ts';
+import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { mutantNamed } from '#protocols/kits.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 import { fuzzerChecks } from './checks.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { FuzzRun } from './fuzz-run.ts';

@@ -1,5 +1,5 @@
 /** Splits fuzz runs among threads, and merges their findings in seed order. */
-import { ListPlan } from '../../util/list-plan.ts';
+import { ListPlan } from '#util/list-plan.ts';
 import type { Finding, FuzzRequest, JobUpdate, JobProgress, JobRequest, JobResult } from '../job.ts';
 import type { ExplorePlan } from '../whole-plan.ts';
 import { countIn, mergedSometimes, sumOf, FuzzTally, VIOLATIONS } from './tally.ts';

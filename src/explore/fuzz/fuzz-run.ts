@@ -2,9 +2,9 @@
  * Draws a fuzz run from its plan and seed. No draw breaks the protocol's assumptions, so every violation is a protocol
  * bug.
  */
-import type { AnyFuzzProfile } from '../../kit/proofs/fuzz.ts';
-import { createRandom } from '../../util/random.ts';
-import { fuzzProfileOf } from '../../protocols/proofs.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { createRandom } from '#util/random.ts';
+import { fuzzProfileOf } from '#protocols/proofs.ts';
 import type { FuzzPlanName } from '../job.ts';
 import { drawBasicRun } from './basic.ts';
 import { drawDeepRun } from './deep/draw.ts';

@@ -1,7 +1,7 @@
 /** Connectivity after healing. Nodes outside the core are either isolated or partly connected, possibly one way. */
-import { directionKey, directionsWhere, type Direction } from '../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
-import { nextFloat, nextItem, type Random } from '../../util/random.ts';
+import { directionKey, directionsWhere, type Direction } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { nextFloat, nextItem, type Random } from '#util/random.ts';
 
 export interface HealedConnectivity {
   /** Servers and clients that are guaranteed to be up and healthy. */

@@ -1,10 +1,10 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import { actorsOf, clientsOf, type RunHeader } from '../../engine/cluster/run.ts';
-import type { TimedCommand } from '../../engine/cluster/script/scripted.ts';
-import type { AnyFuzzProfile } from '../../kit/proofs/fuzz.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
-import { randomOperation } from '../../service/draw.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { actorsOf, clientsOf, type RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { randomOperation } from '#service/draw.ts';
 import { hasMembership, randomChange, randomGroups, randomServer } from './draw-log.ts';
 import { randomIslands } from './draw-network.ts';
 import { randomFault } from './draw-node.ts';

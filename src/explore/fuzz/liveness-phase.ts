@@ -1,5 +1,5 @@
-import type { Direction } from '../../engine/network/topology.ts';
-import type { NodeId } from '../../kit/actors.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/actors.ts';
 
 /** The phase after permanent healing, in which progress is required (TigerBeetle's liveness mode). */
 export interface LivenessPhase {

@@ -1,6 +1,6 @@
-import type { Deployment } from '../../engine/cluster/deployment.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { InlineCluster } from '../../simulator/inline.ts';
+import type { Deployment } from '#engine/cluster/deployment.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
 import type { FuzzRequest } from '../job.ts';
 import type { Driver, Pace } from './deep/driver.ts';
 import type { LivenessPhase } from './liveness-phase.ts';

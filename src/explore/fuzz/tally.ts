@@ -1,4 +1,4 @@
-import { reportChecks } from '../../protocols/program/checks/unchecked.ts';
+import { reportChecks } from '#protocols/program/checks/unchecked.ts';
 import type { FuzzRequest, JobProgress, JobResult } from '../job.ts';
 import type { ExecutedRun } from './execute.ts';
 import { coverageName, successes, TRAFFIC_READ } from './program/target.ts';

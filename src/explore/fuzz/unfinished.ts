@@ -1,5 +1,5 @@
-import { learns, slotWord, type Face } from '../../kit/face/face.ts';
-import { nameOf, type NodeId, type NodeView } from '../../kit/protocol.ts';
+import { learns, slotWord, type Face } from '#kit/face/face.ts';
+import { nameOf, type NodeId, type NodeView } from '#kit/protocol.ts';
 
 export interface Unfinished {
   /** The affected slot, or 0 for none. */

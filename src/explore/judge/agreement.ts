@@ -1,14 +1,14 @@
 /** The rule that every server commits a new entry in time. */
-import { secondsText } from '../../check/incident/incident.ts';
-import { isWritten } from '../../check/incident/no-service.ts';
-import { clientsOf } from '../../engine/cluster/run.ts';
-import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { latencyText } from '../../util/format.ts';
+import { secondsText } from '#check/incident/incident.ts';
+import { isWritten } from '#check/incident/no-service.ts';
+import { clientsOf } from '#engine/cluster/run.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
 import { commandsOf } from './healing.ts';
 import type { JudgedRun } from './judged-run.ts';
-import { lateText } from '../../check/incident/laggard.ts';
+import { lateText } from '#check/incident/laggard.ts';
 import { briefWait, notRecovered } from './recovery.ts';
 import { FIRST_PROBE_US, type AgreementRule } from './rules.ts';
 import { loopText, Standstills } from './standstills.ts';

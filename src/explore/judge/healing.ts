@@ -1,7 +1,7 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { Run } from '../../engine/cluster/run.ts';
-import { directionKey } from '../../engine/network/topology.ts';
-import { CLIENT_TIMEOUT_US, programOf } from '../../protocols/program/config.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import { CLIENT_TIMEOUT_US, programOf } from '#protocols/program/config.ts';
 import { repairsAfter } from '../fuzz/program/faults.ts';
 
 export function commandsOf({ journal }: Run): Command[] {

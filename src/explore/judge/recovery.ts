@@ -2,18 +2,18 @@
  * Checks that every server of a healed cluster is of use again. A cluster serves without one of its servers, so the
  * others are cut off until a majority needs it. Lagging alone is no failure: a program may be slow or lazy.
  */
-import { secondsText } from '../../check/incident/incident.ts';
-import { isWritten } from '../../check/incident/no-service.ts';
-import { isStep } from '../../engine/cluster/events/events.ts';
-import { directionsWhere } from '../../engine/network/topology.ts';
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { createRandom, shuffled } from '../../util/random.ts';
+import { secondsText } from '#check/incident/incident.ts';
+import { isWritten } from '#check/incident/no-service.ts';
+import { isStep } from '#engine/cluster/events/events.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { createRandom, shuffled } from '#util/random.ts';
 import { RECOVERY } from '../fuzz/checks.ts';
 import type { ProgramFault } from '../fuzz/program/target.ts';
 import type { Recovery } from './doubts.ts';
 import type { JudgedRun } from './judged-run.ts';
-import { stuckText } from '../../check/incident/laggard.ts';
+import { stuckText } from '#check/incident/laggard.ts';
 import { loopText, Standstills } from './standstills.ts';
 
 const SEED_MAJORITY = 0x4ec0;

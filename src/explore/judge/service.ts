@@ -1,9 +1,9 @@
 /** Waits for a healed cluster to serve, and says when it does not. */
-import { isSuccess, unservedIn, unservedKinds } from '../../check/incident/no-service.ts';
-import { Trail } from '../../check/incident/trail.ts';
-import type { Call } from '../../check/linearizability/history.ts';
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { plural } from '../../util/plural.ts';
+import { isSuccess, unservedIn, unservedKinds } from '#check/incident/no-service.ts';
+import { Trail } from '#check/incident/trail.ts';
+import type { Call } from '#check/linearizability/history.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { plural } from '#util/plural.ts';
 import { LIVENESS } from '../fuzz/checks.ts';
 import type { JudgedRun } from './judged-run.ts';
 

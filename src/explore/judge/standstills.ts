@@ -1,6 +1,6 @@
 /** Follows the servers whose commit index stands still below the others'. */
-import { secondsText } from '../../check/incident/incident.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { secondsText } from '#check/incident/incident.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { JudgedRun } from './judged-run.ts';
 
 /**

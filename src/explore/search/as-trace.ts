@@ -1,14 +1,14 @@
 /** Retells a counterexample as a trace. Only a trace that has been played, and violates the same check, is returned. */
-import { CommandError } from '../../engine/cluster/commands/command-error.ts';
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import { stepText } from '../../engine/cluster/hand/step-text.ts';
-import { decoded } from '../../engine/cluster/hand/waiting.ts';
-import { createHeader, type RunHeader } from '../../engine/cluster/run.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { TRACE_STEPS_MAX, type Happening, type TraceStep, type WaitingMessage } from '../../kit/trace.ts';
-import { kitNamed } from '../../protocols/kits.ts';
-import { toScenario } from '../../scenario/to-scenario.ts';
-import { TRACE_SEED_DEFAULT } from '../../scenario/trace.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { decoded } from '#engine/cluster/hand/waiting.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { TRACE_STEPS_MAX, type Happening, type TraceStep, type WaitingMessage } from '#kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
+import { TRACE_SEED_DEFAULT } from '#scenario/trace.ts';
 import type { Finding } from '../job.ts';
 import { FIRST_LOG_MARK, startFrom } from './replay-path.ts';
 

@@ -3,8 +3,8 @@
  * a local state holds only the server and the values it reported as chosen. Transitions are computed once by a real
  * step, then cached.
  */
-import type { PropertyViolation, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
-import { canonical } from '../../kit/proofs/renaming.ts';
+import type { PropertyViolation, SearchModel, ObservedOutput } from '#kit/proofs/model.ts';
+import { canonical } from '#kit/proofs/renaming.ts';
 import { labelInput, labelText, type SearchLabel, type Labelled } from './labels.ts';
 import { takeStep, type NodeCore, type CrashPlace, type StepResult } from './steps.ts';
 import { StringInterner } from './tables.ts';

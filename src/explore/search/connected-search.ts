@@ -3,9 +3,9 @@
  * order, after any delay, unless the connection breaks; then both directions lose their messages and both ends notice
  * at once. A global state has one word per server and one per connection.
  */
-import { Visited } from '../../check/spec/visited.ts';
-import type { Negotiation, PropertyViolation, SearchModel } from '../../kit/proofs/model.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import { Visited } from '#check/spec/visited.ts';
+import type { Negotiation, PropertyViolation, SearchModel } from '#kit/proofs/model.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { SearchStart } from './search-setup.ts';
 import { ConnectedLocals, type Reaction } from './connected-locals.ts';
 import { Queues, UNUSED, type ConnectionState } from './queues.ts';

@@ -1,4 +1,4 @@
-import { nameOf } from '../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import type { Labelled } from './labels.ts';
 import type { SearchStep } from './search.ts';
 

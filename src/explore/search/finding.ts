@@ -1,10 +1,10 @@
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { mutantNamed } from '../../protocols/kits.ts';
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import type { RunPlace, Run } from '../../engine/cluster/run.ts';
-import { toScenario } from '../../scenario/to-scenario.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { mutantNamed } from '#protocols/kits.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 import type { Finding, RunSize } from '../job.ts';
-import type { PropertyViolation } from '../../kit/proofs/model.ts';
+import type { PropertyViolation } from '#kit/proofs/model.ts';
 import { FIRST_LOG_MARK, type PathReplay } from './replay-path.ts';
 import type { SearchStep } from './search.ts';
 

@@ -1,21 +1,21 @@
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { InlineCluster } from '../../simulator/inline.ts';
-import { Reader } from '../../util/codec.ts';
-import { protocolOf } from '../../protocols/kits.ts';
-import { searchOf } from '../../protocols/proofs.ts';
-import type { Searchable } from '../../kit/proofs/proofs.ts';
-import { ProtocolError, type AnyProtocol } from '../../kit/protocol.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { Reader } from '#util/codec.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { searchOf } from '#protocols/proofs.ts';
+import type { Searchable } from '#kit/proofs/proofs.ts';
+import { ProtocolError, type AnyProtocol } from '#kit/protocol.ts';
 import type { RunPrefix, ExploreRequest } from '../job.ts';
-import type { ObservedOutput } from '../../kit/proofs/model.ts';
+import type { ObservedOutput } from '#kit/proofs/model.ts';
 import { deliverablePackets, FIRST_LOG_MARK, hasConnections, settleConnections, continueFrom } from './replay-path.ts';
 import type { SearchSetup } from './search-setup.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { selectedChecks } from './selected-checks.ts';
-import { givenRecords } from '../../engine/cluster/given.ts';
+import { givenRecords } from '#engine/cluster/given.ts';
 import { givenVote } from './given-vote.ts';
-import { isMidStep } from '../../simulator/runner/data.ts';
+import { isMidStep } from '#simulator/runner/data.ts';
 
 type Onward = NonNullable<Searchable['onward']>;
 

@@ -1,5 +1,5 @@
-import type { AnyProtocol, Saved } from '../../kit/protocol.ts';
-import type { Rank } from '../../kit/votes/rank.ts';
+import type { AnyProtocol, Saved } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
 
 /**
  * Returns the vote for a slot on a server's initial disk, or null. Searches treat the vote's value as one that was

@@ -1,6 +1,6 @@
-import type { SearchRequest, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { canonical, renamed, type Renaming } from '../../kit/proofs/renaming.ts';
+import type { SearchRequest, SearchModel, ObservedOutput } from '#kit/proofs/model.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { canonical, renamed, type Renaming } from '#kit/proofs/renaming.ts';
 import { encodeMessage, type NodeCore, type StepInput } from './steps.ts';
 
 export type SearchLabel =

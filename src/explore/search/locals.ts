@@ -3,10 +3,10 @@
  * then cached (`step` is deterministic: rule 3 of the protocol contract). A global state is one ID per node, since the
  * messages in flight are the other nodes' outputs.
  */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { labelInput, labelText, renamedCore, renamedSaying, type SearchLabel } from './labels.ts';
-import type { PropertyViolation, SearchModel, StepAction, ObservedOutput } from '../../kit/proofs/model.ts';
-import { canonical, type Renaming } from '../../kit/proofs/renaming.ts';
+import type { PropertyViolation, SearchModel, StepAction, ObservedOutput } from '#kit/proofs/model.ts';
+import { canonical, type Renaming } from '#kit/proofs/renaming.ts';
 import { unstartedNode, takeStep, type NodeCore, type CrashPlace, type StepResult } from './steps.ts';
 import { StringInterner, PairMap, WordRows } from './tables.ts';
 

@@ -4,8 +4,8 @@
  * every outcome can be reached by running a bare majority in isolation, under its current or a new leader, with or
  * without a client request.
  */
-import { isClient } from '../../kit/protocol.ts';
-import { majorityOf } from '../../kit/votes/quorum.ts';
+import { isClient } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 import type { ConnectedLocals } from './connected-locals.ts';
 import type { OutlookStart, InFlightMessage } from './outlook.ts';
 import type { SearchStep } from './search.ts';

@@ -3,7 +3,7 @@
  * transition. This misses no outcome: if the reply is lost, the request has only restricted what the replying node may
  * do, and a late reply is equivalent to a late request.
  */
-import { Visited } from '../../check/spec/visited.ts';
+import { Visited } from '#check/spec/visited.ts';
 import type { Locals } from './locals.ts';
 import type { SearchStep } from './search.ts';
 

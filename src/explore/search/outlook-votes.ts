@@ -1,8 +1,8 @@
-import type { Rank } from '../../kit/votes/rank.ts';
-import type { Properties } from '../../kit/proofs/model.ts';
-import type { Outlook } from '../../kit/proofs/outlook.ts';
-import type { AnyProtocol, NodeId, Saved, VoteReader } from '../../kit/protocol.ts';
-import { isQuorum } from '../../kit/votes/quorum.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import type { Properties } from '#kit/proofs/model.ts';
+import type { Outlook } from '#kit/proofs/outlook.ts';
+import type { AnyProtocol, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
 
 /** A node's evidence: its votes, such as `3.1 red`, and the value it knows to be decided. */
 interface VoteEvidence {

@@ -2,18 +2,18 @@
  * Sets up a search for the values that can be decided in a slot, from a moment of a run. A path ends when saved votes
  * decide a value.
  */
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { InlineCluster } from '../../simulator/inline.ts';
-import { Reader } from '../../util/codec.ts';
-import type { SearchRequest, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import { createRandom } from '../../util/random.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { protocolOf } from '../../protocols/kits.ts';
-import { outlookOf } from '../../protocols/proofs.ts';
-import { textOf } from '../../service/command.ts';
-import type { ClientRequest } from '../../service/messages/client-messages.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { Reader } from '#util/codec.ts';
+import type { SearchRequest, SearchModel, ObservedOutput } from '#kit/proofs/model.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { createRandom } from '#util/random.ts';
+import { Refusal } from '#util/refusal.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { outlookOf } from '#protocols/proofs.ts';
+import { textOf } from '#service/command.ts';
+import type { ClientRequest } from '#service/messages/client-messages.ts';
 import { EXPLORE_NODES_MAX } from '../job.ts';
 import type { Locals } from './locals.ts';
 import { SlotVoteReader } from './outlook-votes.ts';
@@ -21,7 +21,7 @@ import { deliverablePackets, FIRST_LOG_MARK } from './replay-path.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { givenVote } from './given-vote.ts';
-import { isMidStep } from '../../simulator/runner/data.ts';
+import { isMidStep } from '#simulator/runner/data.ts';
 
 export interface OutlookStart {
   readonly model: SearchModel;

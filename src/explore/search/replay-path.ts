@@ -2,24 +2,24 @@
  * Replays a search path on the real engine by holding all packets and delivering each on its turn. The result is an
  * ordinary run, judged by the live checks.
  */
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { areConnected, isBreakNotice } from '../../engine/network/connection.ts';
-import { defaultsOf } from '../../engine/network/faults/fault.ts';
-import { nodeFaults } from '../../engine/network/faults/registry.ts';
-import type { Packet } from '../../engine/network/packet.ts';
-import { defaultNetwork, everyFault, LATENCY_MIN_US } from '../../engine/network/settings.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { areConnected, isBreakNotice } from '#engine/network/connection.ts';
+import { defaultsOf } from '#engine/network/faults/fault.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import type { Packet } from '#engine/network/packet.ts';
+import { defaultNetwork, everyFault, LATENCY_MIN_US } from '#engine/network/settings.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 import { encodeMessage } from './steps.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { replayTo } from '../../simulator/replay.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
 import type { RunPrefix } from '../job.ts';
 import type { SearchLabel, Labelled } from './labels.ts';
-import type { SearchRequest, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
+import type { SearchRequest, SearchModel, ObservedOutput } from '#kit/proofs/model.ts';
 import type { SearchStep } from './search.ts';
-import { checksumOf } from '../../engine/cluster/scheduler/checksum.ts';
+import { checksumOf } from '#engine/cluster/scheduler/checksum.ts';
 
 /** Virtual time between steps. It is short when continuing a run, so that the run's timers do not expire. */
 const APART_US = 500_000;

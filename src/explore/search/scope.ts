@@ -1,8 +1,8 @@
-import { createHeader } from '../../engine/cluster/run.ts';
-import { completeNetwork } from '../../engine/network/settings.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
-import { mutantNamed, protocolOf } from '../../protocols/kits.ts';
-import { searchOf } from '../../protocols/proofs.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { mutantNamed, protocolOf } from '#protocols/kits.ts';
+import { searchOf } from '#protocols/proofs.ts';
 import type { ExploreRequest } from '../job.ts';
 import { setupAfterRun } from './from-run.ts';
 import type { SearchSetup } from './search-setup.ts';

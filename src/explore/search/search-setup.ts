@@ -1,6 +1,6 @@
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { SearchModel, ObservedOutput } from '#kit/proofs/model.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { NodeCore } from './steps.ts';
 
 /** The state at the end of a run, from which a search continues. */

@@ -7,10 +7,10 @@
  * from a state, the node *sleeps* after another node's step, unless that step sent it a new message. Every state is
  * still reached by a shortest path: a state revisited with fewer sleeping nodes is expanded again for the woken ones.
  */
-import { Visited } from '../../check/spec/visited.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { Visited } from '#check/spec/visited.ts';
+import { Refusal } from '#util/refusal.ts';
 import { EXPLORE_NODES_MAX } from '../job.ts';
-import type { PropertyViolation, SearchModel } from '../../kit/proofs/model.ts';
+import type { PropertyViolation, SearchModel } from '#kit/proofs/model.ts';
 import { Locals } from './locals.ts';
 import type { CrashPlace } from './steps.ts';
 import { Symmetry } from './symmetry.ts';

@@ -1,6 +1,6 @@
-import type { Check } from '../../kit/proofs/checker.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
-import type { CheckFilter } from '../../kit/proofs/model.ts';
+import type { Check } from '#kit/proofs/checker.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import type { CheckFilter } from '#kit/proofs/model.ts';
 
 /** @throws ProtocolError for an unknown property name. */
 export function selectedChecks(checks: readonly Check[], only: readonly string[] | undefined): CheckFilter {

@@ -2,10 +2,10 @@
  * Executes one protocol step as a host would: self-sent messages follow immediately, a save is durable before later
  * sends, and a crash can strike in between. Timers have no deadlines; they are only set or not.
  */
-import { Reader, Writer } from '../../util/codec.ts';
-import { ENGINE_VERSION } from '../../kit/engine.ts';
-import type { AnyProtocol, Effect, Input, NodeId, NodeSetup, Saved } from '../../kit/protocol.ts';
-import type { SearchRequest, SearchModel, StepAction } from '../../kit/proofs/model.ts';
+import { Reader, Writer } from '#util/codec.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { AnyProtocol, Effect, Input, NodeId, NodeSetup, Saved } from '#kit/protocol.ts';
+import type { SearchRequest, SearchModel, StepAction } from '#kit/proofs/model.ts';
 
 /** A node's immutable state, excluding its outputs. */
 export interface NodeCore {

@@ -3,10 +3,10 @@
  * interchangeable, as are the values. Each class of equivalent states is represented by its lexicographically smallest
  * member.
  */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Locals } from './locals.ts';
-import type { SearchModel } from '../../kit/proofs/model.ts';
-import type { Renaming } from '../../kit/proofs/renaming.ts';
+import type { SearchModel } from '#kit/proofs/model.ts';
+import type { Renaming } from '#kit/proofs/renaming.ts';
 
 /** The maximum size of the symmetry group; larger groups cost more time than they save. */
 const GROUP_MAX = 48;

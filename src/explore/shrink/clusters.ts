@@ -1,8 +1,8 @@
-import { nodesIn } from '../../engine/cluster/hand/step-text.ts';
-import { isClient, NODES_MAX, type NodeId } from '../../kit/protocol.ts';
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import type { ScriptedCommand } from '../../engine/cluster/script/scripted.ts';
+import { nodesIn } from '#engine/cluster/hand/step-text.ts';
+import { isClient, NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
 import { withScript } from './commands.ts';

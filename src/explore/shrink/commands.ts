@@ -1,5 +1,5 @@
-import { LINEARIZABILITY } from '../../check/linearizability/check.ts';
-import type { ScriptedCommand } from '../../engine/cluster/script/scripted.ts';
+import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
 import { LIVENESS } from '../fuzz/checks.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';

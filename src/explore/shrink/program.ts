@@ -1,6 +1,6 @@
 /** Shrinks a finding in a user's program. Its runs cost more, and it has no settings to simplify. */
-import { programClients } from '../../engine/cluster/program.ts';
-import { programOf } from '../../protocols/program/config.ts';
+import { programClients } from '#engine/cluster/program.ts';
+import { programOf } from '#protocols/program/config.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
 import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';

@@ -1,6 +1,6 @@
-import { deploymentOf } from '../../engine/cluster/deployment.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { actorNamed, nameOf, type NodeId } from '../../kit/protocol.ts';
+import { deploymentOf } from '#engine/cluster/deployment.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { actorNamed, nameOf, type NodeId } from '#kit/protocol.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
 import { withConfig } from './settings.ts';

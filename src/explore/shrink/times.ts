@@ -1,4 +1,4 @@
-import type { ScriptedCommand, TimedCommand } from '../../engine/cluster/script/scripted.ts';
+import type { ScriptedCommand, TimedCommand } from '#engine/cluster/script/scripted.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
 import { withScript } from './commands.ts';

@@ -1,6 +1,6 @@
 /** Adds up how far the rounds of a test got, and says what they could not show. */
-import { NO_COVERAGE, type Coverage } from '../../protocols/program/checks/facts.ts';
-import { plural } from '../../util/plural.ts';
+import { NO_COVERAGE, type Coverage } from '#protocols/program/checks/facts.ts';
+import { plural } from '#util/plural.ts';
 import { OPAQUE_TRAFFIC } from '../fuzz/program/timing.ts';
 import { doubts, type Recovery } from '../judge/doubts.ts';
 import type { RoundResult } from './test.ts';

@@ -1,9 +1,9 @@
 /** A round without clients, for a lab that may only elect so far: each leader is isolated, and must be replaced. */
-import { programExactness, programHeader } from '../../engine/cluster/program.ts';
-import { completeNetwork } from '../../engine/network/settings.ts';
-import { courseLimits } from '../../protocols/program/go-lab/course.ts';
-import type { Programs } from '../../kit/programs.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { programExactness, programHeader } from '#engine/cluster/program.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { courseLimits } from '#protocols/program/go-lab/course.ts';
+import type { Programs } from '#kit/programs.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { LIVENESS } from '../fuzz/checks.ts';
 import { differenceText } from '../fuzz/program/fuzzer.ts';
 import { ELECTION_PATIENCE_S } from '../fuzz/program/retry.ts';

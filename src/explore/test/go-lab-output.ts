@@ -1,7 +1,7 @@
 /** Reads what a lab's adapter has printed during a run. */
-import type { Run } from '../../engine/cluster/run.ts';
-import { isObject, parsed, type JsonFields } from '../../protocols/program/json-text.ts';
-import { SYNOD } from '../../protocols/program/names.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { isObject, parsed, type JsonFields } from '#protocols/program/json-text.ts';
+import { SYNOD } from '#protocols/program/names.ts';
 
 /** The lab's own labgob prints this about the state that it encodes. */
 const LABGOB = /^labgob (?:error|warning): /;

@@ -1,6 +1,6 @@
 /** A lab is written part by part, so its test has two more stages, and a verdict for each part. */
-import { commandOf, goLabOf, type GoLab } from '../../protocols/program/go-lab/command.ts';
-import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '../../protocols/program/go-lab/course.ts';
+import { commandOf, goLabOf, type GoLab } from '#protocols/program/go-lab/command.ts';
+import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '#protocols/program/go-lab/course.ts';
 import { NO_EXCEPTION } from '../fuzz/checks.ts';
 import type { Finding } from '../job.ts';
 import { milestonesIn } from './go-lab-output.ts';

@@ -1,5 +1,5 @@
 /** A round of a lock-step program's test is one run of the fuzzer's aimed plan. */
-import { historyOf } from '../../check/linearizability/history.ts';
+import { historyOf } from '#check/linearizability/history.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
 import { drawProgramRun, trialRun } from '../fuzz/program/draw.ts';
 import { NotDeterministic, type ProgramFuzzer } from '../fuzz/program/fuzzer.ts';

@@ -1,5 +1,5 @@
 /** Hands out the rounds of a test to threads, stage by stage, until its time is up or a round fails. */
-import { mix } from '../../util/random.ts';
+import { mix } from '#util/random.ts';
 import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import { programFaults } from '../fuzz/program/target.ts';
 import type { JobProgress, JobResult, JobUpdate } from '../job.ts';

@@ -1,10 +1,10 @@
 /** A wall-clock program's cluster, played in real time on a thread that may block. */
-import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { outputSize } from '../../engine/cluster/run-file/output.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import type { Programs } from '../../kit/programs.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { outputSize } from '#engine/cluster/run-file/output.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { Programs } from '#kit/programs.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { JudgedRun } from '../judge/judged-run.ts';
 import type { TestClock } from './test.ts';
 

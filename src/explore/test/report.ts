@@ -1,4 +1,4 @@
-import type { Coverage } from '../../protocols/program/checks/facts.ts';
+import type { Coverage } from '#protocols/program/checks/facts.ts';
 
 export interface StageReport {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** What the rounds of lock-step and wall-clock programs share. */
-import type { Violation } from '../../kit/proofs/checker.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
 import { findingOf } from '../fuzz/finding.ts';
 import { explained } from '../fuzz/program/explain.ts';

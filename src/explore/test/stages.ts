@@ -1,4 +1,4 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
 import { usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 
 export const TEST_SECONDS = { min: 1, max: 86_400, first: 60 } as const;

@@ -1,6 +1,6 @@
 /** Adds up the rounds of a test, and words its report. */
-import { uncheckedReports } from '../../protocols/program/checks/unchecked.ts';
-import { plural } from '../../util/plural.ts';
+import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../fuzz/checks.ts';
 import { programFaults, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 import type { Finding } from '../job.ts';

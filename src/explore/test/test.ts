@@ -1,7 +1,7 @@
 /** The types of `synod test`, which runs a user's program through stages of faults within a limit of real time. */
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { Coverage } from '../../protocols/program/checks/facts.ts';
-import type { ProgramMode } from '../../protocols/program/config.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { Coverage } from '#protocols/program/checks/facts.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
 import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import type { ProgramFault, ProgramTarget } from '../fuzz/program/target.ts';
 import type { FuzzRequest } from '../job.ts';

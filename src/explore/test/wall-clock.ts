@@ -2,13 +2,13 @@
  * A round of a wall-clock program's test is one timed fault, its repair, and the wait for service. Rounds continue one
  * run, because starting processes and electing a leader cost real time.
  */
-import { isSuccess, stoppageIn, unservedIn } from '../../check/incident/no-service.ts';
-import { countAnswers } from '../../check/linearizability/answered.ts';
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import { programHeader } from '../../engine/cluster/program.ts';
-import { RECORDING_SIZE_MAX } from '../../engine/cluster/run-file/output.ts';
-import type { Programs } from '../../kit/programs.ts';
-import { createRandom, nextFloat, nextItem } from '../../util/random.ts';
+import { isSuccess, stoppageIn, unservedIn } from '#check/incident/no-service.ts';
+import { countAnswers } from '#check/linearizability/answered.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.ts';
+import type { Programs } from '#kit/programs.ts';
+import { createRandom, nextFloat, nextItem } from '#util/random.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
 import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';
 import { clientViewOf } from '../fuzz/program/explain.ts';

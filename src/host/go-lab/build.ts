@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { copyFile, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import { makeFolder } from '../make-folder.ts';
 import { systemFault } from '../system-errors.ts';
-import type { GoLab } from '../../protocols/program/go-lab/command.ts';
+import type { GoLab } from '#protocols/program/go-lab/command.ts';
 import { executableOf } from './executable.ts';
 import { layoutOf, type LabLayout } from './layout.ts';
 import { labOverlay, MAIN_PACKAGE, moduleFileOf, moduleOverlay, usesCrypto, type Overlay } from './overlay.ts';

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { shellWord } from '../../util/shell-word.ts';
-import { goLabOf, NO_SNAPSHOTS, type GoLab } from '../../protocols/program/go-lab/command.ts';
+import { shellWord } from '#util/shell-word.ts';
+import { goLabOf, NO_SNAPSHOTS, type GoLab } from '#protocols/program/go-lab/command.ts';
 
 const WINDOWS = process.platform === 'win32';
 

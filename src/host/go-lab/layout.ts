@@ -1,7 +1,7 @@
 /** Finds the Raft package in a student's folder. Modules get renamed and files moved, so the code decides, not names. */
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 const DEPTH_MAX = 3;
 const MAKE = /^func Make\([^)]*\bClientEnd\b/m;

@@ -1,6 +1,6 @@
 /** Runs the user's own Go. */
 import { spawn } from 'node:child_process';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 const RELEASE_MIN = 18;
 const INSTALL = 'Install Go 1.22 or later from https://go.dev/dl, and check that "go version" works.';

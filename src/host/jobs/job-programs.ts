@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
-import type { JobPrograms, Programs } from '../../kit/programs.ts';
+import type { JobPrograms, Programs } from '#kit/programs.ts';
 import { startPrograms, type ProgramOptions } from '../program/processes.ts';
 
 const HUNG_MS = 5000;

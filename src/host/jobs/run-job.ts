@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { JobJournal } from './job-journal.ts';
 import type { PieceAnswer, PieceMessage } from './messages.ts';
 

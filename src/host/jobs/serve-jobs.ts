@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { PieceAnswer, PieceMessage } from './messages.ts';
 
 const PROGRESS_MS = 50;

@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
-import type { ProcessOutput } from '../../kit/programs.ts';
+import type { ProcessOutput } from '#kit/programs.ts';
 
 export interface PipeWorkerData {
   readonly command: string;

@@ -1,5 +1,5 @@
 /** The caller's handle on one process. It buffers the process's output until it is read. */
-import type { ProcessOutput } from '../../kit/programs.ts';
+import type { ProcessOutput } from '#kit/programs.ts';
 import { EXTRA_ANSWER, FLOODED, unansweredText } from './causes.ts';
 import { isAnswer } from './json-line.ts';
 import { packLine } from './messages.ts';

@@ -2,9 +2,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import { buildGoLab, type BuildOptions } from '../go-lab/build.ts';
-import { goLabOf } from '../../protocols/program/go-lab/command.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { makeFolder } from '../make-folder.ts';
 import { modeOf } from './json-line.ts';
 import { startPrograms, type ProgramOptions } from './processes.ts';

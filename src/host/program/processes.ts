@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { nameOf } from '../../kit/actors.ts';
-import type { ProcessOutput, ProgramProcess, Programs } from '../../kit/programs.ts';
+import { nameOf } from '#kit/actors.ts';
+import type { ProcessOutput, ProgramProcess, Programs } from '#kit/programs.ts';
 import { runnableCommand } from '../go-lab/executable.ts';
 import { prepareFolder } from './node-folder.ts';
 import { PipeThread } from './pipe-thread.ts';

@@ -1,5 +1,5 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import type { ProcessOutput } from '../../kit/programs.ts';
+import type { ProcessOutput } from '#kit/programs.ts';
 import { TokenBucket } from './token-bucket.ts';
 import { exitedText, FLOODED, garbageText, longLineText, NOT_READING, silentText, startProblem } from './causes.ts';
 import type { ProcessGroups } from './groups.ts';

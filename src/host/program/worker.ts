@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ProcessOutput } from '../../kit/programs.ts';
+import type { ProcessOutput } from '#kit/programs.ts';
 import { ProcessGroups } from './groups.ts';
 import {
   packOutput,

@@ -2,13 +2,13 @@
  * An index of a run: checkpoints, thinned as the run grows, and the boundaries of time slices, which let a seek advance
  * in whole slices.
  */
-import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { StretchCounts } from '../../engine/cluster/events/overview.ts';
-import type { RunPlace } from '../../engine/cluster/run.ts';
-import { forkWorld, type World } from '../../engine/cluster/world/world.ts';
-import { countUpTo } from '../../util/bisect.ts';
-import type { ClusterCheckpoint } from '../../simulator/inline.ts';
-import type { ServiceLog } from '../../check/service/service-log.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { StretchCounts } from '#engine/cluster/events/overview.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
+import { forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { countUpTo } from '#util/bisect.ts';
+import type { ClusterCheckpoint } from '#simulator/inline.ts';
+import type { ServiceLog } from '#check/service/service-log.ts';
 
 /** The initial number of events between checkpoints. */
 const SPACING_EVENTS = 5_000;

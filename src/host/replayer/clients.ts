@@ -1,14 +1,14 @@
-import type { Incident } from '../../check/incident/incident.ts';
-import { noServiceIn } from '../../check/incident/no-service.ts';
-import { Trail } from '../../check/incident/trail.ts';
-import { wrongReplyIn } from '../../check/incident/wrong-reply.ts';
-import { countAnswers } from '../../check/linearizability/answered.ts';
-import { checkHistorySteps, type LinearizabilityVerdict } from '../../check/linearizability/check.ts';
-import { faultsOf, isFaultEvent, type FaultEvent } from '../../check/linearizability/faults.ts';
-import { historyBefore, HistoryRecorder } from '../../check/linearizability/history.ts';
-import type { Linearization } from '../../check/linearizability/linearization.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { RunPlace } from '../../engine/cluster/run.ts';
+import type { Incident } from '#check/incident/incident.ts';
+import { noServiceIn } from '#check/incident/no-service.ts';
+import { Trail } from '#check/incident/trail.ts';
+import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
+import { countAnswers } from '#check/linearizability/answered.ts';
+import { checkHistorySteps, type LinearizabilityVerdict } from '#check/linearizability/check.ts';
+import { faultsOf, isFaultEvent, type FaultEvent } from '#check/linearizability/faults.ts';
+import { historyBefore, HistoryRecorder } from '#check/linearizability/history.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
 
 /** Only the earliest fault events are kept. */
 const FAULTS_MAX = 10_000;

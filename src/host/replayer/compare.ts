@@ -1,13 +1,13 @@
 /** Compares two branches by executing both from their last common checkpoint to the end of the shorter one. */
-import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { differencesOf } from '../../engine/cluster/world/world-differences.ts';
-import { applyEvent, createWorld, forkWorld, type World } from '../../engine/cluster/world/world.ts';
-import type { AnyProtocol } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { replayTo } from '../../simulator/replay.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { differencesOf } from '#engine/cluster/world/world-differences.ts';
+import { applyEvent, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
 import type { BranchRun, RawComparison, EventWithPacket } from './messages.ts';
 import type { PastCheckpoint } from './checkpoint-index.ts';
 import { eventWithPacket } from './stretch.ts';

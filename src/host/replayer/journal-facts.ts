@@ -1,8 +1,8 @@
 /** Journal data for timeline updates. Each entry is read once, since a program's output makes journals very long. */
-import { differenceOf } from '../../engine/cluster/program.ts';
-import type { Run } from '../../engine/cluster/run.ts';
-import { conditionalCommandSeqs } from '../../engine/cluster/script/scripted.ts';
-import type { Exactness } from '../../engine/cluster/timeline.ts';
+import { differenceOf } from '#engine/cluster/program.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { conditionalCommandSeqs } from '#engine/cluster/script/scripted.ts';
+import type { Exactness } from '#engine/cluster/timeline.ts';
 
 export class JournalFacts {
   conditioned: readonly number[] = [];

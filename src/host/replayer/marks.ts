@@ -1,15 +1,15 @@
-import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { chosenValues } from '../../engine/cluster/world/credits.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { TimelineMark, MarkKind } from '../../engine/cluster/timeline.ts';
-import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
-import { nodeFaults } from '../../engine/network/faults/registry.ts';
-import { cutOff, serverCountOf } from '../../engine/network/topology.ts';
-import { pluralOf } from '../../util/plural.ts';
-import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '../../kit/protocol.ts';
-import { rankPhrase, slotWord } from '../../kit/face/face.ts';
-import { withoutCheckName } from '../../kit/proofs/harm.ts';
-import { faceOf } from '../../protocols/kits.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import { cutOff, serverCountOf } from '#engine/network/topology.ts';
+import { pluralOf } from '#util/plural.ts';
+import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#kit/protocol.ts';
+import { rankPhrase, slotWord } from '#kit/face/face.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { faceOf } from '#protocols/kits.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {

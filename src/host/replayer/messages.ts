@@ -1,17 +1,17 @@
 import type { MessagePort } from 'node:worker_threads';
-import type { Linearization } from '../../check/linearizability/linearization.ts';
-import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import type { PackedEvents } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { Overview } from '../../engine/cluster/events/overview.ts';
-import type { NodeInspection, RunPlace, Run } from '../../engine/cluster/run.ts';
-import type { Comparison, Exactness, TimelineMoment, TimelineUpdate } from '../../engine/cluster/timeline.ts';
-import type { PacketWorld, World } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import type { ClusterCheckpoint } from '../../simulator/inline.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import type { PackedEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { Overview } from '#engine/cluster/events/overview.ts';
+import type { NodeInspection, RunPlace, Run } from '#engine/cluster/run.ts';
+import type { Comparison, Exactness, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ClusterCheckpoint } from '#simulator/inline.ts';
 import type { LinearizeQuery } from './clients.ts';
-import type { ServiceSeries } from '../../check/service/series.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
 
 export interface Resumption {
   readonly run: Run;

@@ -1,11 +1,11 @@
 /** The main thread's handle on the replayer thread, which re-executes one run and answers queries about its past. */
 import { MessageChannel, type Worker, type MessagePort } from 'node:worker_threads';
-import type { Linearization } from '../../check/linearizability/linearization.ts';
-import type { Overview } from '../../engine/cluster/events/overview.ts';
-import type { NodeInspection, RunPlace, Run, RunHeader } from '../../engine/cluster/run.ts';
-import type { Comparison, TimelineMoment, TimelineUpdate } from '../../engine/cluster/timeline.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { Overview } from '#engine/cluster/events/overview.ts';
+import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
+import type { Comparison, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 import { PendingRequests } from '../pending-requests.ts';
 import { spawnThread } from '../thread/spawn.ts';
 import type { LinearizeQuery } from './clients.ts';
@@ -21,7 +21,7 @@ import type {
   EventWithPacket,
   ToReplayer,
 } from './messages.ts';
-import type { ServiceSeries } from '../../check/service/series.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
 
 export type DescribeEvent = (told: EventWithPacket, header: RunHeader) => string;
 

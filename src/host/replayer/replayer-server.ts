@@ -3,7 +3,7 @@
  * batches. Long work is cancellable. Comparisons and searches interleave with other requests.
  */
 import type { MessagePort } from 'node:worker_threads';
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 import { Replayer, type ReplayerHooks } from './replayer.ts';
 import type { FollowBatch, FollowCredit, FromReplayer, ReplayerRequest, ToReplayer } from './messages.ts';
 

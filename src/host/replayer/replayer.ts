@@ -2,19 +2,19 @@
  * The replayer re-executes the live run in-process and compares the events byte for byte. It stores checkpoints instead
  * of events, and reconstructs a past moment from the previous checkpoint.
  */
-import { readEvents, splitEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { Linearization } from '../../check/linearizability/linearization.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { OverviewBuilder, type Overview } from '../../engine/cluster/events/overview.ts';
-import { firstDifference } from '../../engine/cluster/events/packed-events.ts';
-import type { NodeInspection, RunPlace, Run, RunHeader } from '../../engine/cluster/run.ts';
-import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { DatedExpectation, TimelineMark, TimelineMoment } from '../../engine/cluster/timeline.ts';
-import { applyEvent, applyView, createWorld, forkWorld, type World } from '../../engine/cluster/world/world.ts';
-import type { AnyProtocol, NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../../simulator/inline.ts';
-import { finish, goTo, replayTo } from '../../simulator/replay.ts';
+import { readEvents, splitEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { OverviewBuilder, type Overview } from '#engine/cluster/events/overview.ts';
+import { firstDifference } from '#engine/cluster/events/packed-events.ts';
+import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { DatedExpectation, TimelineMark, TimelineMoment } from '#engine/cluster/timeline.ts';
+import { applyEvent, applyView, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#simulator/inline.ts';
+import { finish, goTo, replayTo } from '#simulator/replay.ts';
 import { ClientHistoryChecker, type LinearizeQuery } from './clients.ts';
 import { compareRuns } from './compare.ts';
 import { JournalFacts } from './journal-facts.ts';
@@ -30,10 +30,10 @@ import type {
 } from './messages.ts';
 import { commonCommands, isShared, compactWorld, CheckpointIndex, type PastCheckpoint } from './checkpoint-index.ts';
 import { isOutcomeAhead, splitPackedEvents, eventWithPacketAt } from './stretch.ts';
-import { ServiceLog } from '../../check/service/service-log.ts';
-import { seriesOf, type ServiceSeries } from '../../check/service/series.ts';
-import { programOf } from '../../protocols/program/config.ts';
-import { PROGRAM } from '../../protocols/program/config.ts';
+import { ServiceLog } from '#check/service/service-log.ts';
+import { seriesOf, type ServiceSeries } from '#check/service/series.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
 
 /** The size of the re-executed run's event log, which must hold more than one batch from the router. */
 const HEAD_KEEP_BYTES = 8 * 1024 * 1024;

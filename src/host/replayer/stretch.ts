@@ -1,6 +1,6 @@
-import { readEvents, splitEvents, type PackedEvents } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
+import { readEvents, splitEvents, type PackedEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { World } from '#engine/cluster/world/world.ts';
 import type { EventWithPacket } from './messages.ts';
 
 export function splitPackedEvents(packed: PackedEvents, count: number): readonly [PackedEvents, PackedEvents] {

@@ -1,8 +1,8 @@
 import { ClassicLevel } from 'classic-level';
 import { mkdir } from 'node:fs/promises';
 import { removeFolder } from '../busy-files.ts';
-import type { Saved } from '../../kit/protocol.ts';
-import type { DiskAtStart } from '../../engine/cluster/events/events.ts';
+import type { Saved } from '#kit/protocol.ts';
+import type { DiskAtStart } from '#engine/cluster/events/events.ts';
 import {
   Disk,
   RESERVED_KEY_PREFIX,
@@ -10,8 +10,8 @@ import {
   type DiskData,
   type DiskSave,
   type DiskWrite,
-} from '../../engine/cluster/disk/disk.ts';
-import { LayeredMap } from '../../engine/cluster/disk/layers.ts';
+} from '#engine/cluster/disk/disk.ts';
+import { LayeredMap } from '#engine/cluster/disk/layers.ts';
 import { uninterrupted } from './termination-lock.ts';
 
 const UNDO_KEY = `${RESERVED_KEY_PREFIX}undo`;

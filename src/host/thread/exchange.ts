@@ -1,6 +1,6 @@
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { Writer } from '../../util/codec.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { Writer } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { NodeLink } from './node-link.ts';
 
 /** How long the router blocks for outputs before it returns to its event loop. */

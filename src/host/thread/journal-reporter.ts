@@ -1,4 +1,4 @@
-import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
 import type { FromRouter, RunMark } from './messages.ts';
 
 const QUIET_MS_MAX = 250;

@@ -10,8 +10,8 @@
  *
  * The body holds the batch from `GIVEN` until the node has run it, then the output until the next batch.
  */
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 const BATCH = 0;
 const OUTPUT = 1;

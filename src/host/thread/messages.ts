@@ -1,16 +1,16 @@
 import type { MessagePort } from 'node:worker_threads';
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import type { DiskAtStart } from '../../engine/cluster/events/events.ts';
-import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
-import type { RunPlace, Run, RunHeader } from '../../engine/cluster/run.ts';
-import type { RefusedCommand, ScriptProgress } from '../../engine/cluster/script/script.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import type { Inspection, NodeId, NodeSetup } from '../../kit/protocol.ts';
-import type { ClusterCheckpoint } from '../../simulator/inline.ts';
-import type { RunnerData } from '../../simulator/runner/data.ts';
-import type { DiskData } from '../../engine/cluster/disk/disk.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import type { DiskAtStart } from '#engine/cluster/events/events.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import type { RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
+import type { RefusedCommand, ScriptProgress } from '#engine/cluster/script/script.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Inspection, NodeId, NodeSetup } from '#kit/protocol.ts';
+import type { ClusterCheckpoint } from '#simulator/inline.ts';
+import type { RunnerData } from '#simulator/runner/data.ts';
+import type { DiskData } from '#engine/cluster/disk/disk.ts';
 import type { MailboxData } from './mailbox.ts';
 
 export interface NodeWorkerData {

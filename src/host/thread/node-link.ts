@@ -1,7 +1,7 @@
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { Writer } from '../../util/codec.ts';
-import type { Inspection, NodeId } from '../../kit/protocol.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { Writer } from '#util/codec.ts';
+import type { Inspection, NodeId } from '#kit/protocol.ts';
 import { RouterMailbox } from './mailbox.ts';
 import type { FromNode, ToNode } from './messages.ts';
 

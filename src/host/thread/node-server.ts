@@ -1,8 +1,8 @@
 /** A node's thread: runs the router's batches, and syncs their saves before returning the output. */
 import type { MessagePort } from 'node:worker_threads';
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { AnyProtocol } from '../../kit/protocol.ts';
-import { NodeRunner } from '../../simulator/runner/runner.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { NodeRunner } from '#simulator/runner/runner.ts';
 import { LevelStorage } from '../storage/level.ts';
 import { NodeMailbox } from './mailbox.ts';
 import type { FromNode, NodeWorkerData, ToNode } from './messages.ts';

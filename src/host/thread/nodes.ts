@@ -1,6 +1,6 @@
-import type { NodeInspection } from '../../engine/cluster/run.ts';
-import type { Scheduler, Window } from '../../engine/cluster/scheduler/scheduler.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeInspection } from '#engine/cluster/run.ts';
+import type { Scheduler, Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { FrameSource } from '../frames.ts';
 import type { FromRouter, ToNodes } from './messages.ts';
 

@@ -1,15 +1,15 @@
-import { readEvents } from '../../engine/cluster/events/event-log.ts';
-import type { NodeInspection } from '../../engine/cluster/run.ts';
-import type { Scheduler, Window } from '../../engine/cluster/scheduler/scheduler.ts';
-import type { Programs } from '../../kit/programs.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import { programOf } from '../../protocols/program/config.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { NodeInspection } from '#engine/cluster/run.ts';
+import type { Scheduler, Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { Programs } from '#kit/programs.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { FrameSource } from '../frames.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { startPrograms } from '../program/processes.ts';
 import type { RouterWorkerData, ToNodes } from './messages.ts';
 import type { NodeHost, RouterContext } from './nodes.ts';
-import { REAL_TIME_POLL_MS } from '../../simulator/pacer.ts';
+import { REAL_TIME_POLL_MS } from '#simulator/pacer.ts';
 
 export class ProgramNodes implements NodeHost {
   readonly scheduler: Scheduler;

@@ -3,9 +3,9 @@
  * catches up from the event log, and compares by digest any events that the log has discarded.
  */
 import type { MessagePort } from 'node:worker_threads';
-import type { LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunPlace } from '../../engine/cluster/run.ts';
-import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
+import type { LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
 import type { FollowBatch, FollowCredit } from '../replayer/messages.ts';
 
 /** A batch ends at either limit. The replayer publishes updates no more often than this anyway. */

@@ -1,10 +1,10 @@
 /** Detects the reply that makes the client history non-linearizable, such as a stale read. No event reports that. */
-import { checkHistory } from '../../check/linearizability/check.ts';
-import { HistoryRecorder } from '../../check/linearizability/history.ts';
-import { readEvents, type EventLog, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { finish, replayTo } from '../../simulator/replay.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { HistoryRecorder } from '#check/linearizability/history.ts';
+import { readEvents, type EventLog, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 
 /** This check blocks the router, so it is limited to small runs. The replayer thread checks runs of any size. */
 const EVENTS_MAX = 10_000;

@@ -3,20 +3,20 @@
  * thread. Commands take effect only between time slices.
  */
 import type { MessagePort } from 'node:worker_threads';
-import { CommandBug, CommandError } from '../../engine/cluster/commands/command-error.ts';
-import { isHandCommand, type JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { FRAME_EVENTS_MAX, type Playback } from '../../engine/cluster/events/frames.ts';
-import { replayWindows, stepsTo, stepsToNews } from '../../engine/cluster/replay.ts';
-import type { RunPlace } from '../../engine/cluster/run.ts';
-import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from '../../engine/cluster/scheduler/scheduler.ts';
-import { refusalText } from '../../engine/cluster/script/script.ts';
-import type { AnyProtocol } from '../../kit/protocol.ts';
-import { programOf } from '../../protocols/program/config.ts';
+import { CommandBug, CommandError } from '#engine/cluster/commands/command-error.ts';
+import { isHandCommand, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { FRAME_EVENTS_MAX, type Playback } from '#engine/cluster/events/frames.ts';
+import { replayWindows, stepsTo, stepsToNews } from '#engine/cluster/replay.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
+import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from '#engine/cluster/scheduler/scheduler.ts';
+import { refusalText } from '#engine/cluster/script/script.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { frameIntervalMs, type FrameSource } from '../frames.ts';
 import { ReplayerFeed } from './replayer-feed.ts';
 import { JournalReporter, runMark } from './journal-reporter.ts';
 import type { NodeHost } from './nodes.ts';
-import { Pacer } from '../../simulator/pacer.ts';
+import { Pacer } from '#simulator/pacer.ts';
 import { ProgramNodes } from './program-nodes.ts';
 import { ThreadNodes } from './thread-nodes.ts';
 import type { FromRouter, RouterRequest, RouterWorkerData, RunStatus, ToRouter } from './messages.ts';

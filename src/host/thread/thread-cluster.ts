@@ -6,17 +6,17 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
-import { CommandError } from '../../engine/cluster/commands/command-error.ts';
-import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { INCARNATION_FIRST, nodeSetup } from '../../engine/cluster/scheduler/node-state.ts';
-import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
-import { actorsOf, type NodeInspection, type RunPlace, type Run, type RunHeader } from '../../engine/cluster/run.ts';
-import { protocolOf } from '../../protocols/kits.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { INCARNATION_FIRST, nodeSetup } from '#engine/cluster/scheduler/node-state.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import { actorsOf, type NodeInspection, type RunPlace, type Run, type RunHeader } from '#engine/cluster/run.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Resumption } from '../replayer/messages.ts';
 import { removeFolder } from '../busy-files.ts';
 import { PendingRequests } from '../pending-requests.ts';
-import type { DiskData } from '../../engine/cluster/disk/disk.ts';
+import type { DiskData } from '#engine/cluster/disk/disk.ts';
 import type {
   FromRouter,
   AllowedLaunch,
@@ -32,8 +32,8 @@ import type {
 } from './messages.ts';
 import { spawnThread } from './spawn.ts';
 import { createTerminationLock, terminateSafely } from '../storage/termination-lock.ts';
-import { givenDisk } from '../../engine/cluster/given.ts';
-import { programOf } from '../../protocols/program/config.ts';
+import { givenDisk } from '#engine/cluster/given.ts';
+import { programOf } from '#protocols/program/config.ts';
 
 export interface ThreadClusterOptions {
   readonly header: RunHeader;

@@ -1,9 +1,9 @@
-import { createMonitor } from '../../check/monitor.ts';
-import type { NodeInspection } from '../../engine/cluster/run.ts';
-import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
-import type { HostOperation } from '../../engine/cluster/scheduler/node-state.ts';
-import { Scheduler, type Window } from '../../engine/cluster/scheduler/scheduler.ts';
-import type { AnyProtocol, NodeId } from '../../kit/protocol.ts';
+import { createMonitor } from '#check/monitor.ts';
+import type { NodeInspection } from '#engine/cluster/run.ts';
+import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
+import type { HostOperation } from '#engine/cluster/scheduler/node-state.ts';
+import { Scheduler, type Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { FrameSource } from '../frames.ts';
 import { BatchExchange } from './exchange.ts';
 import type { RouterWorkerData, ToNodes } from './messages.ts';

@@ -2,12 +2,12 @@
  * Decides at which violations a playing run pauses. A run without a script pauses at each. A scenario pauses once: at
  * the first harmful violation (`isHarm`) or, if none follows, at the first violation.
  */
-import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
-import { isHarm } from '../../kit/proofs/harm.ts';
-import { disasterOf } from '../../protocols/proofs.ts';
-import { programOf } from '../../protocols/program/config.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { finish, replayTo } from '../../simulator/replay.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { isHarm } from '#kit/proofs/harm.ts';
+import { disasterOf } from '#protocols/proofs.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 import { ReplyWatch } from './reply-watch.ts';
 
 /** Limits on looking ahead, which blocks the router: events from the start, and µs after the last timed command. */

@@ -2,7 +2,7 @@
  * The types for declaring a protocol's settings. A setting's TypeScript type, default, validation, UI control, row in
  * the manual, JSON Schema and random values for the fuzzer all derive from its one declaration.
  */
-import type { Random } from '../../util/random.ts';
+import type { Random } from '#util/random.ts';
 import type { NodeId } from '../actors.ts';
 import type { Choice, Conditional, Unit } from '../settings.ts';
 

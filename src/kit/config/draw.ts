@@ -2,7 +2,7 @@
  * Draws settings for the fuzzer. A seed of the released plans, `basic` and `deep`, must keep giving the same run, so
  * they draw a fixed list of settings. `drawNewSettings` draws all the others.
  */
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { NodeId } from '../actors.ts';
 import type { DeclaredValues } from './declaration.ts';
 import type { SettingTable } from './table.ts';

@@ -4,7 +4,7 @@
  */
 import type { IslandStatus, Statement } from './claim.ts';
 import { formatRank, type Rank } from '../votes/rank.ts';
-import { pluralOf } from '../../util/plural.ts';
+import { pluralOf } from '#util/plural.ts';
 import type { NodeId, ReplicaView, SlotView, NodeView } from '../protocol.ts';
 import type { ElectionReader } from './election.ts';
 import type { PhaseReader } from './phases.ts';

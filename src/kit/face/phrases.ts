@@ -2,7 +2,7 @@ import { phrase, type VoterGroupCount } from './claim.ts';
 import { inRank, type Face, type IslandStatus } from './face.ts';
 import { nodeList } from './listing.ts';
 import { nameOf, type NodeId } from '../protocol.ts';
-import { pluralOf } from '../../util/plural.ts';
+import { pluralOf } from '#util/plural.ts';
 
 /** Maximum number of nodes that a headline names individually. */
 const NAMED_MAX = 3;

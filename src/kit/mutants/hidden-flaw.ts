@@ -2,8 +2,8 @@
  * A challenge can name its mutant by a code, so that no panel, export or saved file spoils the puzzle. The code is no
  * secret: the source reveals the mutant.
  */
-import { hashText } from '../../util/random.ts';
-import { Refusal } from '../../util/refusal.ts';
+import { hashText } from '#util/random.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { Mutant } from './mutant.ts';
 
 export const FLAW_CODE = /^hidden-[0-9a-f]{8}$/;

@@ -3,7 +3,7 @@
  * fact that contradicts earlier ones. Each protocol has checkers for its invariants and for conformance to its
  * specification.
  */
-import type { Reader } from '../../util/codec.ts';
+import type { Reader } from '#util/codec.ts';
 import type { Effect, Input, NodeId, Saved } from '../protocol.ts';
 
 /** Something that a node received or did, with its event number. Disk writes are reported only once durable. */

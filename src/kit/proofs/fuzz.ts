@@ -3,7 +3,7 @@
  * conditions the protocol must make progress, and how long that may take.
  */
 import type { NodeId } from '../protocol.ts';
-import type { Random } from '../../util/random.ts';
+import type { Random } from '#util/random.ts';
 
 export interface FuzzProfile<Config, Shape> {
   /** Makes the fuzzer's first random choices, from which it later builds the protocol's configuration. */

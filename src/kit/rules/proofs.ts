@@ -1,6 +1,6 @@
 import type { Check, Checker } from '../proofs/checker.ts';
 import type { Outlook } from '../proofs/outlook.ts';
-import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '../../util/paged.ts';
+import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { nameOf, type NodeId } from '../protocol.ts';
 import type { Rules, RulesMessage } from './rules.ts';
 import { violationOf } from '../proofs/violation.ts';

@@ -5,7 +5,7 @@
 import { configuredBy } from '../config/describe.ts';
 import type { SettingTable } from '../config/table.ts';
 import { integerField, objectField, show } from '../fields.ts';
-import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries } from '../../util/paged.ts';
+import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries } from '#util/paged.ts';
 import {
   ProtocolError,
   TEXT_LENGTH_MAX,

@@ -1,4 +1,4 @@
-import { getPaged, setPaged, type Paged } from '../../util/paged.ts';
+import { getPaged, setPaged, type Paged } from '#util/paged.ts';
 import type { Effect, Json, NodeId } from '../protocol.ts';
 
 export interface RulesState<Slot> {

@@ -1,4 +1,4 @@
-import { plural } from '../../util/plural.ts';
+import { plural } from '#util/plural.ts';
 import type { SpecKit } from './kit.ts';
 
 /** A protocol's words for a rank, its logs and a log entry: `term`, `logs`, `entry`. */

@@ -4,7 +4,7 @@
  *
  * A state is packed into a few 32-bit words, so that millions fit in memory; `inspect` unpacks one.
  */
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 export type PackedState = Int32Array;
 

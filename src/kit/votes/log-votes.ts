@@ -6,7 +6,7 @@
  */
 import { ENGINE_LOG_RULES, ENGINE_VERSION } from '../engine.ts';
 import type { Rank } from './rank.ts';
-import { sameJson } from '../../util/json.ts';
+import { sameJson } from '#util/json.ts';
 import type { Json, NodeId, Saved, Voter, VoteReader } from '../protocol.ts';
 import { isQuorumMask, type QuorumSystem } from './quorum.ts';
 

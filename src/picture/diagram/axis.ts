@@ -2,7 +2,7 @@
  * The horizontal axis of a diagram. It is virtual time, except that events which follow one another while time stands
  * still are set apart by gaps, in their order. A *place* on the axis is in µs, like a time.
  */
-import { countBelow, partitionPoint } from '../../util/bisect.ts';
+import { countBelow, partitionPoint } from '#util/bisect.ts';
 
 /** The width of a gap until a packet shows how long a flight takes, µs. */
 const GAP_US = 150_000;

@@ -1,6 +1,6 @@
-import { nodeList } from '../../kit/face/listing.ts';
-import { cutOff } from '../../engine/network/topology.ts';
-import { latencyText } from '../../util/format.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { cutOff } from '#engine/network/topology.ts';
+import { latencyText } from '#util/format.ts';
 import { fitted, textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
 import type { Flight } from './trace.ts';

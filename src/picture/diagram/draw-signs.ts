@@ -1,9 +1,9 @@
-import { countBelow } from '../../util/bisect.ts';
-import type { ChosenWorld } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import { countBelow } from '#util/bisect.ts';
+import type { ChosenWorld } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
-import { shortened } from '../../util/graphemes.ts';
+import { shortened } from '#util/graphemes.ts';
 import type { Flight, Sign } from './trace.ts';
 import { AXIS, NAMES, timesIn, xOf, yOf, type DiagramView } from './view.ts';
 

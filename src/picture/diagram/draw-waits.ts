@@ -1,5 +1,5 @@
 /** Draws a packet's delays on a TCP connection: a cross for each lost transmission, and a dotted line for each wait. */
-import { isTransmissionLoss } from '../../engine/network/tcp/events.ts';
+import { isTransmissionLoss } from '#engine/network/tcp/events.ts';
 import type { Shape } from '../shapes.ts';
 import type { Flight } from './trace.ts';
 import { waitLinesOf, xOf, yOf, type DiagramView } from './view.ts';

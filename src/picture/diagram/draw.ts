@@ -2,8 +2,8 @@
  * Draws the visible part of a space-time diagram: a lane per node, packets as slanted arrows. Dense traffic is drawn as
  * a histogram, so the work is bounded by the picture's width.
  */
-import { countBelow } from '../../util/bisect.ts';
-import { nameOf, type MessageKind } from '../../kit/protocol.ts';
+import { countBelow } from '#util/bisect.ts';
+import { nameOf, type MessageKind } from '#kit/protocol.ts';
 import { hasLetter, isHollow, letterDrop, shapePath } from '../signs.ts';
 import { textWidth, type Shape } from '../shapes.ts';
 import { drawSigns } from './draw-signs.ts';

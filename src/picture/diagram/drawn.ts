@@ -1,6 +1,6 @@
-import type { Overview } from '../../engine/cluster/events/overview.ts';
-import type { ChosenWorld } from '../../engine/cluster/world/world.ts';
-import type { MessageKind, NodeId } from '../../kit/protocol.ts';
+import type { Overview } from '#engine/cluster/events/overview.ts';
+import type { ChosenWorld } from '#engine/cluster/world/world.ts';
+import type { MessageKind, NodeId } from '#kit/protocol.ts';
 import type { Flight, TraceStep, Trace } from './trace.ts';
 import type { DiagramView } from './view.ts';
 

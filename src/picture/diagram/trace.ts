@@ -2,17 +2,17 @@
  * A run's trace, for the diagram and for following causes: packets, the steps that sent and received them, votes,
  * downtime, leadership and partitions. It is built incrementally from events.
  */
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { createSaves, savedBy } from '../../engine/cluster/scheduler/saves.ts';
-import type { PacketWorld } from '../../engine/cluster/world/world.ts';
-import { slowDisk } from '../../engine/network/faults/slow-disk.ts';
-import type { LossCause } from '../../engine/network/packet.ts';
-import type { WaitCause } from '../../engine/network/tcp/events.ts';
-import type { Groups } from '../../engine/network/topology.ts';
-import { sameRank, type Rank } from '../../kit/votes/rank.ts';
-import type { Face } from '../../kit/face/face.ts';
-import type { AnyProtocol, NodeId, Saved, VoteReader } from '../../kit/protocol.ts';
-import { Reader } from '../../util/codec.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
+import type { PacketWorld } from '#engine/cluster/world/world.ts';
+import { slowDisk } from '#engine/network/faults/slow-disk.ts';
+import type { LossCause } from '#engine/network/packet.ts';
+import type { WaitCause } from '#engine/network/tcp/events.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { AnyProtocol, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
 import { ownersOf } from '../owners.ts';
 import { Axis } from './axis.ts';
 

@@ -1,5 +1,5 @@
 /** A diagram's viewport and coordinate conversions. Lengths are in px, times in virtual µs. */
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Axis } from './axis.ts';
 import type { Flight } from './trace.ts';
 

@@ -1,16 +1,9 @@
-import type {
-  FaceCluster,
-  ElectionStatus,
-  Face,
-  LabelledValue,
-  FaceHeadline,
-  FaceServer,
-} from '../../kit/face/face.ts';
-import { say } from '../../kit/face/claim.ts';
-import { haveStatus, leads, tallied } from '../../kit/face/phrases.ts';
-import { nameOf, type ReplicaView } from '../../kit/protocol.ts';
+import type { FaceCluster, ElectionStatus, Face, LabelledValue, FaceHeadline, FaceServer } from '#kit/face/face.ts';
+import { say } from '#kit/face/claim.ts';
+import { haveStatus, leads, tallied } from '#kit/face/phrases.ts';
+import { nameOf, type ReplicaView } from '#kit/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
-import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '../../service/log-face.ts';
+import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDuel } from '../paxos-family/face/now.ts';

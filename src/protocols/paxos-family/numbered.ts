@@ -1,5 +1,5 @@
 /** Numbers a few distinct items in order of appearance, so that a set of them fits in a bit mask. */
-import { Refusal } from '../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 const NUMBERED_MAX = 31;
 

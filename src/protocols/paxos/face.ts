@@ -1,5 +1,5 @@
-import type { Face, LabelledValue, FaceServer } from '../../kit/face/face.ts';
-import type { SlotView } from '../../kit/protocol.ts';
+import type { Face, LabelledValue, FaceServer } from '#kit/face/face.ts';
+import type { SlotView } from '#kit/protocol.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { instanceHeadline, instancePhase, pendingProposalOf } from '../paxos-family/face/now.ts';

@@ -1,4 +1,4 @@
-import type { Kit } from '../../kit/kit.ts';
+import type { Kit } from '#kit/kit.ts';
 import { paxosFace } from './face.ts';
 import { paxosGiven } from './given/given.ts';
 import { paxosHand } from './hand/hand.ts';

@@ -2,17 +2,12 @@
  * A lin-kv client. Programs do not deduplicate requests, so it never sends one twice: after a timeout it gives the
  * operation up, and continues in a new session of the history.
  */
-import { CLIENT_FIRST, nameOf, type Input, type Json, type NodeId, type NodeView } from '../../kit/protocol.ts';
-import { replyWith } from '../../kit/reply.ts';
-import { drawPause } from '../../service/client/load.ts';
-import {
-  describeOperation,
-  describeResult,
-  USER_SESSION_FIRST,
-  SESSIONS_PER_INCARNATION,
-} from '../../service/operation.ts';
-import type { ObservedResult } from '../../service/operation.ts';
-import { createRandom, nextInteger, type Random } from '../../util/random.ts';
+import { CLIENT_FIRST, nameOf, type Input, type Json, type NodeId, type NodeView } from '#kit/protocol.ts';
+import { replyWith } from '#kit/reply.ts';
+import { drawPause } from '#service/client/load.ts';
+import { describeOperation, describeResult, USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '#service/operation.ts';
+import type { ObservedResult } from '#service/operation.ts';
+import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import type { ProgramConfig } from './config.ts';
 import { excerpt, type JsonFields } from './json-text.ts';
 import { answerOf, requestBody, requestTypes, type KvOperation } from './lin-kv.ts';

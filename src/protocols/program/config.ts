@@ -1,9 +1,9 @@
-import { DURATION } from '../../kit/config/declaration.ts';
-import { defineSettings, type ConfigOf } from '../../kit/config/table.ts';
-import { integerField, oneOfField } from '../../kit/fields.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
-import { checkText } from '../../service/check.ts';
-import { loadSettings } from '../../service/client/config.ts';
+import { DURATION } from '#kit/config/declaration.ts';
+import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
+import { integerField, oneOfField } from '#kit/fields.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { checkText } from '#service/check.ts';
+import { loadSettings } from '#service/client/config.ts';
 
 export const PROGRAM = 'program';
 

@@ -1,5 +1,5 @@
 /** Splits valid JSON as text. Parsing and printing it again would round large integers and turn 1.0 into 1. */
-import { hashText } from '../../util/random.ts';
+import { hashText } from '#util/random.ts';
 
 export type JsonFields = { readonly [name: string]: unknown };
 

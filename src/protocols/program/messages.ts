@@ -1,5 +1,5 @@
-import type { Effect, MessageKind } from '../../kit/protocol.ts';
-import type { Reader, Writer } from '../../util/codec.ts';
+import type { Effect, MessageKind } from '#kit/protocol.ts';
+import type { Reader, Writer } from '#util/codec.ts';
 
 export interface ProgramMessage {
   /** The index into `messageKinds`. */

@@ -1,7 +1,7 @@
 /** Maelstrom's services, as seeded data. A program calls them like any other node. */
-import type { NodeId } from '../../kit/protocol.ts';
-import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '../../util/paged.ts';
-import { createRandom, nextInteger, type Random } from '../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
+import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import { canonical, membersOf, objectText } from './json-text.ts';
 
 export const serviceNames: readonly string[] = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'];

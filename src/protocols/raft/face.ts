@@ -9,14 +9,14 @@ import {
   type FaceHeadline,
   type IslandStatus,
   type FaceServer,
-} from '../../kit/face/face.ts';
-import { phrase, say } from '../../kit/face/claim.ts';
-import { haveStatus, leads, nodesWithStatus, sharesText, tallied } from '../../kit/face/phrases.ts';
-import type { Rank } from '../../kit/votes/rank.ts';
-import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../kit/protocol.ts';
-import { majorityOf } from '../../kit/votes/quorum.ts';
-import { tallyIn } from '../../service/members/joint.ts';
-import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '../../service/log-face.ts';
+} from '#kit/face/face.ts';
+import { phrase, say } from '#kit/face/claim.ts';
+import { haveStatus, leads, nodesWithStatus, sharesText, tallied } from '#kit/face/phrases.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { nameOf, type NodeId, type ReplicaView, type SlotView } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
+import { tallyIn } from '#service/members/joint.ts';
+import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
 import {
   entryCells,
   logFaceDefaults,

@@ -1,4 +1,4 @@
-import type { Kit } from '../../kit/kit.ts';
+import type { Kit } from '#kit/kit.ts';
 import { raftFace } from './face.ts';
 import { raftGiven } from './given/given.ts';
 import { reasons } from './machine/describe.ts';

@@ -3,13 +3,13 @@
  * coordinator; the others are participants. A transaction is committed if every participant says yes, and otherwise
  * aborted. A participant that voted yes is blocked until it learns the outcome.
  */
-import { assert } from '../../util/assert.ts';
-import { nextFloat, nextInteger } from '../../util/random.ts';
-import { between } from '../../kit/config/draw.ts';
-import { defineSettings } from '../../kit/config/table.ts';
-import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '../../kit/protocol.ts';
-import { namesOf, protocolOf, type Rules } from '../../kit/rules/rules.ts';
-import type { Turn } from '../../kit/rules/turn.ts';
+import { assert } from '#util/assert.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
+import { between } from '#kit/config/draw.ts';
+import { defineSettings } from '#kit/config/table.ts';
+import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '#kit/protocol.ts';
+import { namesOf, protocolOf, type Rules } from '#kit/rules/rules.ts';
+import type { Turn } from '#kit/rules/turn.ts';
 
 type Outcome = 'commit' | 'abort';
 

@@ -1,4 +1,4 @@
-import type { Kit } from '../../kit/kit.ts';
+import type { Kit } from '#kit/kit.ts';
 import { zabFace } from './face.ts';
 import { corrections } from './machine/legacy.ts';
 import type { ZabMessage } from './machine/messages.ts';

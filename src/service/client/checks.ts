@@ -1,7 +1,7 @@
-import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../util/bounded.ts';
-import type { Check, Violation } from '../../kit/proofs/checker.ts';
-import { nameOf, type Effect, type Json, type NodeId } from '../../kit/protocol.ts';
-import { both, NO_EVENT, violationOf } from '../../kit/proofs/violation.ts';
+import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
+import type { Check, Violation } from '#kit/proofs/checker.ts';
+import { nameOf, type Effect, type Json, type NodeId } from '#kit/protocol.ts';
+import { both, NO_EVENT, violationOf } from '#kit/proofs/violation.ts';
 import { textOf, type LogCommand } from '../command.ts';
 import { createDatabase, forkDatabase, resultOf, type Database } from '../database/database.ts';
 import { describeOperation, describeResult, type Operation, type OperationResult } from '../operation.ts';

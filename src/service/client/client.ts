@@ -5,10 +5,10 @@
  */
 import { describeOperation, describeResult, isUserSession } from '../operation.ts';
 import type { Operation, OperationResult, ReadMode } from '../operation.ts';
-import { nameOf } from '../../kit/protocol.ts';
-import type { Input, NodeId, Reply } from '../../kit/protocol.ts';
-import { nextItem } from '../../util/random.ts';
-import { replyWith } from '../../kit/reply.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { Input, NodeId, Reply } from '#kit/protocol.ts';
+import { nextItem } from '#util/random.ts';
+import { replyWith } from '#kit/reply.ts';
 import { freeSession, numberOf, ownSession, sessionOf } from './state.ts';
 import type { LogClientState, ClientEffects, PendingOperation } from './state.ts';
 import type { ClientConfig } from './config.ts';

@@ -1,7 +1,7 @@
-import { between, chance, releasedDraws } from '../../kit/config/draw.ts';
-import { defineSettings, type ConfigOf } from '../../kit/config/table.ts';
-import { ProtocolError } from '../../kit/protocol.ts';
-import { nextFloat, nextInteger, type Random } from '../../util/random.ts';
+import { between, chance, releasedDraws } from '#kit/config/draw.ts';
+import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { nextFloat, nextInteger, type Random } from '#util/random.ts';
 import type { ReadMode } from '../operation.ts';
 
 const PERCENT = { type: 'integer', unit: 'percent', unitName: '%', min: 0, max: 100 } as const;

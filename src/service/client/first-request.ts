@@ -1,6 +1,6 @@
 /** Builds a client's request for the exhaustive search: one put, as its first operation. */
-import type { SearchRequest } from '../../kit/proofs/model.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { SearchRequest } from '#kit/proofs/model.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { ClientRequest } from '../messages/client-messages.ts';
 import { textOf } from '../command.ts';
 import { USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '../operation.ts';

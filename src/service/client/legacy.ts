@@ -1,5 +1,5 @@
 /** The faulty rules of clients in engines 3 and 4, kept so that their runs replay exactly. */
-import { ENGINE_LOG_RULES } from '../../kit/engine.ts';
+import { ENGINE_LOG_RULES } from '#kit/engine.ts';
 
 const RULES = {
   /** Old clients always retried with the next server, even if it kept redirecting them to a dead leader. */

@@ -1,6 +1,6 @@
 import type { Operation } from '../operation.ts';
-import { nextFloat, nextInteger } from '../../util/random.ts';
-import type { Random } from '../../util/random.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
+import type { Random } from '#util/random.ts';
 import type { LoadConfig } from './config.ts';
 
 const WRITES_MAX = 2;

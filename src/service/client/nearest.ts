@@ -1,5 +1,5 @@
 /** With `load.nearest`, a client begins each operation at its home: the nearest server that has not failed it lately. */
-import type { NodeId, NodeSetup } from '../../kit/protocol.ts';
+import type { NodeId, NodeSetup } from '#kit/protocol.ts';
 
 export interface HomeState {
   /** The servers at the client's start, nearest first. */

@@ -1,9 +1,9 @@
 /** A client's state. None of it is durable: a crashed client forgets its pending operations. */
-import { nameOf } from '../../kit/protocol.ts';
-import type { Effect, NodeId, NodeSetup } from '../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { Effect, NodeId, NodeSetup } from '#kit/protocol.ts';
 import { USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '../operation.ts';
 import type { Operation, ReadMode } from '../operation.ts';
-import { createRandom, nextItem } from '../../util/random.ts';
+import { createRandom, nextItem } from '#util/random.ts';
 import type { ClientConfig } from './config.ts';
 import type { LoadState, TransactionPlan } from './load.ts';
 import type { ClientMessage } from '../messages/client-messages.ts';

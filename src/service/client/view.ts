@@ -1,5 +1,5 @@
 import { describeOperation } from '../operation.ts';
-import type { Json, NodeView } from '../../kit/protocol.ts';
+import type { Json, NodeView } from '#kit/protocol.ts';
 import { numberOf, sessionOf } from './state.ts';
 import type { LogClientState } from './state.ts';
 

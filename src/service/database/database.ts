@@ -2,8 +2,8 @@
  * The replicated database: transactions over a register, and client sessions. It is deterministic: replicas that apply
  * the same operations in the same order are equal, even if one started from a snapshot.
  */
-import { getPaged } from '../../util/paged.ts';
-import type { DatabaseView, NodeId } from '../../kit/protocol.ts';
+import { getPaged } from '#util/paged.ts';
+import type { DatabaseView, NodeId } from '#kit/protocol.ts';
 import type { Operation, OperationResult } from '../operation.ts';
 import { KEYS_MAX, entryOf, hasRoom, latestEntries, writeEntry } from './register.ts';
 import type { Register } from './register.ts';

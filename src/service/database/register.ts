@@ -2,9 +2,9 @@
  * The key-value state machine (get, put, cas). Keys are never deleted, so only their number needs a bound. Entries are
  * immutable, so that forks share them (paged.ts).
  */
-import { createPaged, forkPaged, getPaged, pagedEntries, setPaged } from '../../util/paged.ts';
-import type { Paged } from '../../util/paged.ts';
-import { mix } from '../../util/random.ts';
+import { createPaged, forkPaged, getPaged, pagedEntries, setPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import { mix } from '#util/random.ts';
 
 /** A put that would exceed this number of keys is refused. */
 export const KEYS_MAX = 1_000;

@@ -1,7 +1,7 @@
 /** The snapshot format of a database. The order of rows encodes recency, so equal histories give equal data. */
-import { getPaged, pagedEntries, setPaged } from '../../util/paged.ts';
-import { NODES_MAX, ProtocolError } from '../../kit/protocol.ts';
-import type { Json } from '../../kit/protocol.ts';
+import { getPaged, pagedEntries, setPaged } from '#util/paged.ts';
+import { NODES_MAX, ProtocolError } from '#kit/protocol.ts';
+import type { Json } from '#kit/protocol.ts';
 import { checkResult } from '../check.ts';
 import { KEYS_MAX, entriesInOrder, entryOf, writeEntry } from './register.ts';
 import { SESSIONS_MAX, SESSION_NUMBER_MAX, sessionOf, sessionsInOrder, useSession } from './sessions.ts';

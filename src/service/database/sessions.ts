@@ -3,9 +3,9 @@
  * (*Paxos Made Moderately Complex*, section 2.1). A session runs one operation at a time with increasing sequence
  * numbers, so only the last is kept.
  */
-import { createPaged, deletePaged, forkPaged, getPaged, PAGE_SIZE, pagedEntries, setPaged } from '../../util/paged.ts';
-import type { Paged } from '../../util/paged.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import { createPaged, deletePaged, forkPaged, getPaged, PAGE_SIZE, pagedEntries, setPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { OperationResult } from '../operation.ts';
 
 /** Beyond this number, the least recently used session is evicted, and its operations are no longer deduplicated. */

@@ -2,9 +2,9 @@
  * The transaction state machine. IDs count up from 1 in log order, so they are unique and increase for each client.
  * Transactions are immutable, so that forks share them (paged.ts).
  */
-import { createPaged, deletePaged, forkPaged, getPaged, latestPaged, setPaged } from '../../util/paged.ts';
-import type { Paged } from '../../util/paged.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import { createPaged, deletePaged, forkPaged, getPaged, latestPaged, setPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 /** Beyond this number of open transactions, the oldest is aborted. */
 export const OPEN_MAX = 1_000;

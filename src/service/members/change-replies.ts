@@ -1,6 +1,6 @@
 /** Routes the reply to a membership change back to the server that the operator asked. */
-import type { Effect, NodeId } from '../../kit/protocol.ts';
-import { replyWith } from '../../kit/reply.ts';
+import type { Effect, NodeId } from '#kit/protocol.ts';
+import { replyWith } from '#kit/reply.ts';
 import type { ChangeAnswer } from './messages.ts';
 
 export interface ChangeRequester {

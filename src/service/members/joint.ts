@@ -1,6 +1,6 @@
 /** Counts votes under joint consensus, where the old and the new members each need a majority. */
-import type { NodeId } from '../../kit/protocol.ts';
-import { majorityOf } from '../../kit/votes/quorum.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 
 /** Returns how many of `given` are in one or two groups, and the fewest votes that give a majority of each. */
 export function tallyIn(

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../kit/protocol.ts';
-import type { ReplyOutcome } from '../../kit/reply.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ReplyOutcome } from '#kit/reply.ts';
 
 /** A server without a vote asks to become a member with this disk epoch. */
 export interface Join {

@@ -1,5 +1,5 @@
 /** Permanent non-voting members, which replicate the log but are in no configuration. */
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { ChangeReply } from './change-replies.ts';
 import type { ChangeRequest } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Operation, OperationResult, ReadMode } from '../operation.ts';
 
 export interface ClientRequest {

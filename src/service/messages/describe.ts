@@ -1,4 +1,4 @@
-import { nameOf } from '../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import type { ClientMessage } from './client-messages.ts';
 import { textOfMember } from '../command.ts';
 import { describeChange } from '../log-request.ts';

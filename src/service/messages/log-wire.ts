@@ -1,6 +1,6 @@
-import { CodecError, type Reader, type Writer } from '../../util/codec.ts';
-import { NODES_MAX, type NodeId } from '../../kit/protocol.ts';
-import { outcomes } from '../../kit/reply.ts';
+import { CodecError, type Reader, type Writer } from '#util/codec.ts';
+import { NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import { outcomes } from '#kit/reply.ts';
 import type { ClientMessage, ClientRequest } from './client-messages.ts';
 import { NO_OP, type LogCommand, type Member } from '../command.ts';
 import type { ChangeAnswer, MemberMessage } from '../members/messages.ts';

@@ -1,5 +1,5 @@
-import { CodecError } from '../../util/codec.ts';
-import type { Reader, Writer } from '../../util/codec.ts';
+import { CodecError } from '#util/codec.ts';
+import type { Reader, Writer } from '#util/codec.ts';
 import { operationTypes } from '../operation.ts';
 import type { Operation, OperationResult } from '../operation.ts';
 

@@ -2,19 +2,19 @@
  * Connects a cluster to a user's program. Puppets (the nodes that stand in for its processes) read its output only from
  * the journal, so a replay needs no process. A live link also runs the processes and journals their output.
  */
-import { ERROR_LENGTH_MAX, type OutputCommand } from '../../engine/cluster/commands/commands.ts';
-import type { StderrLine } from '../../engine/cluster/run.ts';
-import type { HostOperation } from '../../engine/cluster/scheduler/node-state.ts';
-import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
-import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
-import type { Programs } from '../../kit/programs.ts';
-import type { Violation } from '../../kit/proofs/checker.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { programOf } from '../../protocols/program/config.ts';
-import { excerpt } from '../../protocols/program/json-text.ts';
-import { createShared, forkShared, ProgramFailure } from '../../protocols/program/port.ts';
-import type { Mistake, Port, SharedProgramState } from '../../protocols/program/port.ts';
-import { createPaged, forkPaged, setPaged, type Paged } from '../../util/paged.ts';
+import { ERROR_LENGTH_MAX, type OutputCommand } from '#engine/cluster/commands/commands.ts';
+import type { StderrLine } from '#engine/cluster/run.ts';
+import type { HostOperation } from '#engine/cluster/scheduler/node-state.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import type { Programs } from '#kit/programs.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { excerpt } from '#protocols/program/json-text.ts';
+import { createShared, forkShared, ProgramFailure } from '#protocols/program/port.ts';
+import type { Mistake, Port, SharedProgramState } from '#protocols/program/port.ts';
+import { createPaged, forkPaged, setPaged, type Paged } from '#util/paged.ts';
 import { LiveNode, type LockStepExchange } from './live-node.ts';
 
 /** The time allowed for `init_ok`, the same as in Maelstrom. */

@@ -2,12 +2,12 @@
  * The live process of one server and, in lock-step, a second process that checks determinism. Their output becomes
  * `output` commands.
  */
-import type { OutputCommand } from '../../engine/cluster/commands/commands.ts';
-import type { ProcessOutput, ProgramProcess, Programs } from '../../kit/programs.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { excerpt, isObject, parsed } from '../../protocols/program/json-text.ts';
-import { getPaged, type Paged } from '../../util/paged.ts';
-import { plural } from '../../util/plural.ts';
+import type { OutputCommand } from '#engine/cluster/commands/commands.ts';
+import type { ProcessOutput, ProgramProcess, Programs } from '#kit/programs.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { excerpt, isObject, parsed } from '#protocols/program/json-text.ts';
+import { getPaged, type Paged } from '#util/paged.ts';
+import { plural } from '#util/plural.ts';
 
 /**
  * The rate limit on journalling a server's standard error, in characters: the burst, and the rate per virtual second.

@@ -3,7 +3,7 @@
  * A periodic timer commits the file if it has changed, and restarts when the commit ends. The commit locks out reads and
  * writes, so results wait. Recovery uses the log, so the file's contents are not modelled.
  */
-import type { Effect } from '../../kit/protocol.ts';
+import type { Effect } from '#kit/protocol.ts';
 
 /** bbolt syncs the changed pages, and then the meta page. */
 const SYNCS_PER_COMMIT = 2;

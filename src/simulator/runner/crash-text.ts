@@ -1,4 +1,4 @@
-import { messageOf, type AnyProtocol, type NodeSetup, type Saved } from '../../kit/protocol.ts';
+import { messageOf, type AnyProtocol, type NodeSetup, type Saved } from '#kit/protocol.ts';
 
 export function errorText(error: unknown, { engine }: NodeSetup<unknown>): string {
   const text = messageOf(error, engine);

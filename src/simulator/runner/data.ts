@@ -1,6 +1,6 @@
-import type { DiskWrite } from '../../engine/cluster/disk/disk.ts';
-import type { NodeConditions } from '../../engine/network/faults/fault.ts';
-import type { Effect, NodeSetup, NodeView, Saved } from '../../kit/protocol.ts';
+import type { DiskWrite } from '#engine/cluster/disk/disk.ts';
+import type { NodeConditions } from '#engine/network/faults/fault.ts';
+import type { Effect, NodeSetup, NodeView, Saved } from '#kit/protocol.ts';
 import type { Backend } from './backend.ts';
 import type { PendingInput } from './inputs.ts';
 import type { SyncQueueData } from './sync-queue.ts';

@@ -1,10 +1,10 @@
-import { Writer } from '../../util/codec.ts';
-import { writeRecorded } from '../../kit/effects.ts';
-import type { AnyProtocol, Effect, NodeId, NodeSetup, Saved } from '../../kit/protocol.ts';
-import { replyText } from '../../kit/reply.ts';
-import { EFFECT_REPLY, EFFECT_SAVE, EFFECT_SEND, EFFECT_SET_TIMER } from '../../engine/cluster/scheduler/batch.ts';
-import { checksumOf, writeChecksum } from '../../engine/cluster/scheduler/checksum.ts';
-import { RESERVED_KEY_PREFIX, type DiskWrite } from '../../engine/cluster/disk/disk.ts';
+import { Writer } from '#util/codec.ts';
+import { writeRecorded } from '#kit/effects.ts';
+import type { AnyProtocol, Effect, NodeId, NodeSetup, Saved } from '#kit/protocol.ts';
+import { replyText } from '#kit/reply.ts';
+import { EFFECT_REPLY, EFFECT_SAVE, EFFECT_SEND, EFFECT_SET_TIMER } from '#engine/cluster/scheduler/batch.ts';
+import { checksumOf, writeChecksum } from '#engine/cluster/scheduler/checksum.ts';
+import { RESERVED_KEY_PREFIX, type DiskWrite } from '#engine/cluster/disk/disk.ts';
 
 export class EffectWriter {
   readonly out = new Writer(1024);

@@ -1,5 +1,5 @@
-import type { Reader } from '../../util/codec.ts';
-import type { NodeId } from '../../kit/protocol.ts';
+import type { Reader } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import {
   INPUT_BROKEN,
   INPUT_CONTROL,
@@ -9,8 +9,8 @@ import {
   INPUT_REQUEST,
   INPUT_START,
   type Control,
-} from '../../engine/cluster/scheduler/batch.ts';
-import { readChecksum } from '../../engine/cluster/scheduler/checksum.ts';
+} from '#engine/cluster/scheduler/batch.ts';
+import { readChecksum } from '#engine/cluster/scheduler/checksum.ts';
 
 /** `at` is the arrival time, µs. */
 export type PendingInput =

@@ -10,11 +10,11 @@
  *
  * Where saves share syncs (kit/syncing.ts), a sync starts once the node has nothing else to do at that virtual time.
  */
-import { Reader } from '../../util/codec.ts';
-import { isClient, nameOf } from '../../kit/protocol.ts';
-import type { AnyProtocol, Effect, Input, Inspection, NodeSetup, Saved, NodeView } from '../../kit/protocol.ts';
-import { healthyConditions } from '../../engine/network/faults/conditions.ts';
-import type { NodeConditions } from '../../engine/network/faults/fault.ts';
+import { Reader } from '#util/codec.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import type { AnyProtocol, Effect, Input, Inspection, NodeSetup, Saved, NodeView } from '#kit/protocol.ts';
+import { healthyConditions } from '#engine/network/faults/conditions.ts';
+import type { NodeConditions } from '#engine/network/faults/fault.ts';
 import {
   readHead,
   STEP_BACKEND,
@@ -30,14 +30,14 @@ import {
   STEP_UNFIRED,
   type Control,
   type NodeOutput,
-} from '../../engine/cluster/scheduler/batch.ts';
-import { checksumOf } from '../../engine/cluster/scheduler/checksum.ts';
-import { DISK_FULL, type CrashPoint } from '../../engine/cluster/events/events.ts';
+} from '#engine/cluster/scheduler/batch.ts';
+import { checksumOf } from '#engine/cluster/scheduler/checksum.ts';
+import { DISK_FULL, type CrashPoint } from '#engine/cluster/events/events.ts';
 import { errorText, unsavedText } from './crash-text.ts';
 import { EffectWriter } from './effects.ts';
 import { Inputs, type PendingInput } from './inputs.ts';
 import { Timers, type Timer } from './timers.ts';
-import type { DiskSave, DiskWrite } from '../../engine/cluster/disk/disk.ts';
+import type { DiskSave, DiskWrite } from '#engine/cluster/disk/disk.ts';
 import { afterApply, IDLE_BACKEND, resultsDue, withResult } from './backend.ts';
 import type { RunnerData, SuspendedStep } from './data.ts';
 import { isSteady, SyncQueue } from './sync-queue.ts';

@@ -1,7 +1,7 @@
 /** The saves that wait for a shared sync, oldest first. See kit/syncing.ts. */
-import type { DiskWrite } from '../../engine/cluster/disk/disk.ts';
-import type { Effect } from '../../kit/protocol.ts';
-import { assert } from '../../util/assert.ts';
+import type { DiskWrite } from '#engine/cluster/disk/disk.ts';
+import type { Effect } from '#kit/protocol.ts';
+import { assert } from '#util/assert.ts';
 
 export interface QueuedSave {
   /** Empty if the step only waits for earlier saves. */

@@ -1,16 +1,16 @@
 /** Tells when a goal can no longer be reached, whatever the player does. It says nothing unless that is certain. */
-import type { ChallengeMove } from '../../engine/cluster/commands/moves.ts';
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { Observer } from '../../engine/cluster/script/conditions.ts';
-import type { Pattern } from '../../engine/cluster/script/patterns.ts';
-import { looksSame } from '../../engine/cluster/world/same-text.ts';
-import { exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
-import { RunMoment } from '../../explore/moment.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import type { Expectation } from '../../scenario/expectations.ts';
-import { sameJson } from '../../util/json.ts';
+import type { ChallengeMove } from '#engine/cluster/commands/moves.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { Observer } from '#engine/cluster/script/conditions.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import { looksSame } from '#engine/cluster/world/same-text.ts';
+import { exactOutcomes, type ExactOutcome } from '#explore/exact/analysis.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import type { Expectation } from '#scenario/expectations.ts';
+import { sameJson } from '#util/json.ts';
 import type { SettingsTree } from './engines.ts';
 import type { ChallengeHeader } from './setup.ts';
 import { knownValues, patternOf, possibleMoves } from './values.ts';

@@ -1,15 +1,15 @@
 /** Translates a challenge's set-up to another engine, so that a solution is judged by the engine that made it. */
-import { clientDefaults } from '../../engine/cluster/client/client-settings.ts';
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import { isFields } from '../../engine/cluster/run-file/checker.ts';
-import { createHeader, type RunHeader } from '../../engine/cluster/run.ts';
-import { defaultsOf } from '../../engine/network/faults/fault.ts';
-import { linkFaults } from '../../engine/network/faults/registry.ts';
-import { everyFault } from '../../engine/network/settings.ts';
-import { withLegacyDefaults } from '../../kit/config/engines.ts';
-import { ENGINE_VERSION, isKnownTo } from '../../kit/engine.ts';
-import { protocolNamed, protocolOf, protocols } from '../../protocols/kits.ts';
-import { sameJson } from '../../util/json.ts';
+import { clientDefaults } from '#engine/cluster/client/client-settings.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { isFields } from '#engine/cluster/run-file/checker.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { defaultsOf } from '#engine/network/faults/fault.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { everyFault } from '#engine/network/settings.ts';
+import { withLegacyDefaults } from '#kit/config/engines.ts';
+import { ENGINE_VERSION, isKnownTo } from '#kit/engine.ts';
+import { protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
+import { sameJson } from '#util/json.ts';
 import { releasedDefaults } from './released-defaults.ts';
 
 /** The first engine with challenges. */

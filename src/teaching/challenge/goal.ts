@@ -1,15 +1,15 @@
 /** Follows a challenge's goal through the events of an attempt. The result does not depend on how often it is asked. */
-import { checkHistory } from '../../check/linearizability/check.ts';
-import { HistoryRecorder } from '../../check/linearizability/history.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { DatedExpectation, ExpectationState } from '../../engine/cluster/timeline.ts';
-import { readerOf } from '../../engine/cluster/world/votes.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import type { Goal } from '../../scenario/challenge.ts';
-import { ExpectationJudge, expectedOf } from '../../scenario/expect.ts';
-import { expectsViolation, isAboutLinearizability, type Expectation } from '../../scenario/expectations.ts';
-import { timeText } from '../../scenario/quantity.ts';
-import { latencyText } from '../../util/format.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { HistoryRecorder } from '#check/linearizability/history.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { DatedExpectation, ExpectationState } from '#engine/cluster/timeline.ts';
+import { readerOf } from '#engine/cluster/world/votes.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { Goal } from '#scenario/challenge.ts';
+import { ExpectationJudge, expectedOf } from '#scenario/expect.ts';
+import { expectsViolation, isAboutLinearizability, type Expectation } from '#scenario/expectations.ts';
+import { timeText } from '#scenario/quantity.ts';
+import { latencyText } from '#util/format.ts';
 import { ENGINE_OUT_OF_REACH } from './engines.ts';
 import { OverwriteDetector } from './overwrites.ts';
 import { Reach } from './dead-ends.ts';

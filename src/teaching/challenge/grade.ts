@@ -1,8 +1,8 @@
 /** Grades a run, for `synod grade` and the window alike: every branch is an attempt, and the best one counts. */
-import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import type { BranchTree, SessionBranch } from '../../engine/cluster/run-file/branches.ts';
-import type { Run } from '../../engine/cluster/run.ts';
-import { finish } from '../../simulator/replay.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import type { BranchTree, SessionBranch } from '#engine/cluster/run-file/branches.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { finish } from '#simulator/replay.ts';
 import { headerInEngine } from './engines.ts';
 import { Judge, WORK_MAX } from './judge.ts';
 import { isChallenge, setupDifference, type ChallengeSetup } from './setup.ts';

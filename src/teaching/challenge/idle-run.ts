@@ -1,8 +1,8 @@
 /** Plays a challenge without a move, to see what its set-up does by itself. */
-import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { ExpectationState } from '../../engine/cluster/timeline.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { isUserSession } from '../../service/operation.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { isUserSession } from '#service/operation.ts';
 import { GoalTracker } from './goal.ts';
 import { WORK_MAX } from './judge.ts';
 import type { ChallengeHeader } from './setup.ts';

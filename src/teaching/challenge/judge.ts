@@ -2,17 +2,17 @@
  * Judges an attempt at a challenge, for the window and `synod grade`. It runs the challenge's own set-up and script,
  * taking only the moves and their timing from the player's run.
  */
-import { CommandError, type Command, type JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { whyForbidden } from '../../engine/cluster/commands/moves.ts';
-import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { windowsTo } from '../../engine/cluster/replay.ts';
-import type { RunPlace, Run } from '../../engine/cluster/run.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { directionKey } from '../../engine/network/topology.ts';
-import { timeText } from '../../scenario/quantity.ts';
-import { sameJson } from '../../util/json.ts';
+import { CommandError, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { whyForbidden } from '#engine/cluster/commands/moves.ts';
+import type { DigestMark } from '#engine/cluster/events/digest.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { windowsTo } from '#engine/cluster/replay.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import { timeText } from '#scenario/quantity.ts';
+import { sameJson } from '#util/json.ts';
 import { GoalTracker } from './goal.ts';
 import { setupCommands, type ChallengeHeader } from './setup.ts';
 import type { ChallengeVerdict, GradeOutcome } from './verdict.ts';

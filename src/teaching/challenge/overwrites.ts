@@ -1,7 +1,7 @@
 /** Detects when a server overwrites a log entry, and how many servers once held that entry at the same time. */
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import { createSaves, savedBy } from '../../engine/cluster/scheduler/saves.ts';
-import type { NodeId, Saved, VoteReader } from '../../kit/protocol.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
+import type { NodeId, Saved, VoteReader } from '#kit/protocol.ts';
 
 interface HeldEntry {
   readonly holders: Set<NodeId>;

@@ -2,9 +2,9 @@
  * The scenario defaults of each released engine that has challenges. Never change them: saved solutions are graded
  * against them. Add each engine when it is released.
  */
-import type { ClientSettings } from '../../engine/cluster/client/client-settings.ts';
-import type { NetworkSettings } from '../../engine/network/settings.ts';
-import { ENGINE_5_DEFAULTS, type ProtocolDefaults } from '../../protocols/released-defaults.ts';
+import type { ClientSettings } from '#engine/cluster/client/client-settings.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { ENGINE_5_DEFAULTS, type ProtocolDefaults } from '#protocols/released-defaults.ts';
 
 export interface ReleasedDefaults {
   readonly protocols: { readonly [name: string]: ProtocolDefaults };

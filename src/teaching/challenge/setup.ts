@@ -1,6 +1,6 @@
-import type { Challenge } from '../../engine/cluster/run-file/challenge.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { sameJson } from '../../util/json.ts';
+import type { Challenge } from '#engine/cluster/run-file/challenge.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { sameJson } from '#util/json.ts';
 import type { SettingsTree } from './engines.ts';
 
 export type ChallengeHeader = RunHeader & { readonly challenge: Challenge };

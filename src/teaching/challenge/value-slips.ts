@@ -1,8 +1,8 @@
 /** Warns about a value in a condition that will probably never occur in the challenge's runs. */
-import { looksSame } from '../../engine/cluster/world/same-text.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import { sortOf } from '../../service/command.ts';
-import { closestName } from '../../util/spelling.ts';
+import { looksSame } from '#engine/cluster/world/same-text.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { sortOf } from '#service/command.ts';
+import { closestName } from '#util/spelling.ts';
 import type { IdleRun } from './idle-run.ts';
 import type { ChallengeHeader } from './setup.ts';
 import { knownValues, type KnownValues, type NamedValue } from './values.ts';

@@ -1,11 +1,11 @@
 /** Matches the values that a goal names with those that the challenge's set-up proposes or writes. */
-import { moveOf, type ChallengeMove } from '../../engine/cluster/commands/moves.ts';
-import type { Pattern } from '../../engine/cluster/script/patterns.ts';
-import { looksSame } from '../../engine/cluster/world/same-text.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { readGoal, type Goal } from '../../scenario/challenge.ts';
-import type { Expectation } from '../../scenario/expectations.ts';
-import { matchName } from '../../util/spelling.ts';
+import { moveOf, type ChallengeMove } from '#engine/cluster/commands/moves.ts';
+import type { Pattern } from '#engine/cluster/script/patterns.ts';
+import { looksSame } from '#engine/cluster/world/same-text.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { readGoal, type Goal } from '#scenario/challenge.ts';
+import type { Expectation } from '#scenario/expectations.ts';
+import { matchName } from '#util/spelling.ts';
 import type { ChallengeHeader } from './setup.ts';
 
 /** Quotation marks that the parser of conditions takes for part of a value. Word processors put them in. */

@@ -1,15 +1,15 @@
 /** Decides expectations about every future of one position, with the exact analysis. It never guesses. */
-import type { ExpectationState } from '../../engine/cluster/timeline.ts';
-import { looksSame } from '../../engine/cluster/world/same-text.ts';
-import { electable, exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
-import { exactWitness, whyUnplayed } from '../../explore/exact/witnesses.ts';
-import { RunMoment } from '../../explore/moment.ts';
-import { listText, nodeList } from '../../kit/face/listing.ts';
-import type { PaperDifference } from '../../kit/proofs/exact.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { faceOf } from '../../protocols/kits.ts';
-import type { ExactExpectation, ExactSubject, NamedOutcome } from '../../scenario/exact-expectations.ts';
-import { closestName } from '../../util/spelling.ts';
+import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import { looksSame } from '#engine/cluster/world/same-text.ts';
+import { electable, exactOutcomes, type ExactOutcome } from '#explore/exact/analysis.ts';
+import { exactWitness, whyUnplayed } from '#explore/exact/witnesses.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { listText, nodeList } from '#kit/face/listing.ts';
+import type { PaperDifference } from '#kit/proofs/exact.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import type { ExactExpectation, ExactSubject, NamedOutcome } from '#scenario/exact-expectations.ts';
+import { closestName } from '#util/spelling.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';
 

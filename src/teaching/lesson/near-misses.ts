@@ -1,8 +1,8 @@
 /** The ways in which a run can almost meet a condition: each meets all of its parts but one. */
-import type { NamedRank, Pattern } from '../../engine/cluster/script/patterns.ts';
-import { slotWord } from '../../kit/face/face.ts';
-import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
-import { faceOf } from '../../protocols/kits.ts';
+import type { NamedRank, Pattern } from '#engine/cluster/script/patterns.ts';
+import { slotWord } from '#kit/face/face.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
 
 export interface NearMiss {
   /** The condition without one of its parts. */

@@ -1,11 +1,11 @@
 /** An in-thread cluster that records its events and counts occurrences of one condition. */
-import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { Observer } from '../../engine/cluster/script/conditions.ts';
-import { InlineCluster } from '../../simulator/inline.ts';
-import { replayTo } from '../../simulator/replay.ts';
-import type { Occurrence } from '../../scenario/conditions.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { Observer } from '#engine/cluster/script/conditions.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
+import type { Occurrence } from '#scenario/conditions.ts';
 import type { RunPosition } from './position.ts';
 
 export class ObservedCluster {

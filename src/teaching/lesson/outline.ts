@@ -1,5 +1,5 @@
-import type { LessonStep } from '../../scenario/steps.ts';
-import { hashText } from '../../util/random.ts';
+import type { LessonStep } from '#scenario/steps.ts';
+import { hashText } from '#util/random.ts';
 import type { StepOutline } from './view.ts';
 
 /** Saved progress holds these keys, so the way in which they are made must not change. */

@@ -3,10 +3,10 @@
  * from the rehearsal (rehearsal.ts), and restores it before showing an outcome, so every explanation matches the run.
  * Calls must not overlap.
  */
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { RunNote } from '../../engine/cluster/run-file/notes.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { sameJson } from '../../util/json.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { sameJson } from '#util/json.ts';
 import { GoalAttempt } from './goal.ts';
 import { outlineOf } from './outline.ts';
 import { achieves, continues, isAt, movesSince, type RunPosition } from './position.ts';

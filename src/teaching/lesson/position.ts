@@ -1,11 +1,11 @@
 /** Compares the learner's run with the lesson's. Runs are deterministic, so comparing their commands is enough. */
-import type { Command } from '../../engine/cluster/commands/commands.ts';
-import type { RunPlace, Run } from '../../engine/cluster/run.ts';
-import type { AnyProtocol } from '../../kit/protocol.ts';
-import { normalise, sameGroups } from '../../engine/network/topology.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { isPlain } from '../../scenario/units.ts';
-import { sameJson } from '../../util/json.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { normalise, sameGroups } from '#engine/network/topology.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { isPlain } from '#scenario/units.ts';
+import { sameJson } from '#util/json.ts';
 
 export interface RunPosition {
   readonly run: Run;

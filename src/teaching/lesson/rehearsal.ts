@@ -2,26 +2,26 @@
  * Plays a lesson once on a real cluster, as *Show me* would. This finds where each step begins and ends, and which
  * answers are right. The lesson's texts describe this run.
  */
-import { CommandError, NEED_A_STEP, type Command } from '../../engine/cluster/commands/commands.ts';
-import { fileProblemText } from '../../engine/cluster/run-file/error.ts';
-import type { RunNote } from '../../engine/cluster/run-file/notes.ts';
-import { resolveRoles } from '../../engine/cluster/script/leader-placeholder.ts';
-import { refusalText } from '../../engine/cluster/script/script.ts';
-import type { ExpectationState } from '../../engine/cluster/timeline.ts';
-import { withClients } from '../../engine/network/topology.ts';
-import { paperText } from '../../explore/answer.ts';
-import { misconceptionsOf } from '../../protocols/practice.ts';
-import { ExpectationJudge, expectedOf } from '../../scenario/expect.ts';
-import type { Expectation } from '../../scenario/expectations.ts';
-import { ScenarioError } from '../../scenario/parse.ts';
-import { timeText } from '../../scenario/quantity.ts';
-import { scenarioRun } from '../../scenario/start.ts';
-import type { LessonStep, StepExpectations } from '../../scenario/steps.ts';
+import { CommandError, NEED_A_STEP, type Command } from '#engine/cluster/commands/commands.ts';
+import { fileProblemText } from '#engine/cluster/run-file/error.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { resolveRoles } from '#engine/cluster/script/leader-placeholder.ts';
+import { refusalText } from '#engine/cluster/script/script.ts';
+import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import { withClients } from '#engine/network/topology.ts';
+import { paperText } from '#explore/answer.ts';
+import { misconceptionsOf } from '#protocols/practice.ts';
+import { ExpectationJudge, expectedOf } from '#scenario/expect.ts';
+import type { Expectation } from '#scenario/expectations.ts';
+import { ScenarioError } from '#scenario/parse.ts';
+import { timeText } from '#scenario/quantity.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import type { LessonStep, StepExpectations } from '#scenario/steps.ts';
 import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';
-import { runningVoters } from '../../engine/cluster/commands/stop.ts';
+import { runningVoters } from '#engine/cluster/commands/stop.ts';
 
 /** A lesson must give the same run every time. */
 const SEED_DEFAULT = 1;

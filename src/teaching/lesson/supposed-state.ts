@@ -1,11 +1,11 @@
 /** Decides `the given state can arise`, also with a change such as `if n2 has log 1 1 3`. */
-import { foundersOf } from '../../engine/cluster/deployment.ts';
-import { givenKitOf } from '../../engine/cluster/given.ts';
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { reachOfAny } from '../../kit/given.ts';
-import { nameOf, ProtocolError } from '../../kit/protocol.ts';
-import type { Reachability } from '../../kit/reachability.ts';
-import type { ExactSubject } from '../../scenario/exact-expectations.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { reachOfAny } from '#kit/given.ts';
+import { nameOf, ProtocolError } from '#kit/protocol.ts';
+import type { Reachability } from '#kit/reachability.ts';
+import type { ExactSubject } from '#scenario/exact-expectations.ts';
 
 export function supposedReach(
   header: RunHeader,

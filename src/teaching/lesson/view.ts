@@ -1,4 +1,4 @@
-import type { Command } from '../../engine/cluster/commands/commands.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
 
 /** Why an open task is not solved. */
 export interface Shortfall {

@@ -3,8 +3,8 @@
  * each blind rule, such as "take the longest", it tracks the lead over chance, and takes the question that brings all
  * leads closest to zero.
  */
-import type { PracticeOption, PracticeQuestion, WrongOption } from '../../kit/practice.ts';
-import { nextFloat, nextItem, shuffled, type Random } from '../../util/random.ts';
+import type { PracticeOption, PracticeQuestion, WrongOption } from '#kit/practice.ts';
+import { nextFloat, nextItem, shuffled, type Random } from '#util/random.ts';
 
 const OPTIONS_MAX = 4;
 const OPTIONS_MIN = 3;

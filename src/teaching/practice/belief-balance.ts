@@ -1,6 +1,6 @@
 /** Keeps each misconception's score in one kind of question near chance, so that neither it nor its opposite pays. */
-import type { QuestionKind } from '../../kit/practice.ts';
-import { nextFloat, type Random } from '../../util/random.ts';
+import type { QuestionKind } from '#kit/practice.ts';
+import { nextFloat, type Random } from '#util/random.ts';
 
 /** The share of the questions that a misconception should get right. */
 const TARGET = 0.22;

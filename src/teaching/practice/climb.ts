@@ -2,9 +2,9 @@
  * Finds a telling state by hill climbing. In a random history most wrong rules give the right answer, and states that
  * catch many of them at once are too rare to wait for.
  */
-import type { Dice, QuestionDraft, QuestionKind } from '../../kit/practice.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random.ts';
+import type { Dice, QuestionDraft, QuestionKind } from '#kit/practice.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 
 /** More than any row of dice needs. */
 const ROW_LENGTH = 40;

@@ -1,6 +1,6 @@
 /** Scores a practice set, and finds the misconception that explains the wrong answers. */
-import type { Misconception } from '../../kit/practice.ts';
-import { practiceKits } from '../../protocols/practice.ts';
+import type { Misconception } from '#kit/practice.ts';
+import { practiceKits } from '#protocols/practice.ts';
 
 /** How often a student is assumed to pick something other than what their rule says. */
 const SLIP = 0.1;

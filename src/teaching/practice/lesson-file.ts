@@ -1,8 +1,8 @@
 /** Writes a practice set as an ordinary lesson: one step for each question. */
 import { Document, isScalar, visit } from 'yaml';
-import type { PracticeCommand, PracticeWay } from '../../kit/practice.ts';
-import { nameOf } from '../../kit/protocol.ts';
-import { timeText } from '../../scenario/quantity.ts';
+import type { PracticeCommand, PracticeWay } from '#kit/practice.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { timeText } from '#scenario/quantity.ts';
 import type { PracticeSet, SetQuestion } from './set.ts';
 
 /** Slow enough to follow the packets, and the same for all, so that a way does not depend on the seed. */

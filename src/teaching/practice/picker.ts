@@ -1,11 +1,11 @@
 /** Picks the questions of one kind, balanced against both misconceptions and blind guessing. */
-import { ariseForm } from '../../kit/arise-question.ts';
-import type { GivenState } from '../../kit/given.ts';
-import type { QuestionDraft, QuestionKind } from '../../kit/practice.ts';
-import type { Reachability } from '../../kit/reachability.ts';
-import { nodesOf } from '../../scenario/schema.ts';
-import { assert } from '../../util/assert.ts';
-import { nextFloat, nextItem, shuffled, type Random } from '../../util/random.ts';
+import { ariseForm } from '#kit/arise-question.ts';
+import type { GivenState } from '#kit/given.ts';
+import type { QuestionDraft, QuestionKind } from '#kit/practice.ts';
+import type { Reachability } from '#kit/reachability.ts';
+import { nodesOf } from '#scenario/schema.ts';
+import { assert } from '#util/assert.ts';
+import { nextFloat, nextItem, shuffled, type Random } from '#util/random.ts';
 import { OfferBalance, offersOf, type Offer } from './balance.ts';
 import { BeliefBalance } from './belief-balance.ts';
 import { climb } from './climb.ts';

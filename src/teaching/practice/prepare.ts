@@ -1,4 +1,4 @@
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { rehearse, type RehearsedStep } from '../lesson/rehearsal.ts';
 import { lessonFileOf } from './lesson-file.ts';
 import { drawSet, type PracticeOrder, type PracticeSet } from './set.ts';

@@ -1,12 +1,12 @@
 /** Draws a practice set: exam questions about the disks that seeded histories leave. The same seed gives the same set. */
-import { givenKitOf } from '../../engine/cluster/given.ts';
-import { ariseForm } from '../../kit/arise-question.ts';
-import { reachOfAny, type GivenState } from '../../kit/given.ts';
-import type { PracticeKit, PracticeOption, PracticeQuestion, WrongOption } from '../../kit/practice.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { practiceKits } from '../../protocols/practice.ts';
-import { nodesOf } from '../../scenario/schema.ts';
-import { createRandom, shuffled } from '../../util/random.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import { ariseForm } from '#kit/arise-question.ts';
+import { reachOfAny, type GivenState } from '#kit/given.ts';
+import type { PracticeKit, PracticeOption, PracticeQuestion, WrongOption } from '#kit/practice.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { practiceKits } from '#protocols/practice.ts';
+import { nodesOf } from '#scenario/schema.ts';
+import { createRandom, shuffled } from '#util/random.ts';
 import { PlaceBalance, type Offer } from './balance.ts';
 import { QuestionPicker } from './picker.ts';
 

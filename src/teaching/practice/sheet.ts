@@ -1,9 +1,9 @@
 /** Writes a practice set as one HTML page to print: the questions, the answer key, or both. */
-import { givenKitOf } from '../../engine/cluster/given.ts';
-import type { GivenState } from '../../kit/given.ts';
-import type { Rank } from '../../kit/votes/rank.ts';
-import { escaped } from '../../picture/svg.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
+import { givenKitOf } from '#engine/cluster/given.ts';
+import type { GivenState } from '#kit/given.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { escaped } from '#picture/svg.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import type { PreparedPractice } from './prepare.ts';
 import type { SetQuestion } from './set.ts';
 

@@ -1,12 +1,12 @@
 /** What each rank did in a slot, voter by voter: the facts of the rows' table. The oracle checks every field. */
-import { attemptsAt, SHARED, type Attempt, type Exchange } from '../../engine/cluster/world/attempt-log.ts';
-import { isDecided } from '../../engine/cluster/world/credits.ts';
-import type { LossCause } from '../../engine/cluster/events/events.ts';
-import { decidedRanks } from '../../engine/cluster/world/votes.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import type { Phase } from '../../kit/votes/quorum.ts';
-import { compareRanks, sameRank, type Rank } from '../../kit/votes/rank.ts';
+import { attemptsAt, SHARED, type Attempt, type Exchange } from '#engine/cluster/world/attempt-log.ts';
+import { isDecided } from '#engine/cluster/world/credits.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
+import { decidedRanks } from '#engine/cluster/world/votes.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { faceIn } from './cluster.ts';
 
 export interface CastVote {

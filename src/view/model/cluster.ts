@@ -1,12 +1,12 @@
 /** Converts the world state to the cluster view that a protocol's presentation code expects (src/kit/face/face.ts). */
-import { chosenValues } from '../../engine/cluster/world/credits.ts';
-import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
-import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
-import { defaultNetwork } from '../../engine/network/settings.ts';
-import type { FaceCluster, Face, ShownRank, FaceServer } from '../../kit/face/face.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
-import type { Rank } from '../../kit/votes/rank.ts';
-import { faceOf } from '../../protocols/kits.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import { defaultNetwork } from '#engine/network/settings.ts';
+import type { FaceCluster, Face, ShownRank, FaceServer } from '#kit/face/face.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { isFrozen } from './freeze.ts';
 import { termOf } from './leader.ts';
 import { rolesOf, votersOf } from './voters.ts';

@@ -1,13 +1,13 @@
 /** Says how a proposed value ended: chosen, lost to which value and why, or waiting and for what. */
-import { chosenValues } from '../../engine/cluster/world/credits.ts';
-import type { ChosenWorld, UserRequest, World } from '../../engine/cluster/world/world.ts';
-import { connected } from '../../engine/network/topology.ts';
-import { phrase, say, type Statement } from '../../kit/face/claim.ts';
-import { inRank, type Face } from '../../kit/face/face.ts';
-import { haveStatus, shortList } from '../../kit/face/phrases.ts';
-import { compareRanks } from '../../kit/votes/rank.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import type { ChosenWorld, UserRequest, World } from '#engine/cluster/world/world.ts';
+import { connected } from '#engine/network/topology.ts';
+import { phrase, say, type Statement } from '#kit/face/claim.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
+import { haveStatus, shortList } from '#kit/face/phrases.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { attemptsIn } from './attempts.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';

@@ -1,10 +1,10 @@
-import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
-import { joined, phrase, say, type Claim, type Statement } from '../../kit/face/claim.ts';
-import type { Face } from '../../kit/face/face.ts';
-import { haveStatus, leads, sharesText, shortList, wantedValue } from '../../kit/face/phrases.ts';
-import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import { capital } from '../../util/format.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { joined, phrase, say, type Claim, type Statement } from '#kit/face/claim.ts';
+import type { Face } from '#kit/face/face.ts';
+import { haveStatus, leads, sharesText, shortList, wantedValue } from '#kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { carrierOf } from './entries.ts';
@@ -28,7 +28,7 @@ import {
   slotWord,
   withoutSameStart,
 } from './words.ts';
-import { waitsForDisk } from '../../engine/cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 
 export interface HeadlineText {
   /** The highlighted opening, which states what is decided: `Red is chosen.` */

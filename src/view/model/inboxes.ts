@@ -1,7 +1,7 @@
 /** What waits at each node while the run is played by hand. */
-import { decoded, placeOf } from '../../engine/cluster/hand/waiting.ts';
-import type { PacketWorld, World } from '../../engine/cluster/world/world.ts';
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { decoded, placeOf } from '#engine/cluster/hand/waiting.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { messageText, type MessageWords } from './step-text.ts';
 
 export interface WaitingMessage {

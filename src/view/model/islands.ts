@@ -1,10 +1,10 @@
-import type { World } from '../../engine/cluster/world/world.ts';
-import { cutLinks, healedLinks, type Groups } from '../../engine/network/topology.ts';
-import { phrase, say, type Statement } from '../../kit/face/claim.ts';
-import type { Face, IslandStatus } from '../../kit/face/face.ts';
-import { nodeList } from '../../kit/face/listing.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { hasUnknownDisk } from '../../kit/votes/log-votes.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { cutLinks, healedLinks, type Groups } from '#engine/network/topology.ts';
+import { phrase, say, type Statement } from '#kit/face/claim.ts';
+import type { Face, IslandStatus } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { hasUnknownDisk } from '#kit/votes/log-votes.ts';
 import { clusterOf, faceIn, reachableVoters } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { leaderOf, successorOf } from './leader.ts';

@@ -1,8 +1,8 @@
-import { leaderOf } from '../../engine/cluster/world/leader.ts';
-import type { Term, World } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { compareRanks } from '../../kit/votes/rank.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
+import { leaderOf } from '#engine/cluster/world/leader.ts';
+import type { Term, World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
 
 export { leaderOf };
 

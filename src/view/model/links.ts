@@ -1,13 +1,13 @@
-import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
-import type { PacketWorld, World } from '../../engine/cluster/world/world.ts';
-import type { FaultSettings } from '../../engine/network/faults/fault.ts';
-import { drawLatency } from '../../engine/network/faults/latency.ts';
-import { linkFaults } from '../../engine/network/faults/registry.ts';
-import { regionDelay } from '../../engine/network/regions.ts';
-import { everyFault, type NetworkSettings } from '../../engine/network/settings.ts';
-import { connected, directionKey, type Direction } from '../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
-import { latencyText } from '../../util/format.ts';
+import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import type { FaultSettings } from '#engine/network/faults/fault.ts';
+import { drawLatency } from '#engine/network/faults/latency.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { regionDelay } from '#engine/network/regions.ts';
+import { everyFault, type NetworkSettings } from '#engine/network/settings.ts';
+import { connected, directionKey, type Direction } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
 
 /** The two ends of a link within one island, lower number first. At most one is a client. */
 export type LinkPair = readonly [NodeId, NodeId];

@@ -1,4 +1,4 @@
-import { capital } from '../../util/format.ts';
+import { capital } from '#util/format.ts';
 
 /** Virtual time (µs) to the millisecond: `12.402 s`, `3 min 5.120 s`. */
 export function preciseTime(us: number): string {

@@ -1,15 +1,15 @@
 /** The fate of the user's values and writes. */
-import type { RunHeader } from '../../engine/cluster/run.ts';
-import { chosenValues } from '../../engine/cluster/world/credits.ts';
-import { concerns } from '../../engine/cluster/world/user-request.ts';
-import type { UserRequest } from '../../engine/cluster/world/world-types.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import { say, type Statement } from '../../kit/face/claim.ts';
-import { shortList } from '../../kit/face/phrases.ts';
-import { nameOf } from '../../kit/protocol.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
-import { describeOperation, type Operation } from '../../service/operation.ts';
-import { capital } from '../../util/format.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import { concerns } from '#engine/cluster/world/user-request.ts';
+import type { UserRequest } from '#engine/cluster/world/world-types.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { say, type Statement } from '#kit/face/claim.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { describeOperation, type Operation } from '#service/operation.ts';
+import { capital } from '#util/format.ts';
 import { faceIn } from './cluster.ts';
 import { proposalEnding, VALUE_MAX, type Ending } from './endings.ts';
 import { abridged, isPlainWord, slotWord } from './words.ts';

@@ -1,8 +1,8 @@
-import type { World } from '../../engine/cluster/world/world.ts';
-import { isIsolated, roundTripsOf, type Region } from '../../engine/network/regions.ts';
-import { connected } from '../../engine/network/topology.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { latencyText } from '../../util/format.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { isIsolated, roundTripsOf, type Region } from '#engine/network/regions.ts';
+import { connected } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
 
 export interface RegionStatus {
   readonly name: string;

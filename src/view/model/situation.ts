@@ -1,12 +1,12 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
-import type { World } from '../../engine/cluster/world/world.ts';
-import { connected, directionOf } from '../../engine/network/topology.ts';
-import { joined, phrase, say, type Statement } from '../../kit/face/claim.ts';
-import type { Face, IslandStatus } from '../../kit/face/face.ts';
-import { nodeList } from '../../kit/face/listing.ts';
-import { haveStatus, leads, numberText, shortList } from '../../kit/face/phrases.ts';
-import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
-import { capital } from '../../util/format.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { connected, directionOf } from '#engine/network/topology.ts';
+import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
+import type { Face, IslandStatus } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { haveStatus, leads, numberText, shortList } from '#kit/face/phrases.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { briefDecision, type HeadlineText } from './headline.ts';

@@ -1,7 +1,7 @@
-import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
-import type { ReplyTally } from '../../kit/face/face.ts';
-import type { NodeId, SlotView } from '../../kit/protocol.ts';
-import { protocolNamed } from '../../protocols/kits.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import type { ReplyTally } from '#kit/face/face.ts';
+import type { NodeId, SlotView } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { knownTo } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 

@@ -1,8 +1,8 @@
-import type { WindowArgument } from '../../contract/contract.ts';
-import { stepForPacket } from '../../engine/cluster/hand/world-view.ts';
-import type { World } from '../../engine/cluster/world/world.ts';
-import { isClient } from '../../kit/protocol.ts';
-import type { TraceStep } from '../../kit/trace.ts';
+import type { WindowArgument } from '#contract/contract.ts';
+import { stepForPacket } from '#engine/cluster/hand/world-view.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { isClient } from '#kit/protocol.ts';
+import type { TraceStep } from '#kit/trace.ts';
 
 /** Returns the step of a trace that does what a command does; `null` if a trace cannot say it. */
 export function stepForCommand(world: World, command: WindowArgument<'session:command'>): TraceStep | null {

@@ -1,11 +1,11 @@
 /** Finds the steps of a run that show something new, and says what their nodes did. */
-import { plainSentence, type LogRow } from '../../contract/log.ts';
-import { isEffect, isNews } from '../../engine/cluster/events/news.ts';
-import type { Face } from '../../kit/face/face.ts';
-import { nodeList } from '../../kit/face/listing.ts';
-import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
-import { Reader } from '../../util/codec.ts';
-import { oneLine } from '../../util/one-line.ts';
+import { plainSentence, type LogRow } from '#contract/log.ts';
+import { isEffect, isNews } from '#engine/cluster/events/news.ts';
+import type { Face } from '#kit/face/face.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { Reader } from '#util/codec.ts';
+import { oneLine } from '#util/one-line.ts';
 
 /** A step's own event, followed by its effects. */
 export type StepRows = readonly [LogRow, ...LogRow[]];

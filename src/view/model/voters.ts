@@ -1,7 +1,7 @@
-import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../kit/protocol.ts';
-import { quorumsIn, type QuorumSystem } from '../../kit/votes/quorum.ts';
-import { faceOf } from '../../protocols/kits.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { quorumsIn, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { membershipOf } from './members.ts';
 
 export function rolesOf(world: World, node: NodeId): readonly string[] {

@@ -1,9 +1,9 @@
-import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
-import { rankPhrase, slotWord as wordOf, type Face, type ShownRank } from '../../kit/face/face.ts';
-import type { AnyProtocol } from '../../kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import { capital } from '../../util/format.ts';
-import { graphemesOf, shortened } from '../../util/graphemes.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { rankPhrase, slotWord as wordOf, type Face, type ShownRank } from '#kit/face/face.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import { graphemesOf, shortened } from '#util/graphemes.ts';
 
 export { rankPhrase, shortened };
 

@@ -1,8 +1,8 @@
 /** The line under an island, and the change of members that its numbers refer to. */
-import type { World } from '../../engine/cluster/world/world.ts';
-import type { IslandStatus } from '../../kit/face/face.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
-import { capital } from '../../util/format.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { IslandStatus } from '#kit/face/face.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
 import { islandStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';

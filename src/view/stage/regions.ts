@@ -1,8 +1,8 @@
 /** Regions on the stage: a tinted band under each region's nodes on an island, and its label. Lengths are in px. */
-import type { Groups } from '../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../kit/protocol.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { RegionStatus } from '../model/regions.ts';
-import { widthBound } from '../../picture/shapes.ts';
+import { widthBound } from '#picture/shapes.ts';
 import { isWithin, overlaps, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';
 import { discRect, plateRect, reachOf } from './layout/plate.ts';

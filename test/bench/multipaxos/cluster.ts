@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { workerData } from 'node:worker_threads';
-import { readEvents, type LogMark } from '../../../src/engine/cluster/events/event-log.ts';
-import { createHeader, type RunHeader } from '../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { Disk, type DiskData, type DiskSave } from '../../../src/engine/cluster/disk/disk.ts';
-import { LevelStorage } from '../../../src/host/storage/level.ts';
-import { serveNode, type NodeStorage, type Storages } from '../../../src/host/thread/node-server.ts';
-import { ThreadCluster } from '../../../src/host/thread/thread-cluster.ts';
-import { completeNetwork } from '../../../src/engine/network/settings.ts';
-import { CLIENT_FIRST, isClient, type AnyProtocol, type Json } from '../../../src/kit/protocol.ts';
-import { protocolOf } from '../../../src/protocols/kits.ts';
+import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
+import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { Disk, type DiskData, type DiskSave } from '#engine/cluster/disk/disk.ts';
+import { LevelStorage } from '#host/storage/level.ts';
+import { serveNode, type NodeStorage, type Storages } from '#host/thread/node-server.ts';
+import { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { CLIENT_FIRST, isClient, type AnyProtocol, type Json } from '#kit/protocol.ts';
+import { protocolOf } from '#protocols/kits.ts';
 
 export interface BenchWorkload {
   readonly protocol: 'multipaxos' | 'raft';

@@ -1,8 +1,8 @@
-import type { ExploreRequest } from '../../../src/explore/job.ts';
-import { explorable } from '../../../src/protocols/proofs.ts';
-import { exploreJob } from '../../../src/explore/search/explore-job.ts';
-import { mutants } from '../../../src/protocols/kits.ts';
-import type { Mutant } from '../../../src/kit/mutants/mutant.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { explorable } from '#protocols/proofs.ts';
+import { exploreJob } from '#explore/search/explore-job.ts';
+import { mutants } from '#protocols/kits.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 import { hunt, HUNTS } from '../../support/mutant-hunt.ts';
 import { median } from '../row.ts';
 

@@ -1,4 +1,4 @@
-import { mutants, protocols } from '../../../src/protocols/kits.ts';
+import { mutants, protocols } from '#protocols/kits.ts';
 import { table } from '../../manual/table.ts';
 import { HUNTS } from '../../support/mutant-hunt.ts';
 import { median } from '../row.ts';

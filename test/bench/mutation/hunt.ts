@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
-import { fuzzable } from '../../../src/protocols/proofs.ts';
+import { fuzzable } from '#protocols/proofs.ts';
 
 export const protocols = process.env.SYNOD_PROTOCOLS?.split(',') ?? fuzzable;
 

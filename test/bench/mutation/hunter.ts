@@ -1,7 +1,7 @@
 /** Fuzzes until a check fails or the processor time is used up, and prints the outcome as JSON. */
-import { executing } from '../../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../../src/simulator/replay.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { finish } from '#simulator/replay.ts';
 
 const { protocol, plan, budget } = JSON.parse(process.argv[2]);
 const begun = process.cpuUsage();

@@ -1,7 +1,7 @@
 /** Predicts a case on virtual time, from a scenario that a user could write. */
-import { ComparedCluster } from '../../../src/experiments/compare/run/cluster.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
 import { median } from '../row.ts';
 import { endsWithLeader, hasRegions, type Case, type Step, type System } from './cases.ts';
 

@@ -4,10 +4,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, cpus, release } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { assignToRegions, regionPresets } from '../../../src/engine/network/region-presets.ts';
-import { CLIENT_FIRST } from '../../../src/kit/protocol.ts';
-import { nodesOf } from '../../../src/scenario/schema.ts';
-import { Refusal } from '../../../src/util/refusal.ts';
+import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { nodesOf } from '#scenario/schema.ts';
+import { Refusal } from '#util/refusal.ts';
 import { endsWithLeader, hasRegions, TITLES, variesWidely, type Case, type System } from './cases.ts';
 
 const ZOOKEEPER_JAR = '/usr/share/java/zookeeper.jar';

@@ -1,8 +1,8 @@
 /** Writes the product's table of measured cases, and from it the manual's. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { profileOf } from '../../../src/check/reality/profile.ts';
-import type { MeasuredCase } from '../../../src/check/reality/table.ts';
-import { systemNamed } from '../../../src/protocols/systems.ts';
+import { profileOf } from '#check/reality/profile.ts';
+import type { MeasuredCase } from '#check/reality/table.ts';
+import { systemNamed } from '#protocols/systems.ts';
 import { median } from '../row.ts';
 import { cases, SYSTEMS, TITLES, type System } from './cases.ts';
 import { withTable, type Measurements, type Predictions } from './page.ts';

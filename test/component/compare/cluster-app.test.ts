@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { createClusterApp } from '../../../renderer/compare/cluster-app.ts';
+import { createClusterApp } from '#renderer/compare/cluster-app.ts';
 import { InlineBridge } from '../harness.ts';
 import { clear, scene, settled } from '../mounting.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { useComparison } from '../../../renderer/compare/store.ts';
+import { useComparison } from '#renderer/compare/store.ts';
 import { clear, scene, settled } from '../mounting.ts';
 
 afterEach(clear);

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { columns, type ComparisonStatus } from '../../../src/contract/index.ts';
-import { readEvents } from '../../../src/engine/cluster/events/packed-events.ts';
-import { createWorld, applyEvent, applyView, type World } from '../../../src/engine/cluster/world/world.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { absentVoters, leaderIn } from '../../../renderer/compare/pane-header.ts';
-import { tableCell } from '../../../renderer/compare/table.ts';
-import { latestVotes } from '../../../renderer/compare/latest-votes.ts';
-import { firstViolationIn, latestFaultText, headline, canDecideAt } from '../../../renderer/compare/headline.ts';
+import { columns, type ComparisonStatus } from '#contract/index.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import { createWorld, applyEvent, applyView, type World } from '#engine/cluster/world/world.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { absentVoters, leaderIn } from '#renderer/compare/pane-header.ts';
+import { tableCell } from '#renderer/compare/table.ts';
+import { latestVotes } from '#renderer/compare/latest-votes.ts';
+import { firstViolationIn, latestFaultText, headline, canDecideAt } from '#renderer/compare/headline.ts';
 import {
   spanStartFor,
   liveSpanStart,
   leaderTimelineOf,
   SPAN_US,
   ticksFrom,
-} from '../../../renderer/compare/leader-timeline.ts';
+} from '#renderer/compare/leader-timeline.ts';
 
 function worldOf(
   protocol: string,

@@ -1,20 +1,20 @@
 /** Moments at which the headline, *Why?*, the story and the rows could contradict each other. */
 import { expect, it } from 'vitest';
-import { decisionEntries } from '../../../renderer/panels/story/decisions.ts';
-import { withoutVerdicts } from '../../../renderer/panels/story/entries.ts';
-import { Story } from '../../../renderer/panels/story/story.ts';
-import { logRow } from '../../../src/contract/log.ts';
-import { readEvents } from '../../../src/engine/cluster/events/event-log.ts';
-import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world.ts';
-import { FIRST_LOG_MARK } from '../../../src/explore/search/replay-path.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
-import { situationOf } from '../../../src/view/model/situation.ts';
-import { whyChosen } from '../../../src/view/model/why/choice.ts';
-import { whyStuck } from '../../../src/view/model/why/stuck.ts';
-import { drawHeading } from '../../../src/view/stage/rows/draw-cell.ts';
-import { drawRows } from '../../../src/view/stage/rows/draw-rows.ts';
-import { rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { decisionEntries } from '#renderer/panels/story/decisions.ts';
+import { withoutVerdicts } from '#renderer/panels/story/entries.ts';
+import { Story } from '#renderer/panels/story/story.ts';
+import { logRow } from '#contract/log.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import { situationOf } from '#view/model/situation.ts';
+import { whyChosen } from '#view/model/why/choice.ts';
+import { whyStuck } from '#view/model/why/stuck.ts';
+import { drawHeading } from '#view/stage/rows/draw-cell.ts';
+import { drawRows } from '#view/stage/rows/draw-rows.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import ExplainTip from '../../../renderer/components/ExplainTip.vue';
-import RankTag from '../../../renderer/components/RankTag.vue';
-import { clusterOf } from '../../../src/view/model/cluster.ts';
-import { faceOf } from '../../../src/protocols/kits.ts';
-import type { Proposing } from '../../../src/protocols/paxos-family/view.ts';
+import ExplainTip from '#renderer/components/ExplainTip.vue';
+import RankTag from '#renderer/components/RankTag.vue';
+import { clusterOf } from '#view/model/cluster.ts';
+import { faceOf } from '#protocols/kits.ts';
+import type { Proposing } from '#protocols/paxos-family/view.ts';
 import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from '../mounting.ts';
 
 const face = faceOf({ name: 'paxos' });

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
-import { activeFaults, freezeOf, isFrozen } from '../../../src/view/model/freeze.ts';
+import { cardOf } from '#view/stage/nodes/cards.ts';
+import { activeFaults, freezeOf, isFrozen } from '#view/model/freeze.ts';
 import { clear, play, scene, settled, type TestScene } from '../mounting.ts';
 
 afterEach(clear);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { completeNetwork } from '../../../src/engine/network/settings.ts';
-import { directionKey, isolate, unpartitioned } from '../../../src/engine/network/topology.ts';
-import type { NodeId, NodeView } from '../../../src/kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { clusterOf } from '../../../src/view/model/cluster.ts';
-import { countTexts, dropText, islandStatus, islandText } from '../../../src/view/model/islands.ts';
-import type { PaxosReplica, PaxosSlot } from '../../../src/protocols/paxos-family/view.ts';
-import type { RaftReplica, RaftSlot } from '../../../src/protocols/raft/machine/view.ts';
-import { neighbour } from '../../../renderer/stage/layout/neighbour.ts';
+import { createWorld, type World } from '#engine/cluster/world/world.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { directionKey, isolate, unpartitioned } from '#engine/network/topology.ts';
+import type { NodeId, NodeView } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { clusterOf } from '#view/model/cluster.ts';
+import { countTexts, dropText, islandStatus, islandText } from '#view/model/islands.ts';
+import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';
+import type { RaftReplica, RaftSlot } from '#protocols/raft/machine/view.ts';
+import { neighbour } from '#renderer/stage/layout/neighbour.ts';
 
 function worldOf(nodes: number, config: unknown = {}, down: readonly NodeId[] = [], protocol = 'paxos'): World {
   const world = createWorld(createHeader(protocolNamed(protocol), { nodes, seed: 1, config }));

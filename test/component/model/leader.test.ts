@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { createWorld, type Term, type World } from '../../../src/engine/cluster/world/world.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { leadingOf } from '../../../src/view/model/leader.ts';
-import { serverRows } from '../../../src/view/model/server-rows.ts';
-import { tablesOf } from '../../../renderer/panels/database/tables.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { createWorld, type Term, type World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { leadingOf } from '#view/model/leader.ts';
+import { serverRows } from '#view/model/server-rows.ts';
+import { tablesOf } from '#renderer/panels/database/tables.ts';
 
 const term = (node: NodeId, round: number, until: number | null = null): Term => ({
   node,

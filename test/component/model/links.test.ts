@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { directionState, directionTexts, isDown, settingsOf } from '../../../src/view/model/links.ts';
-import { linkAt } from '../../../renderer/stage/gestures/link-at.ts';
-import { Announcer } from '../../../renderer/stage/announcements.ts';
+import { directionState, directionTexts, isDown, settingsOf } from '#view/model/links.ts';
+import { linkAt } from '#renderer/stage/gestures/link-at.ts';
+import { Announcer } from '#renderer/stage/announcements.ts';
 import { clear, scene, settled } from '../mounting.ts';
 
 afterEach(clear);

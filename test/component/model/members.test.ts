@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { RunEvent, EventBody } from '../../../src/engine/cluster/events/events.ts';
-import { isMember } from '../../../src/engine/cluster/members/membership.ts';
-import { applyEvent, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
-import { membershipOf } from '../../../src/view/model/members.ts';
-import { islandStatus } from '../../../src/view/model/islands.ts';
-import { tablesOf } from '../../../renderer/panels/database/tables.ts';
-import { votersOf } from '../../../src/view/model/voters.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { addText, removeText } from '../../../src/view/model/member-texts.ts';
-import { nextServerNumber } from '../../../src/view/model/members.ts';
+import type { RunEvent, EventBody } from '#engine/cluster/events/events.ts';
+import { isMember } from '#engine/cluster/members/membership.ts';
+import { applyEvent, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { cardOf } from '#view/stage/nodes/cards.ts';
+import { membershipOf } from '#view/model/members.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { tablesOf } from '#renderer/panels/database/tables.ts';
+import { votersOf } from '#view/model/voters.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { addText, removeText } from '#view/model/member-texts.ts';
+import { nextServerNumber } from '#view/model/members.ts';
 
 const founders = [1, 2, 3];
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { noteReached } from '../../../src/view/model/notes.ts';
+import { noteReached } from '#view/model/notes.ts';
 
 const first = { at: 10, seq: 0, text: 'first' };
 const last = { at: 20, seq: 0, text: 'last' };

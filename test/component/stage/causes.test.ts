@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { RecentLoss } from '../../../renderer/run/feed.ts';
-import { placeLossLabels } from '../../../renderer/stage/packets/loss-labels.ts';
-import { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import type { Rect } from '../../../src/view/stage/layout/geometry.ts';
-import { BreakPainter } from '../../../renderer/stage/paint/paint-breaks.ts';
+import type { RecentLoss } from '#renderer/run/feed.ts';
+import { placeLossLabels } from '#renderer/stage/packets/loss-labels.ts';
+import { Lanes } from '#view/stage/layout/flight.ts';
+import type { Rect } from '#view/stage/layout/geometry.ts';
+import { BreakPainter } from '#renderer/stage/paint/paint-breaks.ts';
 
 const room = { left: 0, top: 0, right: 800, bottom: 600 };
 const at = { x: 400, y: 300 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Groups } from '../../../src/engine/network/topology.ts';
+import type { Groups } from '#engine/network/topology.ts';
 import {
   fitsBin,
   heldNodes,
@@ -10,7 +10,7 @@ import {
   release,
   type Drag,
   type DropTarget,
-} from '../../../renderer/stage/gestures/drag.ts';
+} from '#renderer/stage/gestures/drag.ts';
 
 const whole: Groups = [[1, 2, 3, 4, 5]];
 const parted: Groups = [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { isolate, type Groups } from '../../../src/engine/network/topology.ts';
-import { CLIENT_FIRST } from '../../../src/kit/protocol.ts';
-import { isWithin, overlaps, rectAround, type Point } from '../../../src/view/stage/layout/geometry.ts';
-import { layOut, layoutMemoryOf, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import { offerRect } from '../../../src/view/stage/layout/offer.ts';
-import { discRect } from '../../../src/view/stage/layout/plate.ts';
-import { HEAL_SIZE } from '../../../src/view/stage/layout/water.ts';
+import { isolate, type Groups } from '#engine/network/topology.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { isWithin, overlaps, rectAround, type Point } from '#view/stage/layout/geometry.ts';
+import { layOut, layoutMemoryOf, type StageLayout } from '#view/stage/layout/layout.ts';
+import { offerRect } from '#view/stage/layout/offer.ts';
+import { discRect } from '#view/stage/layout/plate.ts';
+import { HEAL_SIZE } from '#view/stage/layout/water.ts';
 import { sample } from '../../support/breadth.ts';
 
 const SIZES = [

@@ -1,7 +1,7 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { ageOf, brokeAt, Lanes, lossAge } from '../../../src/view/stage/layout/flight.ts';
-import type { RecentLoss } from '../../../renderer/run/feed.ts';
+import { ageOf, brokeAt, Lanes, lossAge } from '#view/stage/layout/flight.ts';
+import type { RecentLoss } from '#renderer/run/feed.ts';
 
 describe('a lost packet', () => {
   const place = { goneAt: 0, gone: 0, held: false };

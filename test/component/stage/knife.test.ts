@@ -1,7 +1,7 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { crossings, directionsCut, extend, STROKE_MAX } from '../../../renderer/stage/gestures/knife.ts';
-import type { Point } from '../../../src/view/stage/layout/geometry.ts';
+import { crossings, directionsCut, extend, STROKE_MAX } from '#renderer/stage/gestures/knife.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
 
 const places = { x: [0, 100, 300, 300, 100], y: [0, 100, 100, 300, 300] };
 const whole = [[1, 2, 3, 4]];

@@ -1,13 +1,13 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { isolate, normalise, unpartitioned, type Groups } from '../../../src/engine/network/topology.ts';
-import { CLIENT_FIRST, isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { boundingBox, overlaps, rectAround, type Rect } from '../../../src/view/stage/layout/geometry.ts';
-import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import { layOutAroundCards } from '../../../renderer/stage/layout/make-room.ts';
-import { discRect, plateRect, reachOf } from '../../../src/view/stage/layout/plate.ts';
-import { contains, DIRECTIONS, outline } from '../../../src/view/stage/layout/shore.ts';
-import { HEAL_SIZE } from '../../../src/view/stage/layout/water.ts';
+import { isolate, normalise, unpartitioned, type Groups } from '#engine/network/topology.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
+import { boundingBox, overlaps, rectAround, type Rect } from '#view/stage/layout/geometry.ts';
+import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '#view/stage/layout/layout.ts';
+import { layOutAroundCards } from '#renderer/stage/layout/make-room.ts';
+import { discRect, plateRect, reachOf } from '#view/stage/layout/plate.ts';
+import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
+import { HEAL_SIZE } from '#view/stage/layout/water.ts';
 import { breadth } from '../../support/breadth.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);

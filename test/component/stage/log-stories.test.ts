@@ -1,9 +1,9 @@
-import { useByHand } from '../../../renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand.ts';
 import { afterEach, expect, it } from 'vitest';
-import { countTexts, islandStatus } from '../../../src/view/model/islands.ts';
-import { slotInFocus, tallyAt } from '../../../src/view/model/slots.ts';
-import DecisionsPanel from '../../../renderer/panels/side/DecisionsPanel.vue';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
+import { countTexts, islandStatus } from '#view/model/islands.ts';
+import { slotInFocus, tallyAt } from '#view/model/slots.ts';
+import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import { cardOf } from '#view/stage/nodes/cards.ts';
 import { clear, play, settled, show, type TestScene } from '../mounting.ts';
 import { opened, fullHeadline } from '../headline.ts';
 

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { changeText } from '../../../src/view/stage/captions.ts';
-import { looks } from '../../../src/view/stage/layout/look.ts';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
-import { figureOf } from '../../../src/view/stage/nodes/figure.ts';
-import { fittedValue, widthOf } from '../../../src/view/stage/nodes/fit-text.ts';
-import { rolesLine } from '../../../src/view/stage/nodes/roles.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { changeText } from '#view/stage/captions.ts';
+import { looks } from '#view/stage/layout/look.ts';
+import { cardOf } from '#view/stage/nodes/cards.ts';
+import { figureOf } from '#view/stage/nodes/figure.ts';
+import { fittedValue, widthOf } from '#view/stage/nodes/fit-text.ts';
+import { rolesLine } from '#view/stage/nodes/roles.ts';
 import { one, play, scene, type TestScene } from '../mounting.ts';
 import { clearStage, node, stage, stubStageLayout } from './stage-scene.ts';
 

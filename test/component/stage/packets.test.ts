@@ -1,10 +1,10 @@
 /** Packets that the compositor animates match the clock, and do not cover each other. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { Packets } from '../../../renderer/stage/packets/packets.ts';
-import { paletteOf } from '../../../src/view/stage/paint/palette.ts';
-import type { PacketWorld, World } from '../../../src/engine/cluster/world/world.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { Lanes } from '#view/stage/layout/flight.ts';
+import { Packets } from '#renderer/stage/packets/packets.ts';
+import { paletteOf } from '#view/stage/paint/palette.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const packet = {
   packet: 1,

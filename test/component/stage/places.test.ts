@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { useTimeline } from '../../../renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/timeline.ts';
 import { one, play, settled, advanceClock, type TestScene } from '../mounting.ts';
 import { clearStage, stubStageLayout, placeOf, pointer, stage } from './stage-scene.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { gossipIn } from '../../../src/kit/protocol.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { layOut } from '../../../src/view/stage/layout/layout.ts';
-import { HIGHEST_ACTOR, NodeMotion } from '../../../src/view/stage/layout/motion.ts';
-import { LinkPainter } from '../../../src/view/stage/paint/paint-links.ts';
-import { timerLeft } from '../../../renderer/stage/nodes/timer-ring.ts';
-import { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';
+import { gossipIn } from '#kit/protocol.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { Lanes } from '#view/stage/layout/flight.ts';
+import { layOut } from '#view/stage/layout/layout.ts';
+import { HIGHEST_ACTOR, NodeMotion } from '#view/stage/layout/motion.ts';
+import { LinkPainter } from '#view/stage/paint/paint-links.ts';
+import { timerLeft } from '#renderer/stage/nodes/timer-ring.ts';
+import { SvgContext } from '#view/stage/paint/svg-context.ts';
 import { traced } from '../../support/traced.ts';
 
 const SECOND = 1_000_000;

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../../renderer/actions/actions.ts';
-import { marksOf, quorumFacts, quorumsShown } from '../../../renderer/stage/islands/quorums.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { createWorld, type ChosenWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { directionKey } from '../../../src/engine/network/topology.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import { marksOf, quorumFacts, quorumsShown } from '#renderer/stage/islands/quorums.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { createWorld, type ChosenWorld, type World } from '#engine/cluster/world/world.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { one, settled } from '../mounting.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { isHollow } from '../../../src/picture/signs.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import StageLegend from '../../../renderer/stage/packets/StageLegend.vue';
+import { isHollow } from '#picture/signs.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import StageLegend from '#renderer/stage/packets/StageLegend.vue';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
 

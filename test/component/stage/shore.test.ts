@@ -1,18 +1,10 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { looks } from '../../../src/view/stage/layout/look.ts';
-import { discRect, plateRect } from '../../../src/view/stage/layout/plate.ts';
-import {
-  blend,
-  boxOf,
-  contains,
-  DIRECTIONS,
-  footOf,
-  outline,
-  shorePath,
-} from '../../../src/view/stage/layout/shore.ts';
-import { Shores, type ShownIsland } from '../../../renderer/stage/islands/shores.ts';
-import { advance, springAt } from '../../../src/view/stage/layout/spring.ts';
+import { looks } from '#view/stage/layout/look.ts';
+import { discRect, plateRect } from '#view/stage/layout/plate.ts';
+import { blend, boxOf, contains, DIRECTIONS, footOf, outline, shorePath } from '#view/stage/layout/shore.ts';
+import { Shores, type ShownIsland } from '#renderer/stage/islands/shores.ts';
+import { advance, springAt } from '#view/stage/layout/spring.ts';
 
 const coordinate = fc.double({ min: 0, max: 1000, noNaN: true });
 const residents = fc.array(

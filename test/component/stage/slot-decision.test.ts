@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { headlineOf } from '../../../src/view/model/headline.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { slotInFocus } from '../../../src/view/model/slots.ts';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import { cardOf } from '#view/stage/nodes/cards.ts';
 import { play, type TestScene } from '../mounting.ts';
 import { fullHeadline } from '../headline.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';

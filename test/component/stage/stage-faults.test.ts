@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../../renderer/actions/actions.ts';
-import { useStage } from '../../../renderer/stores/stage.ts';
-import { directionKey } from '../../../src/engine/network/topology.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import { useStage } from '#renderer/stores/stage.ts';
+import { directionKey } from '#engine/network/topology.ts';
 import { one, play, press, settled, advanceClock } from '../mounting.ts';
 import { clearStage, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../../renderer/actions/actions.ts';
-import { useMembers } from '../../../renderer/stores/members.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import { useMembers } from '#renderer/stores/members.ts';
 import { one, play, settled, type TestScene } from '../mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import StageView from '../../../renderer/stage/StageView.vue';
+import StageView from '#renderer/stage/StageView.vue';
 import { clear, one, scene, settled, show, type TestScene } from '../mounting.ts';
 
 const SIZE = { width: 1000, height: 620 };

@@ -1,12 +1,12 @@
 /** Paused and held packets are spread out so that each is readable and clickable near its true position. */
 import * as fc from '../../support/properties.ts';
 import { expect, it } from 'vitest';
-import { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import type { Rect } from '../../../src/view/stage/layout/geometry.ts';
-import { Packets } from '../../../renderer/stage/packets/packets.ts';
-import { paletteOf } from '../../../src/view/stage/paint/palette.ts';
-import { separatePackets, type StationaryPacket } from '../../../renderer/stage/packets/separate-packets.ts';
-import type { PacketWorld, World } from '../../../src/engine/cluster/world/world.ts';
+import { Lanes } from '#view/stage/layout/flight.ts';
+import type { Rect } from '#view/stage/layout/geometry.ts';
+import { Packets } from '#renderer/stage/packets/packets.ts';
+import { paletteOf } from '#view/stage/paint/palette.ts';
+import { separatePackets, type StationaryPacket } from '#renderer/stage/packets/separate-packets.ts';
+import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
 
 const RADIUS = 9.5;
 const REACH = 36;

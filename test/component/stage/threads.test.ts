@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paintThreads } from '../../../src/view/stage/paint/paint-threads.ts';
+import { paintThreads } from '#view/stage/paint/paint-threads.ts';
 
 const RADIUS = 46;
 const ring = [0, 1, 2, 3, 4].map(

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { defineComponent } from 'vue';
-import { useCards } from '../../../renderer/stage/nodes/use-cards.ts';
+import { useCards } from '#renderer/stage/nodes/use-cards.ts';
 import { clear, play, scene, show, flushThrottled } from '../mounting.ts';
 
 const NOBODY = new Map<number, string>();

@@ -1,4 +1,4 @@
-import { createRandom, mix, nextFloat } from '../../../src/util/random.ts';
+import { createRandom, mix, nextFloat } from '#util/random.ts';
 
 export interface WeightedChoice {
   readonly name: string;

@@ -4,8 +4,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Action } from '../../../renderer/actions/actions.ts';
-import type { MenuAction } from '../../../src/contract/contract.ts';
+import type { Action } from '#renderer/actions/actions.ts';
+import type { MenuAction } from '#contract/contract.ts';
 
 export type ListedAction = Pick<Action, 'id' | 'meaning' | 'chords' | 'perNode'>;
 

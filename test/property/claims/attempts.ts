@@ -1,7 +1,7 @@
 /** Holds every heading and cell of an unfolded slot against the packets and disks, searched naively by ballot. */
-import { formatRank, compareRanks, sameRank } from '../../../src/kit/votes/rank.ts';
-import { textOf } from '../../../src/service/command.ts';
-import { attemptsIn } from '../../../src/view/model/attempts.ts';
+import { formatRank, compareRanks, sameRank } from '#kit/votes/rank.ts';
+import { textOf } from '#service/command.ts';
+import { attemptsIn } from '#view/model/attempts.ts';
 import type { AuditScene } from './scene.ts';
 
 const decoded = new WeakMap<object, object>();

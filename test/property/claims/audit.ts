@@ -1,7 +1,7 @@
-import { slotInFocus } from '../../../src/view/model/slots.ts';
-import { headlineOf } from '../../../src/view/model/headline.ts';
-import { islandStatus } from '../../../src/view/model/islands.ts';
-import { createRandom, nextInteger } from '../../../src/util/random.ts';
+import { slotInFocus } from '#view/model/slots.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { islandStatus } from '#view/model/islands.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
 import { checkAttempts } from './attempts.ts';
 import { checkLogs } from './logs.ts';
 import { checkNodes } from './nodes.ts';
@@ -11,9 +11,9 @@ import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
 import { checkComparePane, checkDatabasePanel, checkNodePanel } from './servers.ts';
 import { ServiceAudit } from './service.ts';
-import { Story } from '../../../renderer/panels/story/story.ts';
-import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
-import { HEADLINE_MAX, situationOf } from '../../../src/view/model/situation.ts';
+import { Story } from '#renderer/panels/story/story.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import { HEADLINE_MAX, situationOf } from '#view/model/situation.ts';
 import { checkEndings, checkStory } from './story.ts';
 import { checkSummary } from './summary.ts';
 import { checkTransaction } from './transactions.ts';
@@ -21,7 +21,7 @@ import { checkStatement } from './truth.ts';
 import { checkViolations } from './violations.ts';
 import { checkElections, checkLosses, checkWhy, checkWhyStuck } from './why.ts';
 import { checkPromises } from './elections.ts';
-import { regionStatuses } from '../../../src/view/model/regions.ts';
+import { regionStatuses } from '#view/model/regions.ts';
 
 export interface Audit {
   readonly checked: readonly string[];

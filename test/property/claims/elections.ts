@@ -1,8 +1,8 @@
-import type { ClaimFields } from '../../../src/kit/face/claim.ts';
-import type { Candidacy } from '../../../src/kit/face/election.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
-import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
+import type { ClaimFields } from '#kit/face/claim.ts';
+import type { Candidacy } from '#kit/face/election.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { cardOf } from '#view/stage/nodes/cards.ts';
 import type { AuditScene } from './scene.ts';
 
 /** For each protocol and election stage, the message types of the request and of the reply that grants it. */

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual as equal } from 'node:util';
-import type { ClaimFields } from '../../../src/kit/face/claim.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { ClaimFields } from '#kit/face/claim.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { holdersIn, isMembershipChange, nodesOf, type DiskHolder } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 

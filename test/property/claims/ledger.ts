@@ -2,13 +2,13 @@
  * The naive reference for claims: lists of everything saved, sent and learned. It shares only record decoding and the
  * quorum definition with the product.
  */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import { readerOf } from '../../../src/engine/cluster/world/votes.ts';
-import { conditionsOf } from '../../../src/engine/network/faults/conditions.ts';
-import { isClient, type Json, type NodeId, type Saved } from '../../../src/kit/protocol.ts';
-import { isQuorum, type Phase } from '../../../src/kit/votes/quorum.ts';
-import { sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { readerOf } from '#engine/cluster/world/votes.ts';
+import { conditionsOf } from '#engine/network/faults/conditions.ts';
+import { isClient, type Json, type NodeId, type Saved } from '#kit/protocol.ts';
+import { isQuorum, type Phase } from '#kit/votes/quorum.ts';
+import { sameRank, type Rank } from '#kit/votes/rank.ts';
 
 export type EventOf<Type> = Extract<RunEvent, { type: Type }>;
 

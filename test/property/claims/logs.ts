@@ -1,8 +1,8 @@
-import { sameRank } from '../../../src/kit/votes/rank.ts';
-import { logExtent, serverRows, type ServerRow } from '../../../src/view/model/server-rows.ts';
-import { leaderOf } from '../../../src/view/model/leader.ts';
-import { marksOf, type LogCell } from '../../../src/view/stage/rows/logs.ts';
-import { rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import { logExtent, serverRows, type ServerRow } from '#view/model/server-rows.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { marksOf, type LogCell } from '#view/stage/rows/logs.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '../../support/breadth.ts';
 import { logCells } from '../../support/log-cells.ts';
 import { isSameVote, type LedgerVote } from './ledger.ts';

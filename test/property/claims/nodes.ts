@@ -1,6 +1,6 @@
 /** The words beside the nodes on the stage. */
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { cardsOf, type NodeCard } from '../../../src/view/stage/nodes/cards.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { cardsOf, type NodeCard } from '#view/stage/nodes/cards.ts';
 import type { EventOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 

@@ -1,10 +1,10 @@
-import { chosenStatement, conflictOf, isDecided, votersFor } from '../../../src/view/model/chosen.ts';
-import { chosenEntry } from '../../../src/view/model/entries.ts';
-import { serverRows } from '../../../src/view/model/server-rows.ts';
-import { readable } from '../../../src/view/model/words.ts';
-import { slotTipFactsOf } from '../../../renderer/panels/rows/slot-facts.ts';
-import { decisionStatement } from '../../../renderer/panels/story/decisions.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import { chosenStatement, conflictOf, isDecided, votersFor } from '#view/model/chosen.ts';
+import { chosenEntry } from '#view/model/entries.ts';
+import { serverRows } from '#view/model/server-rows.ts';
+import { readable } from '#view/model/words.ts';
+import { slotTipFactsOf } from '#renderer/panels/rows/slot-facts.ts';
+import { decisionStatement } from '#renderer/panels/story/decisions.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { isSameVote, nodesOf, type LedgerVote } from './ledger.ts';
 import { checkStatement } from './truth.ts';
 import type { AuditScene } from './scene.ts';

@@ -1,8 +1,8 @@
 /** Holds claims about the phases of a ballot against the packets, searched naively. */
-import { pillLabels } from '../../../renderer/stage/packets/packet-text.ts';
-import type { ClaimFields } from '../../../src/kit/face/claim.ts';
-import { compareRanks, sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
-import { textOf } from '../../../src/service/command.ts';
+import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
+import type { ClaimFields } from '#kit/face/claim.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { textOf } from '#service/command.ts';
 import type { AuditScene } from './scene.ts';
 
 const isAbout = (message, slot: number): boolean => (message.instance ?? message.slot ?? slot) === slot;

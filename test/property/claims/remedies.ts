@@ -1,6 +1,6 @@
 /** Checks that *Why?* offers remedies exactly when they are needed and would do, and that it leaves out no follower. */
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import type { Explanation, Remedy } from '../../../src/view/model/why/reason.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Explanation, Remedy } from '#view/model/why/reason.ts';
 import { configurationsOf, quorumTests } from './islands.ts';
 import { nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';

@@ -1,13 +1,13 @@
-import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { mutantsOf, protocols } from '../../../src/protocols/kits.ts';
-import { library } from '../../../src/scenario/library.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { mutantsOf, protocols } from '#protocols/kits.ts';
+import { library } from '#scenario/library.ts';
 import { breadth } from '../../support/breadth.ts';
 import { libraryRun, runOf } from '../../support/scenarios.ts';
 import { transaction, TRANSACTIONS } from './transaction-runs.ts';
-import { createRandom } from '../../../src/util/random.ts';
+import { createRandom } from '#util/random.ts';
 import { drawGivenHeader } from '../../support/given.ts';
-import { givenProtocols } from '../../../src/engine/cluster/given.ts';
+import { givenProtocols } from '#engine/cluster/given.ts';
 import { drawSharedSyncs } from '../../support/shared-syncs.ts';
 
 export interface AuditedRun {

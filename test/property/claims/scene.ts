@@ -1,18 +1,18 @@
 /** Plays a run into both the product's view and the reference, and records whether each claim of the view is true. */
 import { isDeepStrictEqual } from 'node:util';
-import { readEvents } from '../../../src/engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import { applyEvent, applyView, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { logRow, type LogRow } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
-import { directionKey } from '../../../src/engine/network/topology.ts';
-import { Trace } from '../../../src/picture/diagram/trace.ts';
-import { Reader } from '../../../src/util/codec.ts';
-import type { Face } from '../../../src/kit/face/face.ts';
-import type { AnyProtocol, NodeId } from '../../../src/kit/protocol.ts';
-import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { logRow, type LogRow } from '#contract/log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { Reader } from '#util/codec.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { LOG_START } from '../../support/events.ts';
 import { Ledger, votesIn, type LedgerVote } from './ledger.ts';
 

@@ -2,12 +2,12 @@
  * An independent evaluator of lesson and challenge conditions. It shares no code with the product's parser or judge,
  * and throws on an unknown sentence.
  */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import { nameOf, type AnyProtocol } from '../../../src/kit/protocol.ts';
-import type { Rank } from '../../../src/kit/votes/rank.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { describeResult } from '../../../src/service/operation.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { describeResult } from '#service/operation.ts';
 import { promiseOn } from './elections.ts';
 import { holdersIn, isSameVote, Ledger, nodesOf, type EventOf } from './ledger.ts';
 

@@ -1,11 +1,11 @@
-import { latestVotes } from '../../../renderer/compare/latest-votes.ts';
-import { tablesOf } from '../../../renderer/panels/database/tables.ts';
-import { readCommand } from '../../../src/service/command-json.ts';
-import { applyOperation, createDatabase, readKey, type Database } from '../../../src/service/database/database.ts';
+import { latestVotes } from '#renderer/compare/latest-votes.ts';
+import { tablesOf } from '#renderer/panels/database/tables.ts';
+import { readCommand } from '#service/command-json.ts';
+import { applyOperation, createDatabase, readKey, type Database } from '#service/database/database.ts';
 import { isSameVote, nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { leadingRank } from './truth.ts';
-import { waitsForDisk } from '../../../src/engine/cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 
 const DISK_FIELDS: Record<string, string> = {
   term: 'term',

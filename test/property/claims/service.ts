@@ -1,8 +1,8 @@
-import { hasAbleIsland, headline, canDecideAt } from '../../../renderer/compare/headline.ts';
-import type { Service } from '../../../src/check/service/summary.ts';
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import { Measures } from '../../../src/experiments/compare/measures.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { hasAbleIsland, headline, canDecideAt } from '#renderer/compare/headline.ts';
+import type { Service } from '#check/service/summary.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { Measures } from '#experiments/compare/measures.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { configurationsOf } from './islands.ts';
 import { isMembershipChange, type DiskHolder } from './ledger.ts';
 import type { AuditScene } from './scene.ts';

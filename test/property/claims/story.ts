@@ -1,5 +1,5 @@
-import type { StoryEntry } from '../../../renderer/panels/story/entries.ts';
-import { ownValueOf } from '../../../src/view/model/own-value.ts';
+import type { StoryEntry } from '#renderer/panels/story/entries.ts';
+import { ownValueOf } from '#view/model/own-value.ts';
 import { holdersIn } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { checkStatement, chosenIn } from './truth.ts';

@@ -1,5 +1,5 @@
-import { RunReport } from '../../../src/cli/report.ts';
-import { summaryLines } from '../../../src/view/model/summary.ts';
+import { RunReport } from '#cli/report.ts';
+import { summaryLines } from '#view/model/summary.ts';
 import { LOG_START } from '../../support/events.ts';
 import { checkCredited } from './panels.ts';
 import { checkStatement } from './truth.ts';

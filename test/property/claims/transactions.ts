@@ -1,6 +1,6 @@
-import type { ClaimFields } from '../../../src/kit/face/claim.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import type { TwoPhaseTransaction } from '../../../src/protocols/twophase/machine.ts';
+import type { ClaimFields } from '#kit/face/claim.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { TwoPhaseTransaction } from '#protocols/twophase/machine.ts';
 import type { AuditScene } from './scene.ts';
 
 function onDisk({ cluster }: AuditScene, node: NodeId, slot: number): TwoPhaseTransaction | undefined {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual as equal } from 'node:util';
-import type { Claim, ClaimFields, ClaimType, Statement } from '../../../src/kit/face/claim.ts';
-import type { NodeId } from '../../../src/kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
+import type { Claim, ClaimFields, ClaimType, Statement } from '#kit/face/claim.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { isTrueIsland, quorumTests } from './islands.ts';
 import { holdersIn, nodesOf } from './ledger.ts';
 import { isInPhase, wasForced, wasProposed, werePrepared } from './phases.ts';

@@ -2,7 +2,7 @@
  * Verifies what violations say a server held, reported or learned. A violation event has only its text, so the text is
  * parsed.
  */
-import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { holdersIn, nodesOf, votesIn, type EventOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { reportsOf } from './truth.ts';

@@ -1,15 +1,15 @@
-import { whyChosen } from '../../../src/view/model/why/choice.ts';
-import { whyLost } from '../../../src/view/model/why/loss.ts';
-import type { Explanation } from '../../../src/view/model/why/reason.ts';
-import { isStuck, whyStuck } from '../../../src/view/model/why/stuck.ts';
-import { whyWaiting } from '../../../src/view/model/why/waiting.ts';
-import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { whyChosen } from '#view/model/why/choice.ts';
+import { whyLost } from '#view/model/why/loss.ts';
+import type { Explanation } from '#view/model/why/reason.ts';
+import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
+import { whyWaiting } from '#view/model/why/waiting.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { nodesOf } from './ledger.ts';
 import { checkFollowers, checkRemedies } from './remedies.ts';
 import type { AuditScene } from './scene.ts';
 import { checkStatement, chosenIn, leadingRank } from './truth.ts';
-import { campaignsOf } from '../../../src/view/model/why/campaigns.ts';
-import { whyElection } from '../../../src/view/model/why/election.ts';
+import { campaignsOf } from '#view/model/why/campaigns.ts';
+import { whyElection } from '#view/model/why/election.ts';
 
 function checkExplanation(scene: AuditScene, { summary, reasons }: Explanation): void {
   checkStatement(scene, 'why', summary);

@@ -1,9 +1,9 @@
 /** Plays a run, and holds the summary and its expectations against the references. */
 import { isDeepStrictEqual } from 'node:util';
-import { RunReport } from '../../../src/cli/report.ts';
-import { expectedOf } from '../../../src/scenario/expect.ts';
-import { readExpectation } from '../../../src/scenario/expectations.ts';
-import { createRandom } from '../../../src/util/random.ts';
+import { RunReport } from '#cli/report.ts';
+import { expectedOf } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { createRandom } from '#util/random.ts';
 import { breadth } from '../../support/breadth.ts';
 import { LOG_START } from '../../support/events.ts';
 import { isSameVote } from '../claims/ledger.ts';

@@ -3,10 +3,10 @@
  * which that sentence comes true. Sentences are about things that happened, or differ from one in a single word.
  */
 import { isDeepStrictEqual as equal } from 'node:util';
-import { isClient, nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import type { Rank } from '../../../src/kit/votes/rank.ts';
-import { checkNames } from '../../../src/protocols/proofs.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../../src/util/random.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { checkNames } from '#protocols/proofs.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { History, Moment } from './history.ts';
 
 /** Hits with the same `subject`, such as a node or a slot, count once. */

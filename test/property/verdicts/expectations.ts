@@ -1,6 +1,6 @@
 /** The reference for expectations: every condition with `never`, a bound on its count, and a window of time. */
-import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../../src/util/random.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { references, Wording, type Hit, type Question } from './conditions.ts';
 import type { History } from './history.ts';
 

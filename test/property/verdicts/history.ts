@@ -2,9 +2,9 @@
  * What happened in a run, as plain lists, read from its events and disks. It shares nothing with the conditions; the
  * ledger counts the votes.
  */
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import { isClient, type NodeId, type Saved } from '../../../src/kit/protocol.ts';
-import type { Rank } from '../../../src/kit/votes/rank.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { isClient, type NodeId, type Saved } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
 import type { EventOf } from '../claims/ledger.ts';
 import type { AuditScene } from '../claims/scene.ts';
 

@@ -1,11 +1,11 @@
 /** The runs on which verdicts are checked: fuzzed, broken, damaged, started from given states, and the library's. */
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import { givenProtocols } from '../../../src/engine/cluster/given.ts';
-import { clientsOf, type RunHeader } from '../../../src/engine/cluster/run.ts';
-import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { mutantsOf, protocolNamed, protocols } from '../../../src/protocols/kits.ts';
-import { library } from '../../../src/scenario/library.ts';
-import { createRandom, nextInteger, nextItem } from '../../../src/util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { givenProtocols } from '#engine/cluster/given.ts';
+import { clientsOf, type RunHeader } from '#engine/cluster/run.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
+import { library } from '#scenario/library.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth, LONG } from '../../support/breadth.ts';
 import { drawGivenHeader } from '../../support/given.ts';
 import { libraryRun } from '../../support/scenarios.ts';

@@ -1,8 +1,8 @@
 /** The reference for the terminal's summary: each field of its JSON, and each line of its text. */
-import { HistoryRecorder } from '../../../src/check/linearizability/history.ts';
-import type { RunReport } from '../../../src/cli/report.ts';
-import { isClient, nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import { disasterOf } from '../../../src/protocols/proofs.ts';
+import { HistoryRecorder } from '#check/linearizability/history.ts';
+import type { RunReport } from '#cli/report.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { disasterOf } from '#protocols/proofs.ts';
 import { isLinearizableByBruteForce } from '../../support/brute-force.ts';
 import { isSameVote, nodesOf } from '../claims/ledger.ts';
 import type { History } from './history.ts';

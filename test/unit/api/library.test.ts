@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory, runScenario, startCluster, SynodError, testProgram, type RunEvent } from '../../../src/index.ts';
-import { fileCommandSchema } from '../../../src/scenario/file-commands.ts';
+import { fileCommandSchema } from '#scenario/file-commands.ts';
 import { inProcess } from '../../released/in-process.ts';
 import { jsonLines } from '../../released/released.ts';
 

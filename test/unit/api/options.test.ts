@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { checkCommand } from '../../../src/cli/check/options.ts';
-import { flagOf } from '../../../src/cli/declare.ts';
-import { runCommand } from '../../../src/cli/run/options.ts';
-import { testCommand } from '../../../src/cli/test/options.ts';
+import { checkCommand } from '#cli/check/options.ts';
+import { flagOf } from '#cli/declare.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { testCommand } from '#cli/test/options.ts';
 import { checkHistory, runScenario, startCluster } from '../../../src/index.ts';
 import { inProcess } from '../../released/in-process.ts';
 import { ENGINE_6, ENGINE_7, jsonLines } from '../../released/released.ts';

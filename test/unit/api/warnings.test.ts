@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory, runScenario, startCluster } from '../../../src/index.ts';
-import { libraryText, storyNames } from '../../../src/scenario/library.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
+import { libraryText, storyNames } from '#scenario/library.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { inProcess } from '../../released/in-process.ts';
 import { jsonLines } from '../../released/released.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { benchesOf, withFigures } from '../../../build/bench-page.mjs';
+import { benchesOf, withFigures } from '#build/bench-page.mjs';
 
 const part = (name, text) => `<!-- measured: ${name} -->\n\n${text}\n\n<!-- end -->\n`;
 const page = `${part('run', 'old')}Prose.\n${part('search ^(speed|size)', 'old')}`;

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { Tally } from '../../../build/check/tally.mjs';
-import { helpText, readOptions } from '../../../build/options.mjs';
+import { Tally } from '#build/check/tally.mjs';
+import { helpText, readOptions } from '#build/options.mjs';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const read = (...args: string[]) => readOptions(args, folder);

@@ -3,8 +3,8 @@ import fs, { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { builderConfig } from '../../../build/electron-builder.mjs';
-import { distDir, root } from '../../../build/setup/paths.mjs';
+import { builderConfig } from '#build/electron-builder.mjs';
+import { distDir, root } from '#build/setup/paths.mjs';
 import { replace } from '../../support/windows.ts';
 
 const require = createRequire(import.meta.url);

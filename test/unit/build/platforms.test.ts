@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { QUICK_STAGES } from '../../../build/check/stages.mjs';
-import { programIn } from '../../../build/dist.mjs';
-import { builderConfig } from '../../../build/electron-builder.mjs';
-import { PACKAGES, reasonOf, tellPackages } from '../../../build/packages.mjs';
-import { nodeProblem, toleratedNode } from '../../../build/setup/node.mjs';
-import { rename } from '../../../build/setup/rename.mjs';
-import { forwardedSignals, npmCommand } from '../../../build/setup/run.mjs';
-import { electronArguments } from '../../../build/setup/electron.mjs';
-import { officialVersion } from '../../../build/setup/electron-official.mjs';
+import { QUICK_STAGES } from '#build/check/stages.mjs';
+import { programIn } from '#build/dist.mjs';
+import { builderConfig } from '#build/electron-builder.mjs';
+import { PACKAGES, reasonOf, tellPackages } from '#build/packages.mjs';
+import { nodeProblem, toleratedNode } from '#build/setup/node.mjs';
+import { rename } from '#build/setup/rename.mjs';
+import { forwardedSignals, npmCommand } from '#build/setup/run.mjs';
+import { electronArguments } from '#build/setup/electron.mjs';
+import { officialVersion } from '#build/setup/electron-official.mjs';
 import { LINUX, POSIX } from '../../support/system.ts';
 
 describe('the npm command', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { wordsOf } from '../../manual/pages.ts';
-import { UsageError } from '../../../src/cli/argument-values.ts';
-import { commands, helpText, readArguments } from '../../../src/cli/arguments.ts';
-import * as codes from '../../../src/launch/exit-codes.ts';
-import { logGroups } from '../../../src/contract/log.ts';
-import { commandNames } from '../../../src/launch/command-names.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { commands, helpText, readArguments } from '#cli/arguments.ts';
+import * as codes from '#launch/exit-codes.ts';
+import { logGroups } from '#contract/log.ts';
+import { commandNames } from '#launch/command-names.ts';
 
 const usual = {
   type: 'run',

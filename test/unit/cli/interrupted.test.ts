@@ -1,5 +1,5 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { interruptSignal } from '../../../src/cli/command.ts';
+import { interruptSignal } from '#cli/command.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const before = signals.map((name) => [name, process.listeners(name)] as const);

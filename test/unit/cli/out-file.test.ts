@@ -2,12 +2,12 @@ import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { printOrSave } from '../../../src/cli/files.ts';
-import { grade } from '../../../src/cli/grade/grade.ts';
-import { gradeCommand } from '../../../src/cli/grade/options.ts';
-import { libraryCommand } from '../../../src/cli/library/options.ts';
-import { runCommand } from '../../../src/cli/run/options.ts';
-import { run } from '../../../src/cli/run/run.ts';
+import { printOrSave } from '#cli/files.ts';
+import { grade } from '#cli/grade/grade.ts';
+import { gradeCommand } from '#cli/grade/options.ts';
+import { libraryCommand } from '#cli/library/options.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { run } from '#cli/run/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-out-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,8 +2,8 @@ import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readArguments } from '../../../src/cli/arguments.ts';
-import { guardOutputs } from '../../../src/cli/output-guard.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { guardOutputs } from '#cli/output-guard.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-guard-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readArguments } from '../../../src/cli/arguments.ts';
-import { extensionWarnings } from '../../../src/cli/output-names.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { extensionWarnings } from '#cli/output-names.ts';
 
 const read = (line: string) => readArguments(line.split(' '));
 

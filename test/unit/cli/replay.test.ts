@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { DigestWatch, FILE_MARK_EVENTS } from '../../../src/scenario/digest-watch.ts';
-import { driveInline, replayInline } from '../../../src/cli/inline.ts';
-import type { DriveListener } from '../../../src/cli/drive.ts';
-import { firstEvents, splitEvents } from '../../../src/engine/cluster/events/packed-events.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { DigestWatch, FILE_MARK_EVENTS } from '#scenario/digest-watch.ts';
+import { driveInline, replayInline } from '#cli/inline.ts';
+import type { DriveListener } from '#cli/drive.ts';
+import { firstEvents, splitEvents } from '#engine/cluster/events/packed-events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import { scriptedRunFile, shortRunFile } from '../../support/run-files.ts';
 
 const file = shortRunFile();

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { conclude } from '../../../src/cli/command.ts';
-import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '../../../src/launch/exit-codes.ts';
-import { driveInline } from '../../../src/cli/inline.ts';
-import { RunReport } from '../../../src/cli/report.ts';
-import { endingOf } from '../../../src/cli/run/play.ts';
-import { logGroups, type LogGroup } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { challenges } from '../../../src/protocols/challenges.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
+import { conclude } from '#cli/command.ts';
+import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { driveInline } from '#cli/inline.ts';
+import { RunReport } from '#cli/report.ts';
+import { endingOf } from '#cli/run/play.ts';
+import { logGroups, type LogGroup } from '#contract/log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { challenges } from '#protocols/challenges.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
 
 const scenario = `
 synod: 1

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ElectionJudge } from '../../../src/cli/required-service.ts';
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
+import { ElectionJudge } from '#cli/required-service.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
 
 const lead = (node: number, seconds: number, on = true) => ({ type: 'lead', node, at: seconds * 1e6, on });
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { expandWildcards } from '../../../src/cli/wildcards.ts';
+import { expandWildcards } from '#cli/wildcards.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-[wild]-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { LEADER } from '../../../src/engine/cluster/script/leader.ts';
-import { commandText } from '../../../src/contract/command-text.ts';
+import { LEADER } from '#engine/cluster/script/leader.ts';
+import { commandText } from '#contract/command-text.ts';
 
 test('commandText writes the leader placeholder as "the leader"', () => {
   expect(commandText({ type: 'restart', node: LEADER, disk: 'kept' } as never)).toBe('restart of the leader');

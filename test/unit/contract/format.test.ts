@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tickText } from '../../../src/util/format.ts';
+import { tickText } from '#util/format.ts';
 
 const SECOND = 1_000_000;
 

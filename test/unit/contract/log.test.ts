@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from 'vitest';
-import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world.ts';
-import { logRow, sentence } from '../../../src/contract/log.ts';
-import { nodeList } from '../../../src/kit/face/listing.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { markOf, markOfChoice, markOfCommand } from '../../../src/host/replayer/marks.ts';
-import type { Json } from '../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { logRow, sentence } from '#contract/log.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { markOf, markOfChoice, markOfCommand } from '#host/replayer/marks.ts';
+import type { Json } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf, type UnnumberedEvent } from '../../support/events.ts';
 import { randomRun } from '../../support/random-run.ts';
 

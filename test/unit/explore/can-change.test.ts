@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { basisText, futureVerdict, futurePathText } from '../../../src/explore/answer.ts';
-import { faceOf, protocols } from '../../../src/protocols/kits.ts';
+import { basisText, futureVerdict, futurePathText } from '#explore/answer.ts';
+import { faceOf, protocols } from '#protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { libraryRun, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';

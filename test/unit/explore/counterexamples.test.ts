@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest, JobUpdate } from '../../../src/explore/job.ts';
-import { Exploration, exploreJob } from '../../../src/explore/search/explore-job.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { replayTo } from '../../../src/simulator/replay.ts';
-import { mutantsOf } from '../../../src/protocols/kits.ts';
-import { ProtocolError } from '../../../src/kit/protocol.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
+import type { ExploreRequest, JobUpdate } from '#explore/job.ts';
+import { Exploration, exploreJob } from '#explore/search/explore-job.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
+import { mutantsOf } from '#protocols/kits.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { explored as searched } from '../../support/explored.ts';
 
 const usual: ExploreRequest = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { basisText } from '../../../src/explore/answer.ts';
-import { canChangeJob } from '../../../src/explore/can-change.ts';
-import { faceOf } from '../../../src/protocols/kits.ts';
+import { basisText } from '#explore/answer.ts';
+import { canChangeJob } from '#explore/can-change.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { runJobInline } from '../../support/jobs.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 

@@ -1,11 +1,11 @@
 /** Exam questions with known answers, asked as `synod why` asks them. */
 import { describe, expect, it } from 'vitest';
-import { basisText, futureVerdict, paperText } from '../../../src/explore/answer.ts';
-import { electable, exactOutcomes } from '../../../src/explore/exact/analysis.ts';
-import { RunMoment } from '../../../src/explore/moment.ts';
-import { futureFrom, shortestPath, stateBudget } from '../../../src/explore/outlook.ts';
-import { finish } from '../../../src/simulator/replay.ts';
-import { faceOf } from '../../../src/protocols/kits.ts';
+import { basisText, futureVerdict, paperText } from '#explore/answer.ts';
+import { electable, exactOutcomes } from '#explore/exact/analysis.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { futureFrom, shortestPath, stateBudget } from '#explore/outlook.ts';
+import { finish } from '#simulator/replay.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';

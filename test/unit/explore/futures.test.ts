@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { RunPrefix } from '../../../src/explore/job.ts';
-import { jobOf } from '../../../src/explore/plan.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../src/simulator/replay.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunPrefix } from '#explore/job.ts';
+import { jobOf } from '#explore/plan.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 import { answerAt } from '../../support/futures.ts';
 import { count, runJobInline } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';

@@ -1,13 +1,13 @@
 /** Checks that the default fuzz plan covers every scenario feature, except those exempted here. */
 import { expect, it } from 'vitest';
-import type { TimedCommand } from '../../../src/engine/cluster/script/scripted.ts';
-import { executing } from '../../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun, type FuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '../../../src/explore/job.ts';
-import { finish } from '../../../src/simulator/replay.ts';
-import { undrawnSettings } from '../../../src/kit/config/draw.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { fuzzable } from '../../../src/protocols/proofs.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
+import { finish } from '#simulator/replay.ts';
+import { undrawnSettings } from '#kit/config/draw.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { fuzzable } from '#protocols/proofs.ts';
 import { commandFeatures, headerFeatures, scenarioFeatures } from '../../support/fuzz-coverage.ts';
 
 const SEEDS_MAX = 400;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { readArguments } from '../../../src/cli/arguments.ts';
-import { commandLineOf } from '../../../src/contract/fuzz-command.ts';
-import { ProgramFuzzer } from '../../../src/explore/fuzz/program/fuzzer.ts';
-import { extraFaults, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
-import { ANSWERED, countIn, LIVE } from '../../../src/explore/fuzz/tally.ts';
-import type { Finding, FuzzRequest } from '../../../src/explore/job.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../src/simulator/replay.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { commandLineOf } from '#contract/fuzz-command.ts';
+import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
+import { extraFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import { ANSWERED, countIn, LIVE } from '#explore/fuzz/tally.ts';
+import type { Finding, FuzzRequest } from '#explore/job.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '../../support/memory-programs.ts';
 
 const RUNS = 8;

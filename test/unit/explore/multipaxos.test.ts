@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest } from '../../../src/explore/job.ts';
-import { Exploration } from '../../../src/explore/search/explore-job.ts';
-import { mutantsOf } from '../../../src/protocols/kits.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { Exploration } from '#explore/search/explore-job.ts';
+import { mutantsOf } from '#protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
 import { sample } from '../../support/breadth.ts';
 

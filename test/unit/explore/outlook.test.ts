@@ -1,14 +1,14 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { RunPrefix, Finding } from '../../../src/explore/job.ts';
-import { searchOutcomes } from '../../../src/explore/outlook.ts';
-import { jobOf } from '../../../src/explore/plan.ts';
-import { Locals } from '../../../src/explore/search/locals.ts';
-import { outlookFrom, initialLocals } from '../../../src/explore/search/outlook.ts';
-import { DatagramSearch } from '../../../src/explore/search/search.ts';
-import { startFrom } from '../../../src/explore/search/replay-path.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../src/simulator/replay.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunPrefix, Finding } from '#explore/job.ts';
+import { searchOutcomes } from '#explore/outlook.ts';
+import { jobOf } from '#explore/plan.ts';
+import { Locals } from '#explore/search/locals.ts';
+import { outlookFrom, initialLocals } from '#explore/search/outlook.ts';
+import { DatagramSearch } from '#explore/search/search.ts';
+import { startFrom } from '#explore/search/replay-path.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 import { count, runJobInline, type FinishedJob } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import type { ExploreRequest } from '../../../src/explore/job.ts';
-import type { Exploration } from '../../../src/explore/search/explore-job.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import type { Exploration } from '#explore/search/explore-job.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
 
 const usual: ExploreRequest = {

@@ -1,17 +1,17 @@
 /** With one entry in a message, real Raft servers repair logs in part all the time. *No* must still hold. */
 import { expect, it, vi } from 'vitest';
-import { raftExact } from '../../../src/protocols/raft/exact/exact.ts';
-import { termAt } from '../../../src/protocols/raft/machine/log.ts';
-import { stepServer } from '../../../src/protocols/raft/machine/server.ts';
-import type { Out, ServerState } from '../../../src/protocols/raft/machine/state.ts';
-import { CONTACT, ELECTION } from '../../../src/protocols/raft/machine/timers.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../../src/util/random.ts';
+import { raftExact } from '#protocols/raft/exact/exact.ts';
+import { termAt } from '#protocols/raft/machine/log.ts';
+import { stepServer } from '#protocols/raft/machine/server.ts';
+import type { Out, ServerState } from '#protocols/raft/machine/state.ts';
+import { CONTACT, ELECTION } from '#protocols/raft/machine/timers.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '../../support/breadth.ts';
 import { areMatching, leadersOf, type Logs } from '../../support/paper-futures.ts';
 import { raftStarter } from '../../support/raft-scene.ts';
 import { raftLogs } from '../../support/reachable-states.ts';
 
-vi.mock('../../../src/protocols/raft/machine/messages.ts', async (original) => ({
+vi.mock('#protocols/raft/machine/messages.ts', async (original) => ({
   ...(await original<object>()),
   ENTRIES_MAX: 1,
 }));

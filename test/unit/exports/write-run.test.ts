@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { InexactReplay } from '../../../src/exports/write-run.ts';
-import { singleBranchTree } from '../../../src/engine/cluster/run-file/branches.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { exportFormats } from '../../../src/contract/exports.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import type { Reel } from '../../../src/view/stage/film/film.ts';
+import { InexactReplay } from '#exports/write-run.ts';
+import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { exportFormats } from '#contract/exports.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { Reel } from '#view/stage/film/film.ts';
 import { sample } from '../../support/breadth.ts';
 import { exported } from '../../support/exported.ts';
 

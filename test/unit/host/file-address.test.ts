@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { localPathOf } from '../../../src/host/file-address.ts';
+import { localPathOf } from '#host/file-address.ts';
 
 test('pathOf converts a file URL to a path', () => {
   const path = resolve('a bä 100%.synod');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EncodingError, fileText } from '../../../src/host/file-text.ts';
+import { EncodingError, fileText } from '#host/file-text.ts';
 
 const text = 'title: Bär\nvalue: 値 🌱\n';
 

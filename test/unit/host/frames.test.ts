@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { readEvents } from '../../../src/engine/cluster/events/event-log.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
 import {
   FRAMES_UNACKNOWLEDGED_MAX,
   FRAME_EVENTS_MAX,
   SNAPSHOT_TAIL_EVENTS,
   type Frame,
-} from '../../../src/engine/cluster/events/frames.ts';
-import { applyEvent, applyView, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { packedEventsSchema } from '../../../src/contract/contract.ts';
-import { frameIntervalMs, FrameSource } from '../../../src/host/frames.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { createRandom, nextInteger } from '../../../src/util/random.ts';
-import type { NodeView } from '../../../src/kit/protocol.ts';
+} from '#engine/cluster/events/frames.ts';
+import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { packedEventsSchema } from '#contract/contract.ts';
+import { frameIntervalMs, FrameSource } from '#host/frames.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import type { NodeView } from '#kit/protocol.ts';
 import { LOG_START, eventsOf } from '../../support/events.ts';
 import { puppet, puppetHeader, puppetScript } from '../../support/puppet.ts';
 import { randomRun } from '../../support/random-run.ts';

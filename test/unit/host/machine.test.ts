@@ -1,7 +1,7 @@
 import os from 'node:os';
 import { expect, test } from 'vitest';
-import { ownHost, ranOnThisMachine } from '../../../src/host/machine.ts';
-import { ownIdentity } from '../../../src/host/process-identity.ts';
+import { ownHost, ranOnThisMachine } from '#host/machine.ts';
+import { ownIdentity } from '#host/process-identity.ts';
 import { LINUX } from '../../support/system.ts';
 import { replace } from '../../support/windows.ts';
 

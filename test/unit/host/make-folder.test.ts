@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { makeFolder } from '../../../src/host/make-folder.ts';
-import { WriteError } from '../../../src/host/write-file.ts';
+import { makeFolder } from '#host/make-folder.ts';
+import { WriteError } from '#host/write-file.ts';
 import { LINUX } from '../../support/system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-folder-'));

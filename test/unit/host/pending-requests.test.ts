@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { PendingRequests } from '../../../src/host/pending-requests.ts';
+import { PendingRequests } from '#host/pending-requests.ts';
 
 test('replies and progress reach their own request, in any order', async () => {
   const requests = new PendingRequests();

@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'nod
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import { RunFileError } from '../../../src/engine/cluster/run-file/error.ts';
-import { entryText, markText, sessionText, type JournalSession } from '../../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../../src/engine/cluster/run-file/read-journal.ts';
-import type { SessionBranch } from '../../../src/engine/cluster/run-file/branches.ts';
-import { isRunning, ownIdentity } from '../../../src/host/process-identity.ts';
-import { discard, RECENT_MAX, recentRuns, recover, supersede } from '../../../src/host/recent-runs.ts';
-import { SessionJournal } from '../../../src/host/session-journal.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { RunFileError } from '#engine/cluster/run-file/error.ts';
+import { entryText, markText, sessionText, type JournalSession } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
+import { isRunning, ownIdentity } from '#host/process-identity.ts';
+import { discard, RECENT_MAX, recentRuns, recover, supersede } from '#host/recent-runs.ts';
+import { SessionJournal } from '#host/session-journal.ts';
 import { shortRunFile } from '../../support/run-files.ts';
 
 const file = shortRunFile();

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { UsageError } from '../../../src/cli/argument-values.ts';
-import { assertFileKind } from '../../../src/cli/file-kind.ts';
-import { kindOf } from '../../../src/engine/cluster/run-file/kind.ts';
-import { runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { readRunText } from '../../../src/host/run-file.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { assertFileKind } from '#cli/file-kind.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { readRunText } from '#host/run-file.ts';
 import { shortRunFile } from '../../support/run-files.ts';
 
 const yaml = 'title: Test\nsynod: 1\nprotocol: paxos\n';

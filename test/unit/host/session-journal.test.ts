@@ -12,15 +12,15 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { JournalSession } from '../../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../../src/engine/cluster/run-file/read-journal.ts';
-import type { SessionBranch } from '../../../src/engine/cluster/run-file/branches.ts';
-import { ownIdentity } from '../../../src/host/process-identity.ts';
-import { readRunText, saveRunFile } from '../../../src/host/run-file.ts';
-import { replaceFile } from '../../../src/host/write-file.ts';
-import { SessionJournal, type JournalFiles, type SessionJournalOptions } from '../../../src/host/session-journal.ts';
-import { parseRunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { JournalSession } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
+import { ownIdentity } from '#host/process-identity.ts';
+import { readRunText, saveRunFile } from '#host/run-file.ts';
+import { replaceFile } from '#host/write-file.ts';
+import { SessionJournal, type JournalFiles, type SessionJournalOptions } from '#host/session-journal.ts';
+import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { shortRunFile } from '../../support/run-files.ts';
 import { POSIX } from '../../support/system.ts';
 

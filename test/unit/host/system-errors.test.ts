@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { failureOf } from '../../../src/cli/failure.ts';
-import { readRunText } from '../../../src/host/run-file.ts';
-import { systemFault } from '../../../src/host/system-errors.ts';
-import { makeWorkFolder } from '../../../src/host/work-folder.ts';
-import { saveText } from '../../../src/host/write-file.ts';
+import { failureOf } from '#cli/failure.ts';
+import { readRunText } from '#host/run-file.ts';
+import { systemFault } from '#host/system-errors.ts';
+import { makeWorkFolder } from '#host/work-folder.ts';
+import { saveText } from '#host/write-file.ts';
 import { POSIX } from '../../support/system.ts';
 
 function scratch(): string {

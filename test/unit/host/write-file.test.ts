@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { systemFault } from '../../../src/host/system-errors.ts';
-import { checkTarget, saveText, WriteError } from '../../../src/host/write-file.ts';
+import { systemFault } from '#host/system-errors.ts';
+import { checkTarget, saveText, WriteError } from '#host/write-file.ts';
 import { POSIX } from '../../support/system.ts';
 
 let folder: string;

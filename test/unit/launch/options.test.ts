@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { helpText as startHelp, readOptions as readStart } from '../../../build/options.mjs';
-import { userDataOf } from '../../../electron/main/launch/arguments.ts';
-import { readOptions as readWindow, USAGE } from '../../../electron/main/launch/options.ts';
-import { app, windowArguments } from '../../../src/cli/app/app.ts';
-import { appCommand } from '../../../src/cli/app/options.ts';
-import { helpText } from '../../../src/cli/arguments.ts';
-import { runCommand } from '../../../src/cli/run/options.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema } from '../../../src/engine/cluster/run.ts';
-import { launchOptions, optionsOf, type Entry } from '../../../src/launch/options.mjs';
+import { helpText as startHelp, readOptions as readStart } from '#build/options.mjs';
+import { userDataOf } from '#electron/main/launch/arguments.ts';
+import { readOptions as readWindow, USAGE } from '#electron/main/launch/options.ts';
+import { app, windowArguments } from '#cli/app/app.ts';
+import { appCommand } from '#cli/app/options.ts';
+import { helpText } from '#cli/arguments.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
+import { launchOptions, optionsOf, type Entry } from '#launch/options.mjs';
 
 /** For each entry point, a function that returns the arguments it passes to the app. */
 const entries: Record<Entry, (args: string[]) => readonly string[]> = {

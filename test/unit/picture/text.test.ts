@@ -1,8 +1,8 @@
 import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
-import { abridged, shortened } from '../../../src/view/model/words.ts';
-import { clipped, fitted } from '../../../src/picture/shapes.ts';
-import { columnsOf } from '../../../src/util/graphemes.ts';
+import { abridged, shortened } from '#view/model/words.ts';
+import { clipped, fitted } from '#picture/shapes.ts';
+import { columnsOf } from '#util/graphemes.ts';
 
 it.each(['🎉', '👨‍👩‍👧', '🇳🇿', 'e\u0301'])('text is never cut inside %s', (letter) => {
   const text = letter.repeat(40);

@@ -1,10 +1,10 @@
 /** Schedules that exposed a fault in a protocol or a false alarm in a check, or that guard against a known bug. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { executing } from '../../../src/explore/fuzz/execute.ts';
-import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../../src/simulator/replay.ts';
-import { correctionOf } from '../../../src/protocols/kits.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { finish } from '#simulator/replay.ts';
+import { correctionOf } from '#protocols/kits.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 import released from './cases-engine-4.json';
 

@@ -1,7 +1,7 @@
 /** The replays that check a given state's history accept a legal one, and refuse each illegal step. */
 import { describe, expect, it } from 'vitest';
-import { replayHistory as replayBallots } from '../../../src/protocols/paxos-family/given/replay.ts';
-import { replayHistory as replayTerms, type HistoryStep } from '../../../src/protocols/raft/given/replay.ts';
+import { replayHistory as replayBallots } from '#protocols/paxos-family/given/replay.ts';
+import { replayHistory as replayTerms, type HistoryStep } from '#protocols/raft/given/replay.ts';
 
 describe('Raft', () => {
   const stand = (node: number, ...nodes: number[]): HistoryStep => ({ type: 'stand', node, nodes });

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { replay } from '../../../src/simulator/replay.ts';
-import { mutantNamed, mutants, mutantsOf, protocolNamed, protocolOf, protocols } from '../../../src/protocols/kits.ts';
-import { paxos } from '../../../src/protocols/paxos/machine/paxos.ts';
-import { ProtocolError } from '../../../src/kit/protocol.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
-import { toScenario } from '../../../src/scenario/to-scenario.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { mutantNamed, mutants, mutantsOf, protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 
 describe('the mutant registry', () => {
   test.each(protocols.map(({ name }) => name))('the mutant registry has uniquely named mutants of %s', (protocol) => {

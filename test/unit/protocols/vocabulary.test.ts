@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { NO_RANK, compareRanks, formatRank, isRank, sameRank } from '../../../src/kit/votes/rank.ts';
-import { ProtocolError } from '../../../src/kit/protocol.ts';
-import { createRandom, mix, nextFloat, nextInteger, nextItem, nextUint32 } from '../../../src/util/random.ts';
-import { protocolNamed, protocols } from '../../../src/protocols/kits.ts';
+import { NO_RANK, compareRanks, formatRank, isRank, sameRank } from '#kit/votes/rank.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { createRandom, mix, nextFloat, nextInteger, nextItem, nextUint32 } from '#util/random.ts';
+import { protocolNamed, protocols } from '#protocols/kits.ts';
 
 describe('ranks', () => {
   it('ranks (ballots or terms) are ordered by round, then by node', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ConditionError, readCondition } from '../../../src/scenario/conditions.ts';
-import { readExpectation } from '../../../src/scenario/expectations.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { ConditionError, readCondition } from '#scenario/conditions.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const vocabulary = { protocol: protocolNamed('paxos'), nodes: [1, 2, 3, 4, 5], clients: 0 };
 const read = (text: string) => readCondition(text, vocabulary);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { EventBody, RunEvent } from '../../../src/engine/cluster/events/events.ts';
-import { ExpectationJudge } from '../../../src/scenario/expect.ts';
-import { readExpectation } from '../../../src/scenario/expectations.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { slotRecord } from '../../../src/protocols/paxos/machine/state.ts';
+import type { EventBody, RunEvent } from '#engine/cluster/events/events.ts';
+import { ExpectationJudge } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { slotRecord } from '#protocols/paxos/machine/state.ts';
 
 const protocol = protocolNamed('paxos');
 const nodes = [1, 2, 3];

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { RunMoment } from '../../../src/explore/moment.ts';
-import { replay } from '../../../src/simulator/replay.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { toScenario } from '../../../src/scenario/to-scenario.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { RunMoment } from '#explore/moment.ts';
+import { replay } from '#simulator/replay.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { stateOnDisks } from '../../support/given.ts';
 import { libraryRun, played, runOf } from '../../support/scenarios.ts';
-import { jobOf } from '../../../src/explore/plan.ts';
+import { jobOf } from '#explore/plan.ts';
 import { runJobInline } from '../../support/jobs.ts';
 
 /** Server nK is on line 10 + K of the scenario. */

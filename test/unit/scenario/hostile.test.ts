@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseScenario, ScenarioError } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../../src/util/random.ts';
+import { parseScenario, ScenarioError } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '../../support/breadth.ts';
 
 const FILES = breadth(150, 4000);

@@ -1,12 +1,12 @@
 import Ajv from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { scenarioJsonSchema, configDefaults } from '../../../src/scenario/json-schema.ts';
-import { library, libraryText } from '../../../src/scenario/library.ts';
-import { conditionForms } from '../../../src/scenario/conditions.ts';
-import { conditionMeanings, fieldMeanings } from '../../../src/scenario/meanings.ts';
-import { protocols } from '../../../src/protocols/kits.ts';
-import { scenarioSchema } from '../../../src/scenario/schema.ts';
+import { scenarioJsonSchema, configDefaults } from '#scenario/json-schema.ts';
+import { library, libraryText } from '#scenario/library.ts';
+import { conditionForms } from '#scenario/conditions.ts';
+import { conditionMeanings, fieldMeanings } from '#scenario/meanings.ts';
+import { protocols } from '#protocols/kits.ts';
+import { scenarioSchema } from '#scenario/schema.ts';
 
 const accepts = new Ajv({ allErrors: true }).compile(scenarioJsonSchema());
 

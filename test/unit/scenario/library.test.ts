@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { library, libraryText } from '../../../src/scenario/library.ts';
+import { library, libraryText } from '#scenario/library.ts';
 import { libraryRun, outcome, played, runOf } from '../../support/scenarios.ts';
 
 const source = join(import.meta.dirname, '../../../src');

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { readOptions } from '../../../electron/main/launch/options.ts';
-import { startForResume } from '../../../src/cli/jobs/resume.ts';
-import { runCommand } from '../../../src/cli/run/options.ts';
-import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { chosenClusters, clustersIn } from '../../../src/experiments/compare/clusters.ts';
-import { recordRun } from '../../../src/experiments/compare/run/repeat.ts';
-import { comparisonStartOf } from '../../../src/experiments/compare/run/start.ts';
-import { sweepIn } from '../../../src/experiments/sweep/read.ts';
-import { systemOf } from '../../../src/protocols/systems.ts';
-import { comparisonText } from '../../../src/scenario/comparison-text.ts';
-import { defaultRun } from '../../../src/scenario/default-run.ts';
+import { readOptions } from '#electron/main/launch/options.ts';
+import { startForResume } from '#cli/jobs/resume.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { chosenClusters, clustersIn } from '#experiments/compare/clusters.ts';
+import { recordRun } from '#experiments/compare/run/repeat.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { sweepIn } from '#experiments/sweep/read.ts';
+import { systemOf } from '#protocols/systems.ts';
+import { comparisonText } from '#scenario/comparison-text.ts';
+import { defaultRun } from '#scenario/default-run.ts';
 
 const file = (rest: string) => `synod: 1\ntitle: T\n${rest}\n`;
 const read = (text: string, overrides = {}) =>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { readCondition } from '../../../src/scenario/conditions.ts';
-import { readExpectation } from '../../../src/scenario/expectations.ts';
-import { conditionMeanings } from '../../../src/scenario/meanings.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { readCondition } from '#scenario/conditions.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { conditionMeanings } from '#scenario/meanings.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
 import { blocksOf, pages } from '../../manual/pages.ts';
 import { outcome, played } from '../../support/scenarios.ts';
 

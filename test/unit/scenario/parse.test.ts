@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { presets } from '../../../src/engine/network/settings.ts';
-import { parseScenario, ScenarioError, SCENARIO_LENGTH_MAX } from '../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { presets } from '#engine/network/settings.ts';
+import { parseScenario, ScenarioError, SCENARIO_LENGTH_MAX } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 

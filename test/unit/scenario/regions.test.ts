@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { timerNames } from '../../../src/engine/cluster/timer-presets.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { regionPresets } from '../../../src/engine/network/region-presets.ts';
-import { protocols } from '../../../src/protocols/kits.ts';
-import { parseComparison } from '../../../src/scenario/comparison.ts';
-import { toScenario } from '../../../src/scenario/to-scenario.ts';
+import { timerNames } from '#engine/cluster/timer-presets.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { regionPresets } from '#engine/network/region-presets.ts';
+import { protocols } from '#protocols/kits.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 import { eventsOf } from '../../support/events.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';

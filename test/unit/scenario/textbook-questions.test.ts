@@ -1,13 +1,13 @@
 /** Questions from textbooks and exams, staged as scenarios. What Synod prints must agree with the run. */
 import { describe, expect, it } from 'vitest';
-import { RunReport } from '../../../src/cli/report.ts';
-import { givenReach } from '../../../src/engine/cluster/given.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '../../../src/kit/engine.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { expectedOf } from '../../../src/scenario/expect.ts';
-import { libraryText } from '../../../src/scenario/library.ts';
-import { readChallenge } from '../../../src/teaching/challenge/library.ts';
+import { RunReport } from '#cli/report.ts';
+import { givenReach } from '#engine/cluster/given.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#kit/engine.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { expectedOf } from '#scenario/expect.ts';
+import { libraryText } from '#scenario/library.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
 import { gradeText, Player } from '../../support/challenges.ts';
 import { LOG_START } from '../../support/events.ts';
 import { multisets, paxosDisks, possiblePaxosDisks } from '../../support/reachable-states.ts';

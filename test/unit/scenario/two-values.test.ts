@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Observer } from '../../../src/engine/cluster/script/conditions.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { Observer } from '#engine/cluster/script/conditions.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from '../../support/events.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { replayTo } from '../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { readCondition } from '../../../src/scenario/conditions.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { timeText } from '../../../src/scenario/quantity.ts';
-import { openRunFile } from '../../../src/scenario/run-file.ts';
-import { scenarioRun } from '../../../src/scenario/start.ts';
-import { conditionText, unrunCommands } from '../../../src/scenario/waiting.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { readCondition } from '#scenario/conditions.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { timeText } from '#scenario/quantity.ts';
+import { openRunFile } from '#scenario/run-file.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { conditionText, unrunCommands } from '#scenario/waiting.ts';
 
 const vocabulary = { protocol: protocolNamed('multipaxos'), nodes: [1, 2, 3], clients: 2 };
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseScenario, ScenarioError } from '../../../src/scenario/parse.ts';
+import { parseScenario, ScenarioError } from '#scenario/parse.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 

@@ -10,13 +10,13 @@ import {
   resultOf,
   saveDatabase,
   viewDatabase,
-} from '../../../src/service/database/database.ts';
-import type { Database } from '../../../src/service/database/database.ts';
-import { describeOperation, describeResult } from '../../../src/service/operation.ts';
-import type { Operation } from '../../../src/service/operation.ts';
-import { KEYS_MAX } from '../../../src/service/database/register.ts';
-import { SESSIONS_MAX } from '../../../src/service/database/sessions.ts';
-import { OPEN_MAX, WRITES_MAX } from '../../../src/service/database/transactions.ts';
+} from '#service/database/database.ts';
+import type { Database } from '#service/database/database.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
+import type { Operation } from '#service/operation.ts';
+import { KEYS_MAX } from '#service/database/register.ts';
+import { SESSIONS_MAX } from '#service/database/sessions.ts';
+import { OPEN_MAX, WRITES_MAX } from '#service/database/transactions.ts';
 
 const C1 = 16;
 const C2 = 17;

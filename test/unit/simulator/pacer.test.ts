@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Pacer } from '../../../src/simulator/pacer.ts';
-import type { Speed } from '../../../src/engine/cluster/events/frames.ts';
+import { Pacer } from '#simulator/pacer.ts';
+import type { Speed } from '#engine/cluster/events/frames.ts';
 
 function paced(speed: Speed, virtual = 0) {
   const wall = { ms: 1000 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countBelow, countUpTo, partitionPoint } from '../../../src/util/bisect.ts';
+import { countBelow, countUpTo, partitionPoint } from '#util/bisect.ts';
 import * as fc from '../../support/properties.ts';
 
 it('countUpTo and countBelow agree with a linear filter', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CodecError, Reader, Writer } from '../../../src/util/codec.ts';
+import { CodecError, Reader, Writer } from '#util/codec.ts';
 
 function written(write: (writer: Writer) => void, capacity = 1): Uint8Array {
   const writer = new Writer(capacity);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameJson } from '../../../src/util/json.ts';
+import { sameJson } from '#util/json.ts';
 
 test.each<[unknown, unknown, boolean]>([
   [{ a: 1, b: [2, null] }, { b: [2, null], a: 1 }, true],

@@ -9,8 +9,8 @@ import {
   pagedEntries,
   setPaged,
   type Paged,
-} from '../../../src/util/paged.ts';
-import { createRandom, nextInteger, nextItem } from '../../../src/util/random.ts';
+} from '#util/paged.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 
 interface Pair {
   readonly paged: Paged<string>;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { printable } from '../../../src/util/printable.ts';
-import { RunReport } from '../../../src/cli/report.ts';
-import { logGroups } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/simulator/inline.ts';
-import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { printable } from '#util/printable.ts';
+import { RunReport } from '#cli/report.ts';
+import { logGroups } from '#contract/log.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const nasty = 'a\u001b[2J\u009b1m\r\nEnded at 00:00.000\u202eb';
 

@@ -3,8 +3,8 @@
  * truncated input and reports no line numbers.
  */
 import { parseEDNString } from 'edn-data';
-import { runFileError } from '../../../engine/cluster/run-file/error.ts';
-import { show } from '../../../kit/fields.ts';
+import { runFileError } from '#engine/cluster/run-file/error.ts';
+import { show } from '#kit/fields.ts';
 import { LongNumber } from '../decimal.ts';
 import { readExactJson } from '../exact-json.ts';
 

@@ -1,7 +1,7 @@
 /** Reads Jepsen's and Maelstrom's histories of registers. As in Knossos, the order of the entries is real time. */
-import { runFileError } from '../../../engine/cluster/run-file/error.ts';
-import { show } from '../../../kit/fields.ts';
-import type { ObservedResult, ObservedOperation } from '../../../service/operation.ts';
+import { runFileError } from '#engine/cluster/run-file/error.ts';
+import { show } from '#kit/fields.ts';
+import type { ObservedResult, ObservedOperation } from '#service/operation.ts';
 import type { FaultSpan } from '../faults.ts';
 import { CALLS_MAX, type Call, type ClientHistory } from '../history.ts';
 import { entriesIn, valueText } from './entries.ts';

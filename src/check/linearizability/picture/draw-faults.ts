@@ -1,5 +1,5 @@
 import type { FaultSpan } from '../faults.ts';
-import { fitted, type Shape } from '../../../picture/shapes.ts';
+import { fitted, type Shape } from '#picture/shapes.ts';
 import { FAULT_ROW, headHeight, NAMES, xOf, type HistoryDrawing, type PictureView } from './view.ts';
 
 /** @param top the y of the first row */

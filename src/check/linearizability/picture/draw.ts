@@ -1,9 +1,9 @@
-import { countBelow } from '../../../util/bisect.ts';
-import { describeOperation, describeResult } from '../../../service/operation.ts';
+import { countBelow } from '#util/bisect.ts';
+import { describeOperation, describeResult } from '#service/operation.ts';
 import type { Call } from '../history.ts';
 import { drawFaults, drawFaultShades } from './draw-faults.ts';
 import { firstFrom, type Bar, type ClientLane, type HistoryPicture } from './layout.ts';
-import { fitted, textWidth, type Shape } from '../../../picture/shapes.ts';
+import { fitted, textWidth, type Shape } from '#picture/shapes.ts';
 import { AXIS, headHeight, NAMES, placeAt, xOf, type HistoryDrawing } from './view.ts';
 
 /** The gap between order numbers in a lane, px. */

@@ -4,8 +4,8 @@ import type { ClientHistory } from '../history.ts';
 import { countOf, failureText, verdictText } from '../sentences.ts';
 import { drawPicture } from './draw.ts';
 import { layOut, placeOrder, type HistoryPicture } from './layout.ts';
-import type { Shape } from '../../../picture/shapes.ts';
-import { lightInk, svgOf } from '../../../picture/svg.ts';
+import type { Shape } from '#picture/shapes.ts';
+import { lightInk, svgOf } from '#picture/svg.ts';
 import { fullHeight, NAMES, type HistoryDrawing, type PictureView } from './view.ts';
 
 /** A longer history shows only this many operations: the latest, or those around a violation. */

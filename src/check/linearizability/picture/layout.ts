@@ -2,8 +2,8 @@
  * Lays out a history picture: a bar per operation in lanes by client, and linearization points. Positions are virtual
  * µs, or order numbers if times are unknown, never pixels.
  */
-import { SESSIONS_PER_INCARNATION } from '../../../service/operation.ts';
-import { countBelow } from '../../../util/bisect.ts';
+import { SESSIONS_PER_INCARNATION } from '#service/operation.ts';
+import { countBelow } from '#util/bisect.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Call, ClientHistory } from '../history.ts';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { NODES_MAX, type NodeId } from '../../../kit/actors.ts';
+import { NODES_MAX, type NodeId } from '#kit/actors.ts';
 
 const serverSchema: z.ZodType<NodeId> = z.int().min(1).max(NODES_MAX);
 

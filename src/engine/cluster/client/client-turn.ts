@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Reservation } from './client.ts';
 

@@ -1,6 +1,6 @@
 /** The automatic client, which keeps proposing values. Its timing and values come from the run's seed. */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { createRandom, nextInteger, type Random } from '../../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import type { ClientSettings } from './client-settings.ts';
 
 /** Values to propose: short, easy to tell apart when read aloud. */

@@ -1,5 +1,5 @@
 /** Command errors. They are separate from the schemas so that the router thread starts without loading those. */
-import { Refusal } from '../../../util/refusal.ts';
+import { Refusal } from '#util/refusal.ts';
 
 /** A refused command leaves the run unchanged. */
 export class CommandError extends Refusal {

@@ -4,7 +4,7 @@
  * timing on screen.
  */
 import * as z from 'zod';
-import { ACTORS_MAX, NODES_MAX, TEXT_LENGTH_MAX, type NodeId } from '../../../kit/protocol.ts';
+import { ACTORS_MAX, NODES_MAX, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { completeNetwork, SettingsError } from '../../network/settings.ts';
 import { clientSchemaWith } from '../client/client-settings.ts';
 import { crashPoints, restartDisks } from '../events/events.ts';

@@ -1,9 +1,9 @@
-import { changedConfig } from '../../../kit/config/change.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { changedConfig } from '#kit/config/change.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { completeFault, conditionsOf, nodeFaultNamed } from '../../network/faults/conditions.ts';
 import { defaultsOf } from '../../network/faults/fault.ts';
 import { nodeFaults } from '../../network/faults/registry.ts';
-import { faceOf } from '../../../protocols/kits.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { withCommandErrors, CommandError } from './command-error.ts';
 import type { Command } from './commands.ts';
 import { crashNow, POWER_CUT_IS_IMMEDIATE } from './crash.ts';

@@ -1,5 +1,5 @@
 import type * as z from 'zod';
-import type { TraceStep } from '../../../kit/trace.ts';
+import type { TraceStep } from '#kit/trace.ts';
 import type { commandSchema } from './commands.ts';
 
 type CommandInput = z.input<typeof commandSchema>;

@@ -1,4 +1,4 @@
-import { nameOf } from '../../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { cutFaults } from '../../network/faults/registry.ts';
 import { progressAt, type Packet } from '../../network/packet.ts';
 import { completeNetwork } from '../../network/settings.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { isIsolated, LEADERS_REGION, noRegionText, regionNamed, regionOf, type Region } from '../../network/regions.ts';
 import { isolate, join, sameGroups, unpartitioned, type Groups } from '../../network/topology.ts';
 import type { Cluster } from '../cluster.ts';

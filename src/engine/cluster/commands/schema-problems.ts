@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { listText } from '../../../kit/face/listing.ts';
-import { validNamesText } from '../../../util/listed.ts';
+import { listText } from '#kit/face/listing.ts';
+import { validNamesText } from '#util/listed.ts';
 
 interface SchemaProblem {
   readonly path: readonly PropertyKey[];

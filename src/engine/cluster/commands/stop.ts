@@ -1,5 +1,5 @@
 /** The orderly stop (SIGTERM): a leader first hands over, if its protocol can. Any other node ends at once. */
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Cluster } from '../cluster.ts';
 import type { NodeState } from '../scheduler/node-state.ts';
 import { CommandError } from './command-error.ts';

@@ -7,7 +7,7 @@
  *   that save (`RestartDisk`). Tearing a save of *n* records keeps the first ⌊n/2⌋, deletes the next, and reverts the
  *   rest.
  */
-import type { Saved } from '../../../kit/protocol.ts';
+import type { Saved } from '#kit/protocol.ts';
 import type { DiskAtStart } from '../events/events.ts';
 import { LayeredMap, type DiskLayer } from './layers.ts';
 

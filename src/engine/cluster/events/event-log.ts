@@ -3,9 +3,9 @@
  * The same bytes are stored, digested and sent to the window, so a million events take only tens of megabytes and need
  * no objects.
  */
-import type { RecordedType } from '../../../kit/effects.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { Writer } from '../../../util/codec.ts';
+import type { RecordedType } from '#kit/effects.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { Writer } from '#util/codec.ts';
 import { Digest, DIGEST_MARK_EVENTS, type DigestMark, type DigestState } from './digest.ts';
 import { lossCauses, type LossCause } from '../../network/packet.ts';
 import { waitCauses } from '../../network/tcp/events.ts';

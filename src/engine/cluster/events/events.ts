@@ -4,10 +4,10 @@
  * A *step* event (see `isStep`) says that a node took an input. The step's effects follow it, with the same time and
  * node, up to the next step.
  */
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import type { RecordedEffect } from '../../../kit/effects.ts';
-import type { Json, NodeId, Reply, Saved } from '../../../kit/protocol.ts';
-import type { TraceStep } from '../../../kit/trace.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { RecordedEffect } from '#kit/effects.ts';
+import type { Json, NodeId, Reply, Saved } from '#kit/protocol.ts';
+import type { TraceStep } from '#kit/trace.ts';
 import type { LossCause } from '../../network/packet.ts';
 import type { TcpEvent } from '../../network/tcp/events.ts';
 import type { FaultSettings } from '../../network/faults/fault.ts';

@@ -3,8 +3,8 @@
  * `FRAMES_UNACKNOWLEDGED_MAX` outstanding, sending stops, and a slow or hidden viewer later gets a snapshot instead of
  * an unbounded queue.
  */
-import type { ProofSummary } from '../../../kit/proofs/proofs.ts';
-import type { NodeView, NodeId } from '../../../kit/protocol.ts';
+import type { ProofSummary } from '#kit/proofs/proofs.ts';
+import type { NodeView, NodeId } from '#kit/protocol.ts';
 import type { PackedEvents } from './event-log.ts';
 import type { RunHeader } from '../run.ts';
 import type { RunNote } from '../run-file/notes.ts';

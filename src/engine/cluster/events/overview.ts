@@ -1,4 +1,4 @@
-import { ACTORS_MAX, type NodeId } from '../../../kit/protocol.ts';
+import { ACTORS_MAX, type NodeId } from '#kit/protocol.ts';
 import type { RunEvent } from './events.ts';
 
 export const STRETCH_EVENTS = 1000;

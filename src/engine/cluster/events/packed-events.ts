@@ -1,6 +1,6 @@
-import { CodecError, Reader } from '../../../util/codec.ts';
-import { readRecorded } from '../../../kit/effects.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
+import { CodecError, Reader } from '#util/codec.ts';
+import { readRecorded } from '#kit/effects.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import { lossCauses } from '../../network/packet.ts';
 import { waitCauses } from '../../network/tcp/events.ts';
 import type { Direction, Groups } from '../../network/topology.ts';

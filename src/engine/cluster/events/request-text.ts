@@ -1,4 +1,4 @@
-import { ENGINE_WHOLE_CHARACTERS } from '../../../kit/engine.ts';
+import { ENGINE_WHOLE_CHARACTERS } from '#kit/engine.ts';
 
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 

@@ -1,4 +1,4 @@
-import { fieldsOf, recordedEffects, type RecordedType } from '../../../kit/effects.ts';
+import { fieldsOf, recordedEffects, type RecordedType } from '#kit/effects.ts';
 import type { EventLog } from './event-log.ts';
 import type { RunEvent } from './events.ts';
 

@@ -1,4 +1,4 @@
-import type { HandAction } from '../../../kit/trace.ts';
+import type { HandAction } from '#kit/trace.ts';
 import type { Standings } from './standings.ts';
 
 /** The scheduler's state while a run is By hand. Immutable plain data, so that checkpoints share it. */

@@ -2,9 +2,9 @@
  * By hand, in the scheduler. A command opens a *turn*: a list of moves, which the scheduler makes one at a time whenever
  * the nodes have nothing left to do. A turn ends with the event `handDone`, so that a replay finds its end.
  */
-import { ProtocolError, type NodeId } from '../../../kit/protocol.ts';
-import { namer, type HandAction, type HandView, type TraceStep } from '../../../kit/trace.ts';
-import { whyUnavailable } from '../../../protocols/program/availability.ts';
+import { ProtocolError, type NodeId } from '#kit/protocol.ts';
+import { namer, type HandAction, type HandView, type TraceStep } from '#kit/trace.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
 import { areConnected, isBreakNotice } from '../../network/connection.ts';
 import { PacketError, progressAt, type Packet } from '../../network/packet.ts';
 import type { Cluster } from '../cluster.ts';

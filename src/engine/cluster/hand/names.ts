@@ -1,7 +1,7 @@
 /** The names that a scenario gives its servers, such as an exam's A, B and P1. */
 import * as z from 'zod';
-import { actorNamed, CLIENT_FIRST, nameOf, NODES_MAX, ProtocolError, type NodeId } from '../../../kit/protocol.ts';
-import { matchName } from '../../../util/spelling.ts';
+import { actorNamed, CLIENT_FIRST, nameOf, NODES_MAX, ProtocolError, type NodeId } from '#kit/protocol.ts';
+import { matchName } from '#util/spelling.ts';
 import { EVERYONE, isKeyword, NOBODY, SELF } from './words.ts';
 
 const NAME_LENGTH_MAX = 16;

@@ -1,10 +1,10 @@
 /** Turns a step into moves, or says why it is impossible. The engine and the window both ask this function. */
-import { listText } from '../../../kit/face/listing.ts';
-import { isClient, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
-import { isPhaseStep, STEP_SLOT_DEFAULT } from '../../../kit/trace.ts';
-import type { HandAction, HandView, MessageStep, StepPlan, TraceStep } from '../../../kit/trace.ts';
-import { faceOf, kitNamed } from '../../../protocols/kits.ts';
-import { CLIENT_TIMEOUT } from '../../../service/client/client.ts';
+import { listText } from '#kit/face/listing.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { isPhaseStep, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
+import type { HandAction, HandView, MessageStep, StepPlan, TraceStep } from '#kit/trace.ts';
+import { faceOf, kitNamed } from '#protocols/kits.ts';
+import { CLIENT_TIMEOUT } from '#service/client/client.ts';
 import { messageText, nodesIn, rankText } from './step-text.ts';
 import { isNamedBy, placeOf } from './waiting.ts';
 

@@ -1,9 +1,9 @@
 /** Folds the events of By hand into the world's list of steps, each with its outcome in a line. */
-import { inRank, slotWord } from '../../../kit/face/face.ts';
-import { listText } from '../../../kit/face/listing.ts';
-import { namer, STEP_SLOT_DEFAULT, valueText } from '../../../kit/trace.ts';
-import type { Reaction, TraceStep, WaitingMessage } from '../../../kit/trace.ts';
-import { kitNamed, protocolNamed } from '../../../protocols/kits.ts';
+import { inRank, slotWord } from '#kit/face/face.ts';
+import { listText } from '#kit/face/listing.ts';
+import { namer, STEP_SLOT_DEFAULT, valueText } from '#kit/trace.ts';
+import type { Reaction, TraceStep, WaitingMessage } from '#kit/trace.ts';
+import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import type { LossCause, RunEvent } from '../events/events.ts';
 import { chosenValues } from '../world/credits.ts';
 import { isLinkOpen } from '../world/open-links.ts';

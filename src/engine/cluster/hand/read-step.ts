@@ -1,10 +1,10 @@
 /** Reads steps (docs/guide/trace.md). It forgives case, punctuation and the usual synonyms, but never guesses a node. */
-import { actorNamed, isClient, TEXT_LENGTH_MAX, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
-import { namer, STEP_ROUND_MAX, TRACE_STEPS_MAX } from '../../../kit/trace.ts';
-import type { MessageStep, StepRank, TraceStep } from '../../../kit/trace.ts';
-import { faceOf, kitNamed, protocolNamed } from '../../../protocols/kits.ts';
-import { Refusal } from '../../../util/refusal.ts';
-import { closestName, didYouMean, matchName } from '../../../util/spelling.ts';
+import { actorNamed, isClient, TEXT_LENGTH_MAX, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { namer, STEP_ROUND_MAX, TRACE_STEPS_MAX } from '#kit/trace.ts';
+import type { MessageStep, StepRank, TraceStep } from '#kit/trace.ts';
+import { faceOf, kitNamed, protocolNamed } from '#protocols/kits.ts';
+import { Refusal } from '#util/refusal.ts';
+import { closestName, didYouMean, matchName } from '#util/spelling.ts';
 import { foundersOf } from '../deployment.ts';
 import { actorsOf, type RunHeader } from '../run.ts';
 import { noPhasesText } from './plan-step.ts';

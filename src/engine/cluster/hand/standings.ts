@@ -1,6 +1,6 @@
 /** What the nodes have reported By hand, as a fold of events. Immutable, so that checkpoints and worlds share it. */
-import type { Json, NodeId } from '../../../kit/protocol.ts';
-import type { Standing } from '../../../kit/trace.ts';
+import type { Json, NodeId } from '#kit/protocol.ts';
+import type { Standing } from '#kit/trace.ts';
 
 export type Standings = { readonly [node: NodeId]: { readonly held: Standing; readonly forgotten: Standing } };
 

@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { ACTORS_MAX, TEXT_LENGTH_MAX } from '../../../kit/protocol.ts';
-import { STEP_ROUND_MAX, type TraceStep } from '../../../kit/trace.ts';
+import { ACTORS_MAX, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { STEP_ROUND_MAX, type TraceStep } from '#kit/trace.ts';
 
 export const STEP_SLOT_MAX = 1_000_000_000;
 

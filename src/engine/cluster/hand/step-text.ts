@@ -1,6 +1,6 @@
 /** Prints steps in the syntax that read-step.ts reads. */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { namer, valueText, type MessageStep, type StepRank, type TraceStep } from '../../../kit/trace.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { namer, valueText, type MessageStep, type StepRank, type TraceStep } from '#kit/trace.ts';
 import { isKeyword } from './words.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { packetLabel, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
-import type { MessageStep, WaitingMessage } from '../../../kit/trace.ts';
-import { kitNamed } from '../../../protocols/kits.ts';
-import { Reader } from '../../../util/codec.ts';
+import { packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { MessageStep, WaitingMessage } from '#kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
 
 interface EncodedMessage {
   readonly packet: number;

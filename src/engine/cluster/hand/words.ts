@@ -1,5 +1,5 @@
 /** Splits a step into words, and lists the spellings of its verbs. */
-import { protocols, faceOf } from '../../../protocols/kits.ts';
+import { protocols, faceOf } from '#protocols/kits.ts';
 
 export interface Word {
   /** As typed, without quotes. */

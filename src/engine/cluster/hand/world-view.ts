@@ -1,9 +1,9 @@
 /** Answers questions about steps from a world, without the engine: for the window, also in the past. */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { namer, STEP_SLOT_DEFAULT } from '../../../kit/trace.ts';
-import type { MessageStep, OutcomeView, TraceStep, VoterState } from '../../../kit/trace.ts';
-import { isRank, sameRank } from '../../../kit/votes/rank.ts';
-import { kitNamed, protocolNamed } from '../../../protocols/kits.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { namer, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
+import type { MessageStep, OutcomeView, TraceStep, VoterState } from '#kit/trace.ts';
+import { isRank, sameRank } from '#kit/votes/rank.ts';
+import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { areConnected } from '../../network/connection.ts';
 import { freeze } from '../../network/faults/freeze.ts';
 import { durableRecordsOf } from '../world/node-disk.ts';

@@ -1,6 +1,6 @@
-import { compareRanks, type Rank } from '../../../kit/votes/rank.ts';
-import type { RecordedEffect, RecordedType } from '../../../kit/effects.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
+import { compareRanks, type Rank } from '#kit/votes/rank.ts';
+import type { RecordedEffect, RecordedType } from '#kit/effects.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { latestChange, membershipWith, type MemberChange, type Membership } from './membership.ts';
 
 export interface LogRolesState {

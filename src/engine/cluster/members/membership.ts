@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 
 /** A membership change that some node has learned: `members` vote from `slot` on, and `before` until then. */
 export interface MemberChange {

@@ -1,4 +1,4 @@
-import { nameOf, NODES_MAX, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { normalise, type Groups } from '../../network/topology.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { loseAtCut } from '../commands/network-commands.ts';

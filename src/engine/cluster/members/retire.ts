@@ -3,7 +3,7 @@
  * server. Progress is polled in virtual time. Every action logs an event, so that later commands have an unambiguous
  * position.
  */
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Cluster } from '../cluster.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { isMember } from './membership.ts';

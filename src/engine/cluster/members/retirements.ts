@@ -1,4 +1,4 @@
-import type { NodeId, Reply } from '../../../kit/protocol.ts';
+import type { NodeId, Reply } from '#kit/protocol.ts';
 
 const RETRY_US = 1_000_000;
 

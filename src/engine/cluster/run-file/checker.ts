@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import { SettingsError } from '../../network/settings.ts';
-import { ProtocolError } from '../../../kit/protocol.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import { schemaProblems, fieldText } from '../commands/schema-problems.ts';
 import { PROBLEMS_MAX, RunFileError } from './error.ts';
 

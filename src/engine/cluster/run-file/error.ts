@@ -1,5 +1,5 @@
-import { Refusal } from '../../../util/refusal.ts';
-import { systems } from '../../../protocols/systems.ts';
+import { Refusal } from '#util/refusal.ts';
+import { systems } from '#protocols/systems.ts';
 
 export const PROBLEMS_MAX = 10;
 /** Limits on one message and on all together, so that they fit on screen. */

@@ -1,8 +1,8 @@
 /** Detects commands that the first release does not know. A run from its engine may have been continued with them. */
-import { hasSettingsAfter } from '../../../kit/config/engines.ts';
-import type { SettingTable } from '../../../kit/config/table.ts';
-import { isKnownTo, ENGINE_FIRST_KEPT } from '../../../kit/engine.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { hasSettingsAfter } from '#kit/config/engines.ts';
+import type { SettingTable } from '#kit/config/table.ts';
+import { isKnownTo, ENGINE_FIRST_KEPT } from '#kit/engine.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import type { Command } from '../commands/commands.ts';
 import type { Run } from '../run.ts';

@@ -1,7 +1,7 @@
 import { Gunzip, strFromU8 } from 'fflate/browser';
 import * as z from 'zod';
-import { programOf } from '../../../protocols/program/config.ts';
-import { parsed } from '../../../protocols/program/json-text.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { parsed } from '#protocols/program/json-text.ts';
 import { commandSchema, type JournalEntry } from '../commands/commands.ts';
 import type { RunPlace, RunHeader } from '../run.ts';
 import { fromBase64 } from './base64.ts';

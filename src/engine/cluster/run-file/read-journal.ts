@@ -3,7 +3,7 @@
  * ends at its first missing command, because later ones would not replay.
  */
 import * as z from 'zod';
-import { programOf } from '../../../protocols/program/config.ts';
+import { programOf } from '#protocols/program/config.ts';
 import type { JournalEntry } from '../commands/commands.ts';
 import type { RunPlace, RunHeader } from '../run.ts';
 import { branchInfoFields, SESSION_BRANCHES_MAX, type SessionBranch } from './branches.ts';

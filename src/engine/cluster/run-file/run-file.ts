@@ -4,9 +4,9 @@
  */
 import { createScanner } from 'jsonc-parser';
 import * as z from 'zod';
-import { ENGINE_FIRST_KEPT, ENGINE_VERSION } from '../../../kit/engine.ts';
-import { TEXT_LENGTH_MAX } from '../../../kit/protocol.ts';
-import { Refusal } from '../../../util/refusal.ts';
+import { ENGINE_FIRST_KEPT, ENGINE_VERSION } from '#kit/engine.ts';
+import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { JournalEntry } from '../commands/commands.ts';
 import type { DigestMark } from '../events/digest.ts';
 import type { RunPlace, Run, RunHeader } from '../run.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { mutantNamed, protocolNamed, protocolOf, protocols } from '../../../protocols/kits.ts';
-import { PROGRAM } from '../../../protocols/program/config.ts';
-import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '../../../kit/protocol.ts';
+import { mutantNamed, protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
+import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { completeNetwork, defaultNetwork } from '../../network/settings.ts';
 import { clientSchema } from '../client/client-settings.ts';
 import { commandSchema, scriptCommandSchema, type Command, type JournalEntry } from '../commands/commands.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { ACTORS_MAX, TEXT_LENGTH_MAX } from '../../../kit/protocol.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { ACTORS_MAX, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { Pattern } from '../script/patterns.ts';
 import type { RunHeader } from '../run.ts';
 import type { ScriptedCommand, Trigger } from '../script/scripted.ts';

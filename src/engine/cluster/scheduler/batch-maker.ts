@@ -1,5 +1,5 @@
-import { Writer } from '../../../util/codec.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
+import { Writer } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { isBreakNotice } from '../../network/connection.ts';
 import {
   INPUT_BROKEN,

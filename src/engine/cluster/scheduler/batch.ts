@@ -2,8 +2,8 @@
  * The wire format between the scheduler and a node's host: a *batch* of inputs for one slice of virtual time, and the
  * *output* of the resulting steps. Each is a single buffer, to keep messages between threads few.
  */
-import type { Reader, Writer } from '../../../util/codec.ts';
-import type { NodeId, NodeView } from '../../../kit/protocol.ts';
+import type { Reader, Writer } from '#util/codec.ts';
+import type { NodeId, NodeView } from '#kit/protocol.ts';
 import type { NodeConditions } from '../../network/faults/fault.ts';
 import { crashPoints, type CrashPoint } from '../events/events.ts';
 

@@ -3,7 +3,7 @@
  * *The FNV Non-Cryptographic Hash Algorithm*). Each step is a bijection of the state for a given byte, and of the byte
  * for a given state; so any change to a single byte, such as a flipped bit, is always detected.
  */
-import type { Reader, Writer } from '../../../util/codec.ts';
+import type { Reader, Writer } from '#util/codec.ts';
 
 const OFFSET_BASIS = 0x811c9dc5;
 const PRIME = 0x01000193;

@@ -2,8 +2,8 @@
  * Merges the nodes' outputs for a time slice into the event log, ordered by (time, node, position in the output), and
  * passes sent messages to the network. Packet losses are ordered as events of node 0.
  */
-import { Reader } from '../../../util/codec.ts';
-import { fieldsOf, readRecorded, recordedEffects, type RecordedType } from '../../../kit/effects.ts';
+import { Reader } from '#util/codec.ts';
+import { fieldsOf, readRecorded, recordedEffects, type RecordedType } from '#kit/effects.ts';
 import {
   EFFECT_REPLY,
   EFFECT_SAVE,

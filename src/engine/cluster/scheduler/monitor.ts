@@ -3,8 +3,8 @@
  * violations after each step, which become events too. It depends only on events, so a replay finds the same violations
  * at the same positions.
  */
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import type { AnyProtocol } from '../../../kit/protocol.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
 import type { RunHeader } from '../run.ts';
 
 export interface Monitor {

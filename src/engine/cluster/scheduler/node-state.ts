@@ -1,5 +1,5 @@
-import { mix } from '../../../util/random.ts';
-import { type NodeId, type NodeSetup, isClient } from '../../../kit/protocol.ts';
+import { mix } from '#util/random.ts';
+import { type NodeId, type NodeSetup, isClient } from '#kit/protocol.ts';
 import { healthyConditions } from '../../network/faults/conditions.ts';
 import type { NodeConditions, FaultSettings } from '../../network/faults/fault.ts';
 import { copyPacket, type Packet } from '../../network/packet.ts';

@@ -1,5 +1,5 @@
 import { conditionsOf } from '../../network/faults/conditions.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import type { RunEvent } from '../events/events.ts';
 
 export interface PendingSaves {

@@ -8,8 +8,8 @@
  * The scheduler does no I/O. A driver (simulator/inline.ts, host/thread/router-worker.ts) requests a slice, runs its batches
  * and returns the outputs.
  */
-import { ENGINE_LATE_FIRST_START, ENGINE_LOG_RULES } from '../../../kit/engine.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
+import { ENGINE_LATE_FIRST_START, ENGINE_LOG_RULES } from '#kit/engine.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { progressAt, type Packet } from '../../network/packet.ts';
 import { isBreakNotice } from '../../network/connection.ts';
 import type { Router } from '../../network/router.ts';

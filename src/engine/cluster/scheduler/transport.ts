@@ -1,8 +1,8 @@
 /** Chooses a run's transport, and logs the events that the router causes by itself. */
-import { ENGINE_PEER_CONNECTIONS } from '../../../kit/engine.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
-import { systemOf } from '../../../protocols/systems.ts';
-import { mix } from '../../../util/random.ts';
+import { ENGINE_PEER_CONNECTIONS } from '#kit/engine.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { systemOf } from '#protocols/systems.ts';
+import { mix } from '#util/random.ts';
 import { areConnected } from '../../network/connection.ts';
 import { DatagramTransport } from '../../network/datagram-transport.ts';
 import { OrderedTransport } from '../../network/ordered-transport.ts';

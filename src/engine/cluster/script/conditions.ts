@@ -1,9 +1,9 @@
-import { compareRanks, NO_RANK, type Rank } from '../../../kit/votes/rank.ts';
-import { ENGINE_EXACT_CONDITIONS, ENGINE_VOTES } from '../../../kit/engine.ts';
-import { isClient, type AnyProtocol, type NodeId, type Saved, type VoteReader } from '../../../kit/protocol.ts';
+import { compareRanks, NO_RANK, type Rank } from '#kit/votes/rank.ts';
+import { ENGINE_EXACT_CONDITIONS, ENGINE_VOTES } from '#kit/engine.ts';
+import { isClient, type AnyProtocol, type NodeId, type Saved, type VoteReader } from '#kit/protocol.ts';
 import { conditionsOf } from '../../network/faults/conditions.ts';
 import { directionKey, directionOf } from '../../network/topology.ts';
-import { didNotHappen, describeResult, type OperationResult } from '../../../service/operation.ts';
+import { didNotHappen, describeResult, type OperationResult } from '#service/operation.ts';
 import { foundersOf } from '../deployment.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { NamedRank, Pattern, PledgePattern } from './patterns.ts';
@@ -28,8 +28,8 @@ import {
   reconfigureVotes,
   type VoteCounts,
 } from '../world/votes.ts';
-import type { LogDecision } from '../../../kit/votes/log-votes.ts';
-import { Reader } from '../../../util/codec.ts';
+import type { LogDecision } from '#kit/votes/log-votes.ts';
+import { Reader } from '#util/codec.ts';
 import { forgetPledges, takePledges, type Pledge, type Pledged } from './pledges.ts';
 
 export type ObservedRun = Omit<RunHeader, 'script'>;

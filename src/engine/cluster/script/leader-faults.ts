@@ -2,9 +2,9 @@
  * Crashes and partitions aimed at the leader. The journal names the actual server; an exported script uses the `leader`
  * placeholder.
  */
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { isolate, type Groups } from '../../network/topology.ts';
-import { programOf } from '../../../protocols/program/config.ts';
+import { programOf } from '#protocols/program/config.ts';
 import type { Command, JournalEntry } from '../commands/commands.ts';
 import type { Run } from '../run.ts';
 import { namesFollower, namesLeader } from './leader-placeholder.ts';

@@ -1,4 +1,4 @@
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { CommandError } from '../commands/command-error.ts';
 import type { Command } from '../commands/commands.ts';
 import { FOLLOWER, LEADER } from './leader.ts';

@@ -1,6 +1,6 @@
-import { textOfOperation } from '../../../service/command.ts';
-import type { Operation } from '../../../service/operation.ts';
-import { parseOperationText } from '../../../service/text.ts';
+import { textOfOperation } from '#service/command.ts';
+import type { Operation } from '#service/operation.ts';
+import { parseOperationText } from '#service/text.ts';
 import { looksSame } from '../world/same-text.ts';
 
 /** A log writes an operation after its client, session and sequence number: `c1.1500#1 put x = 3`. */

@@ -1,6 +1,6 @@
-import { slotWord } from '../../../kit/face/face.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
-import { faceOf } from '../../../protocols/kits.ts';
+import { slotWord } from '#kit/face/face.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
 import type { NamedRank, Pattern } from './patterns.ts';
 
 export function patternText(pattern: Pattern, protocol: AnyProtocol, count: number): string {

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/actors.ts';
+import type { NodeId } from '#kit/actors.ts';
 
 /** A rank (such as a term) named in a condition. If `node` is `null`, only the round must match. */
 export interface NamedRank {

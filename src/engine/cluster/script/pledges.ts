@@ -1,6 +1,6 @@
 /** Finds new promises and votes (*pledges*) in saved records, which also repeat the unchanged ones. */
-import type { Json, NodeId, Saved, VoteReader } from '../../../kit/protocol.ts';
-import { formatRank, isRank, type Rank } from '../../../kit/votes/rank.ts';
+import type { Json, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
+import { formatRank, isRank, type Rank } from '#kit/votes/rank.ts';
 
 export type Pledge = { readonly rank: Rank } & (
   | { readonly type: 'promises' }

@@ -3,7 +3,7 @@
  * scheduler single-steps, so the command's position depends on neither time slices nor threads. Refused commands are
  * journalled too, so a replay restores the script's state at any position.
  */
-import type { AnyProtocol, NodeId } from '../../../kit/protocol.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { isHandCommand, type Command } from '../commands/commands.ts';
 import { Observer, type ObserverState } from './conditions.ts';

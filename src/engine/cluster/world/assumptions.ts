@@ -1,8 +1,8 @@
 import { conditionsOf } from '../../network/faults/conditions.ts';
-import { ENGINE_LOG_RULES } from '../../../kit/engine.ts';
-import { isClient, nameOf } from '../../../kit/protocol.ts';
-import { isSafe } from '../../../kit/votes/quorum.ts';
-import { protocols } from '../../../protocols/kits.ts';
+import { ENGINE_LOG_RULES } from '#kit/engine.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import { isSafe } from '#kit/votes/quorum.ts';
+import { protocols } from '#protocols/kits.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunHeader } from '../run.ts';
 import { readerOf } from './votes.ts';

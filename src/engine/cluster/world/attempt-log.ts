@@ -1,8 +1,8 @@
 /** What became of each rank in each recent slot, voter by voter. attempts.ts fills it from the events. */
-import type { PhasePromise, PhaseRequest, ReportedVote } from '../../../kit/face/phases.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { Phase } from '../../../kit/votes/quorum.ts';
-import { compareRanks, type Rank } from '../../../kit/votes/rank.ts';
+import type { PhasePromise, PhaseRequest, ReportedVote } from '#kit/face/phases.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import { compareRanks, type Rank } from '#kit/votes/rank.ts';
 import type { LossCause } from '../events/events.ts';
 
 export const ATTEMPT_SLOTS_MAX = 128;

@@ -1,9 +1,9 @@
 /** Folds the packets and saves of a protocol with two phases into the world's log of attempts. */
-import type { PhasePromise, PhaseReader, PhaseRequest } from '../../../kit/face/phases.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '../../../kit/votes/rank.ts';
-import { faceOf, protocols } from '../../../protocols/kits.ts';
-import { Reader } from '../../../util/codec.ts';
+import type { PhasePromise, PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { faceOf, protocols } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
 import { isStep, type LossCause, type RunEvent } from '../events/events.ts';
 import {
   addAttempt,

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { acceptedBy } from './votes.ts';
 import type { ChosenWorld, World } from './world-types.ts';
 

@@ -1,4 +1,4 @@
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { connected, directionKey, directionsWhere } from '../../network/topology.ts';
 import type { RunEvent } from '../events/events.ts';
 import { leaderOf } from './leader.ts';

@@ -1,5 +1,5 @@
-import { isClient, type NodeId, type Saved, type NodeView } from '../../../kit/protocol.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { isClient, type NodeId, type Saved, type NodeView } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { World } from './world-types.ts';
 
 /** Returns the view that a node would have right after starting from these records; `null` if they are unreadable. */

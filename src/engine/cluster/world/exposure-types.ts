@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { Circumstance } from '../../../kit/system.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Circumstance } from '#kit/system.ts';
 import type { FaultSettings } from '../../network/faults/fault.ts';
 import type { NetworkSettings } from '../../network/settings.ts';
 

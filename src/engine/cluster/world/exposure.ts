@@ -2,11 +2,11 @@
  * Records what a run with `like` has been exposed to, for check/reality to hold against the measured cases. Every event
  * that is not listed as routine counts as a disturbance, so a new kind of fault starts out as unmeasured.
  */
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
-import type { Circumstance } from '../../../kit/system.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
-import type { ClientConfig } from '../../../service/client/config.ts';
-import { sameJson } from '../../../util/json.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Circumstance } from '#kit/system.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { ClientConfig } from '#service/client/config.ts';
+import { sameJson } from '#util/json.ts';
 import { nodeFaultNamed } from '../../network/faults/conditions.ts';
 import { connected } from '../../network/topology.ts';
 import type { EventType, RunEvent } from '../events/events.ts';

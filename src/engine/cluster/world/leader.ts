@@ -1,4 +1,4 @@
-import { compareRanks } from '../../../kit/votes/rank.ts';
+import { compareRanks } from '#kit/votes/rank.ts';
 import type { Term, World } from './world-types.ts';
 
 /** Returns the leadership period of the running leader with the highest rank (such as a term), or `null`. */

@@ -1,5 +1,5 @@
 /** The world's copy of a node's disk, used to display a node that is down. It follows the rules of disk/disk.ts. */
-import type { Saved } from '../../../kit/protocol.ts';
+import type { Saved } from '#kit/protocol.ts';
 import type { DiskAtStart } from '../events/events.ts';
 
 /** The number of slots remembered per node; the oldest are evicted. */

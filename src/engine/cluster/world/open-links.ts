@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import type { NetworkSettings } from '../../network/settings.ts';
 import { directionKey } from '../../network/topology.ts';

@@ -1,7 +1,7 @@
 /** Tracks the packets of undecided slots, for protocols whose decisions are explained by messages instead of votes. */
-import type { SlotPacket } from '../../../kit/face/face.ts';
-import { faceOf, protocols } from '../../../protocols/kits.ts';
-import { Reader } from '../../../util/codec.ts';
+import type { SlotPacket } from '#kit/face/face.ts';
+import { faceOf, protocols } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { World } from './world-types.ts';
 

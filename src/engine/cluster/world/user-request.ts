@@ -1,7 +1,7 @@
 /** Follows the values and writes that commands asked for, so that their fates are known at every moment of the run. */
-import { nameOf } from '../../../kit/protocol.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
-import { isUserSession } from '../../../service/operation.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { isUserSession } from '#service/operation.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { ChosenWorld, UserRequest, World } from './world-types.ts';
 

@@ -3,8 +3,8 @@
  * term), even if no node knows. A vote counts forever once the disk reports it saved, even if the disk lied or is lost,
  * because others may have acted on it. The Agreement check counts the same way.
  */
-import { compareRanks, sameRank, type Rank } from '../../../kit/votes/rank.ts';
-import { sameJson } from '../../../util/json.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { sameJson } from '#util/json.ts';
 import {
   acceptedInLog,
   countLogVotes,
@@ -12,10 +12,10 @@ import {
   forkLogVotes,
   type LogDecision,
   type LogVotes,
-} from '../../../kit/votes/log-votes.ts';
-import type { Json, NodeId, Saved, VoteReader } from '../../../kit/protocol.ts';
-import { isQuorumMask, type QuorumSystem } from '../../../kit/votes/quorum.ts';
-import { protocols } from '../../../protocols/kits.ts';
+} from '#kit/votes/log-votes.ts';
+import type { Json, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
+import { isQuorumMask, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { protocols } from '#protocols/kits.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunHeader } from '../run.ts';
 import { foundersOf } from '../deployment.ts';

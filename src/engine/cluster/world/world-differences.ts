@@ -1,6 +1,6 @@
-import { rankPhrase } from '../../../kit/face/face.ts';
-import { nameOf } from '../../../kit/protocol.ts';
-import { faceOf } from '../../../protocols/kits.ts';
+import { rankPhrase } from '#kit/face/face.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
 import type { BranchDifference } from '../timeline.ts';
 import type { World } from './world-types.ts';
 

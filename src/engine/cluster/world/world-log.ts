@@ -1,9 +1,9 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { takeSlotPackets } from './slot-packets.ts';
 import { keepDecision } from './user-request.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { EventPlace, RunEvent } from '../events/events.ts';
-import type { LogDecision } from '../../../kit/votes/log-votes.ts';
+import type { LogDecision } from '#kit/votes/log-votes.ts';
 import {
   CHOSEN_KEPT_MAX,
   OPERATIONS_KEPT_MAX,

@@ -1,8 +1,8 @@
-import type { Rank } from '../../../kit/votes/rank.ts';
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import type { SlotPacket } from '../../../kit/face/face.ts';
-import type { QuorumBasis } from '../../../kit/votes/log-votes.ts';
-import type { NodeId, Reply, ValueSort, NodeView } from '../../../kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { SlotPacket } from '#kit/face/face.ts';
+import type { QuorumBasis } from '#kit/votes/log-votes.ts';
+import type { NodeId, Reply, ValueSort, NodeView } from '#kit/protocol.ts';
 import type { FaultSettings } from '../../network/faults/fault.ts';
 import type { WaitCause } from '../../network/tcp/events.ts';
 import type { Transport } from '../deployment.ts';
@@ -14,10 +14,10 @@ import type { MemberChange } from '../members/membership.ts';
 import type { AttemptLog } from './attempt-log.ts';
 import type { NodeDisk } from './node-disk.ts';
 import type { PendingSaves } from '../scheduler/saves.ts';
-import type { Operation } from '../../../service/operation.ts';
+import type { Operation } from '#service/operation.ts';
 import type { VoteCounts } from './votes.ts';
 import type { Region } from '../../network/regions.ts';
-import type { Reaction, TraceStep, VoterState, WaitingMessage } from '../../../kit/trace.ts';
+import type { Reaction, TraceStep, VoterState, WaitingMessage } from '#kit/trace.ts';
 import type { Standings } from '../hand/standings.ts';
 import type { Exposure } from './exposure-types.ts';
 

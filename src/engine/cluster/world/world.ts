@@ -2,7 +2,7 @@
  * The world: the cluster's state as a fold over events. Live, scrubbed and replayed screens all use `applyEvent`, which
  * mutates the world in O(1) per event, except for crashes.
  */
-import { nameOf, type NodeId, type NodeView } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId, type NodeView } from '#kit/protocol.ts';
 import { lossCauses, progressAt } from '../../network/packet.ts';
 import { conditionsOf } from '../../network/faults/conditions.ts';
 import { freeze } from '../../network/faults/freeze.ts';

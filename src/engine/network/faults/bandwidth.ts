@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger } from '../../../util/random.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
 import type { LinkFault } from './fault.ts';
 
 /** The departure times of the queued packets, µs, ascending. */

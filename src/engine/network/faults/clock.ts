@@ -1,4 +1,4 @@
-import { nextInteger, nextItem } from '../../../util/random.ts';
+import { nextInteger, nextItem } from '#util/random.ts';
 import type { NodeFault } from './fault.ts';
 
 const RATE_MAX = 16;

@@ -1,4 +1,4 @@
-import { nextFloat } from '../../../util/random.ts';
+import { nextFloat } from '#util/random.ts';
 import type { LinkFault } from './fault.ts';
 
 export const disconnect: LinkFault = {

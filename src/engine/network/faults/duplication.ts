@@ -1,4 +1,4 @@
-import { nextFloat } from '../../../util/random.ts';
+import { nextFloat } from '#util/random.ts';
 import type { LinkFault } from './fault.ts';
 
 /** The copy draws its latency and loss independently of the original. */

@@ -2,13 +2,13 @@
  * The interfaces of faults: link faults, node faults and cut patterns. To add one, write a file in this folder and list
  * it in registry.ts; panels, menus, scenarios and the fuzzer pick it up from there.
  */
-import { ENGINE_VERSION, isKnownTo } from '../../../kit/engine.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { Random } from '../../../util/random.ts';
-import type { Choice, Conditional, NumberRange, Unit } from '../../../kit/settings.ts';
+import { ENGINE_VERSION, isKnownTo } from '#kit/engine.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Random } from '#util/random.ts';
+import type { Choice, Conditional, NumberRange, Unit } from '#kit/settings.ts';
 import type { Direction } from '../topology.ts';
 
-export type { Unit } from '../../../kit/settings.ts';
+export type { Unit } from '#kit/settings.ts';
 
 export interface FaultNumberField extends NumberRange {
   readonly default: number;

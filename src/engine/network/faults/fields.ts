@@ -1,5 +1,5 @@
-import { show } from '../../../kit/fields.ts';
-import { Refusal } from '../../../util/refusal.ts';
+import { show } from '#kit/fields.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { FaultField, FaultSettings, FieldValue, FaultNumberField, Unit } from './fault.ts';
 
 export class SettingsError extends Refusal {

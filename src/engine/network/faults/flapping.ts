@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger } from '../../../util/random.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
 import type { FaultSettings, LinkFault } from './fault.ts';
 
 /** In every period the link is first up, then down. Its state depends only on virtual time. */

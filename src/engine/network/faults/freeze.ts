@@ -1,4 +1,4 @@
-import { nextInteger } from '../../../util/random.ts';
+import { nextInteger } from '#util/random.ts';
 import type { NodeFault } from './fault.ts';
 
 export const freeze: NodeFault = {

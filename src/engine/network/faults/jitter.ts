@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger } from '../../../util/random.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
 import type { LinkFault } from './fault.ts';
 import { LATENCY_MAX_US } from './latency.ts';
 

@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger, nextItem } from '../../../util/random.ts';
+import { nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { FaultSettings, LinkFault } from './fault.ts';
 import { normalQuantile } from './normal.ts';
 

@@ -1,4 +1,4 @@
-import { nextFloat } from '../../../util/random.ts';
+import { nextFloat } from '#util/random.ts';
 import type { NodeFault } from './fault.ts';
 
 /** Models a drive with a volatile write cache. A crash loses promises that other nodes rely on. */

@@ -1,4 +1,4 @@
-import { ACTORS_MAX } from '../../../kit/protocol.ts';
+import { ACTORS_MAX } from '#kit/protocol.ts';
 import { directionsWhere } from '../topology.ts';
 import type { CutFault } from './fault.ts';
 

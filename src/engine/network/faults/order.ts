@@ -1,4 +1,4 @@
-import { nextFloat } from '../../../util/random.ts';
+import { nextFloat } from '#util/random.ts';
 import type { LinkFault } from './fault.ts';
 
 /** The arrival time of the direction's last packet, µs. */

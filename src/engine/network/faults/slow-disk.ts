@@ -1,4 +1,4 @@
-import { nextFloat, nextInteger } from '../../../util/random.ts';
+import { nextFloat, nextInteger } from '#util/random.ts';
 import type { NodeFault } from './fault.ts';
 
 /** A step's effects after its save wait for the sync, and so do new inputs. */

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { ConnectionLimits } from '../../../kit/system.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ConnectionLimits } from '#kit/system.ts';
 
 /** How the nodes use their TCP connections. */
 export interface TcpRules {

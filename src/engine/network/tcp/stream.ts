@@ -2,9 +2,9 @@
  * One direction of a TCP connection: its waiting packets, and when they are resent. The rules are those of RFC 6298
  * (retransmission timer) and RFC 8985 (fast retransmit, loss probe), with Linux's constants. Times are in µs.
  */
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { ConnectionLimits } from '../../../kit/system.ts';
-import { assert } from '../../../util/assert.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ConnectionLimits } from '#kit/system.ts';
+import { assert } from '#util/assert.ts';
 import { copyPacket, type Packet } from '../packet.ts';
 import type { WaitCause } from './events.ts';
 import { wheelExpiry, wholeTicks } from './timer-wheel.ts';

@@ -6,10 +6,10 @@
  * stream. Only commands take packets back, and no resend or notice arrives sooner than the minimum latency, so the
  * events do not depend on the length of the scheduler's time slices.
  */
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { areConnected, breakNotice, endOf, isBreakNotice } from '../connection.ts';
 import type { PacketVerdict } from '../link.ts';
-import { assert } from '../../../util/assert.ts';
+import { assert } from '#util/assert.ts';
 import { Connections } from '../connections.ts';
 import { PacketError, progressAt, type LossCause, type Packet } from '../packet.ts';
 import { SinglePacketControls } from '../packet-controls.ts';

@@ -1,5 +1,5 @@
 /** TCP with a second connection between servers for some kinds of messages. Neither connection holds up the other. */
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { pairKey } from '../connection.ts';
 import type { Packet } from '../packet.ts';
 import type { Timer } from '../traffic.ts';

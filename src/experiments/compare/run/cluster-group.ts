@@ -1,10 +1,10 @@
-import { CommandError, isHandCommand, type Command } from '../../../engine/cluster/commands/commands.ts';
-import type { EarlierEvents } from '../../../engine/cluster/events/frames.ts';
-import { readEvents, splitEvents, type PackedEvents } from '../../../engine/cluster/events/packed-events.ts';
-import type { RunPlace } from '../../../engine/cluster/run.ts';
-import { applyEvent, forkWorld } from '../../../engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../simulator/inline.ts';
-import { finish, replayTo } from '../../../simulator/replay.ts';
+import { CommandError, isHandCommand, type Command } from '#engine/cluster/commands/commands.ts';
+import type { EarlierEvents } from '#engine/cluster/events/frames.ts';
+import { readEvents, splitEvents, type PackedEvents } from '#engine/cluster/events/packed-events.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
+import { applyEvent, forkWorld } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 import { ComparedCluster, type ClusterMoment, type ComparedStart, type SavedRun } from './cluster.ts';
 
 /** Initial virtual time between checkpoints. */

@@ -1,9 +1,9 @@
-import type { Command, CommandType } from '../../../engine/cluster/commands/commands.ts';
-import type { Run } from '../../../engine/cluster/run.ts';
-import { isClient } from '../../../kit/protocol.ts';
+import type { Command, CommandType } from '#engine/cluster/commands/commands.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { isClient } from '#kit/protocol.ts';
 import type { ComparedFault } from '../live.ts';
-import { journalWithLeaderPlaceholders } from '../../../engine/cluster/script/leader-faults.ts';
-import { namesLeader } from '../../../engine/cluster/script/leader-placeholder.ts';
+import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
+import { namesLeader } from '#engine/cluster/script/leader-placeholder.ts';
 
 const TIMELINE_FAULTS_MAX = 50;
 /** Client requests, which are not faults. */

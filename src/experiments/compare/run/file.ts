@@ -1,30 +1,18 @@
 /** Saved comparisons: a run file for each cluster inside one JSON object. docs/reference/run-files.md describes the fields. */
 import * as z from 'zod';
-import { SPEED_MAX, SPEED_MIN } from '../../../engine/cluster/events/frames.ts';
-import { FileChecker, isFields } from '../../../engine/cluster/run-file/checker.ts';
-import { runFileError } from '../../../engine/cluster/run-file/error.ts';
-import { linesOf, readJson } from '../../../engine/cluster/run-file/json.ts';
-import { noteSchema, RUN_NOTES_MAX, type RunNote } from '../../../engine/cluster/run-file/notes.ts';
-import {
-  listText,
-  runFileAt,
-  runFileText,
-  withoutBom,
-  type RunFile,
-} from '../../../engine/cluster/run-file/run-file.ts';
-import { RUN_FILE_BYTES_MAX, tooLargeText } from '../../../engine/cluster/run-file/size.ts';
-import {
-  ABOUT_MAX,
-  appSchema,
-  RUN_COMMANDS_MAX,
-  titleSchema,
-  versionSchema,
-} from '../../../engine/cluster/run-file/schema.ts';
-import { COMPARISON_FORMAT, newerVersionText } from '../../../engine/cluster/run-file/versions.ts';
-import { COMPARED_MAX, COMPARED_MIN } from '../../../scenario/compared.ts';
-import { TIME_MAX_US } from '../../../scenario/quantity.ts';
-import { sweepSchema, type SweepSpec } from '../../../scenario/sweep.ts';
-import { Refusal } from '../../../util/refusal.ts';
+import { SPEED_MAX, SPEED_MIN } from '#engine/cluster/events/frames.ts';
+import { FileChecker, isFields } from '#engine/cluster/run-file/checker.ts';
+import { runFileError } from '#engine/cluster/run-file/error.ts';
+import { linesOf, readJson } from '#engine/cluster/run-file/json.ts';
+import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#engine/cluster/run-file/notes.ts';
+import { listText, runFileAt, runFileText, withoutBom, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { RUN_FILE_BYTES_MAX, tooLargeText } from '#engine/cluster/run-file/size.ts';
+import { ABOUT_MAX, appSchema, RUN_COMMANDS_MAX, titleSchema, versionSchema } from '#engine/cluster/run-file/schema.ts';
+import { COMPARISON_FORMAT, newerVersionText } from '#engine/cluster/run-file/versions.ts';
+import { COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
+import { TIME_MAX_US } from '#scenario/quantity.ts';
+import { sweepSchema, type SweepSpec } from '#scenario/sweep.ts';
+import { Refusal } from '#util/refusal.ts';
 
 export interface ComparisonFile {
   readonly app: string;

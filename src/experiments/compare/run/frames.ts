@@ -2,10 +2,10 @@
  * Builds the window's frames for a compared cluster. A frame holds the events since the previous one, or a full
  * snapshot after a seek or when the window has fallen behind.
  */
-import type { LogMark } from '../../../engine/cluster/events/event-log.ts';
-import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Playback } from '../../../engine/cluster/events/frames.ts';
-import { forkWorld } from '../../../engine/cluster/world/world.ts';
-import type { NodeId, NodeView } from '../../../kit/protocol.ts';
+import type { LogMark } from '#engine/cluster/events/event-log.ts';
+import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Playback } from '#engine/cluster/events/frames.ts';
+import { forkWorld } from '#engine/cluster/world/world.ts';
+import type { NodeId, NodeView } from '#kit/protocol.ts';
 import type { ClusterFrame } from '../live.ts';
 import type { ComparedCluster } from './cluster.ts';
 import type { ClusterGroup } from './cluster-group.ts';

@@ -2,11 +2,11 @@
  * Runs several clusters at one pace in a single thread. All reach the same microsecond before any command, so a fault
  * strikes them at the same virtual time, which separate threads could not guarantee.
  */
-import { CommandError } from '../../../engine/cluster/commands/command-error.ts';
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import type { Playback } from '../../../engine/cluster/events/frames.ts';
-import { Pacer } from '../../../simulator/pacer.ts';
-import { Refusal } from '../../../util/refusal.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { Playback } from '#engine/cluster/events/frames.ts';
+import { Pacer } from '#simulator/pacer.ts';
+import { Refusal } from '#util/refusal.ts';
 import type {
   ClusterFrame,
   ComparedFault,
@@ -21,7 +21,7 @@ import { comparedFaultsOf } from './faults.ts';
 import { mirrorCommand } from './mirror-command.ts';
 import { ComparedFrameSource } from './frames.ts';
 import { ClusterGroup } from './cluster-group.ts';
-import { seriesOf } from '../../../check/service/series.ts';
+import { seriesOf } from '#check/service/series.ts';
 
 /**
  * Wall time between frames and between status updates. The stages interpolate between frames; re-rendering four of them

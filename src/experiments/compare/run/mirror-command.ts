@@ -1,17 +1,13 @@
-import { CommandError } from '../../../engine/cluster/commands/command-error.ts';
-import { commandSchema, type Command, type CommandType } from '../../../engine/cluster/commands/commands.ts';
-import type { Groups } from '../../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
-import { commandFor } from '../../../scenario/translate.ts';
-import {
-  lastCrashedLeader,
-  leaderFault,
-  journalWithLeaderPlaceholders,
-} from '../../../engine/cluster/script/leader-faults.ts';
-import { namesLeader } from '../../../engine/cluster/script/leader-placeholder.ts';
-import type { Run } from '../../../engine/cluster/run.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { commandSchema, type Command, type CommandType } from '#engine/cluster/commands/commands.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { commandFor } from '#scenario/translate.ts';
+import { lastCrashedLeader, leaderFault, journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
+import { namesLeader } from '#engine/cluster/script/leader-placeholder.ts';
+import type { Run } from '#engine/cluster/run.ts';
 import type { ComparedCluster } from './cluster.ts';
-import { leaderOf } from '../../../engine/cluster/world/leader.ts';
+import { leaderOf } from '#engine/cluster/world/leader.ts';
 
 /** Commands specific to one cluster's packets, timers or settings. */
 const CLUSTER_SPECIFIC: ReadonlySet<CommandType> = new Set(['packet', 'fire', 'configure', 'client']);

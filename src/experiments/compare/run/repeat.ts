@@ -1,5 +1,5 @@
-import type { RunFile } from '../../../engine/cluster/run-file/run-file.ts';
-import { ListPlan, type IndexRange } from '../../../util/list-plan.ts';
+import type { RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { ListPlan, type IndexRange } from '#util/list-plan.ts';
 import type { Measured } from '../measured.ts';
 import type { SeedResult } from '../spread.ts';
 import { ComparedCluster, type ComparedStart } from './cluster.ts';

@@ -1,14 +1,14 @@
-import type { RunNote } from '../../../engine/cluster/run-file/notes.ts';
-import type { Run } from '../../../engine/cluster/run.ts';
-import type { ReadComparison } from '../../../scenario/comparison.ts';
-import { expectedOfSession } from '../../../scenario/run-file.ts';
-import { isHandCommand } from '../../../engine/cluster/commands/commands.ts';
-import { Refusal } from '../../../util/refusal.ts';
-import { scenarioRun } from '../../../scenario/start.ts';
-import type { SweepSpec } from '../../../scenario/sweep.ts';
+import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import type { ReadComparison } from '#scenario/comparison.ts';
+import { expectedOfSession } from '#scenario/run-file.ts';
+import { isHandCommand } from '#engine/cluster/commands/commands.ts';
+import { Refusal } from '#util/refusal.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import type { SweepSpec } from '#scenario/sweep.ts';
 import type { ComparedStart } from './cluster.ts';
 import type { ComparisonFile } from './file.ts';
-import { journalWithLeaderPlaceholders } from '../../../engine/cluster/script/leader-faults.ts';
+import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
 
 export interface ComparisonStart {
   readonly title: string;

@@ -1,8 +1,8 @@
 import type { EChartsOption, LineSeriesOption } from 'echarts';
 import type { MeasureColumn } from '../../compare/columns.ts';
-import { textWidth } from '../../../picture/shapes.ts';
-import { FONT } from '../../../picture/svg.ts';
-import type { ChartKind } from '../../../scenario/sweep.ts';
+import { textWidth } from '#picture/shapes.ts';
+import { FONT } from '#picture/svg.ts';
+import type { ChartKind } from '#scenario/sweep.ts';
 import type { Axis, SweepOutline, SweepPoint, Sample, SweepReport } from '../sweep.ts';
 import { measureOf, sampleText, worstWord } from '../text.ts';
 

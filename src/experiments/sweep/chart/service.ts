@@ -1,7 +1,7 @@
 import type { EChartsOption, LineSeriesOption } from 'echarts';
-import type { ServiceSeries } from '../../../check/service/series.ts';
-import { fitted } from '../../../picture/shapes.ts';
-import { latencyText } from '../../../util/format.ts';
+import type { ServiceSeries } from '#check/service/series.ts';
+import { fitted } from '#picture/shapes.ts';
+import { latencyText } from '#util/format.ts';
 import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from './option.ts';
 
 export interface NamedSeries {

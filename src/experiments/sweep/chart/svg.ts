@@ -1,11 +1,11 @@
-import { textWidth } from '../../../picture/shapes.ts';
-import { lightInk } from '../../../picture/svg.ts';
-import type { ChartKind } from '../../../scenario/sweep.ts';
+import { textWidth } from '#picture/shapes.ts';
+import { lightInk } from '#picture/svg.ts';
+import type { ChartKind } from '#scenario/sweep.ts';
 import type { SweepReport } from '../sweep.ts';
 import { measureOf, notesOf, scopeText } from '../text.ts';
 import { createChart } from './echarts.ts';
 import { chartHeight, chartOption, keyText } from './option.ts';
-import { noteLines } from '../../../picture/note-lines.ts';
+import { noteLines } from '#picture/note-lines.ts';
 
 const MARGIN = 16;
 const HEAD = 68;

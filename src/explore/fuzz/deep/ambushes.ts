@@ -1,7 +1,7 @@
 /**
  * Injects faults at critical moments: an election, a membership change, or a rare message such as a vote or snapshot.
  */
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { SendEvent, Task } from './driver.ts';
 import type { Nemesis } from './nemesis.ts';
 

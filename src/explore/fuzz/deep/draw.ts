@@ -2,16 +2,16 @@
  * Draws the deep plan's runs: fault schedules, steady load, and some basic runs. Released seeds must keep giving the
  * same runs, so add new draws to the full plan.
  */
-import { deploymentOf, foundersOf } from '../../../engine/cluster/deployment.ts';
-import { clientsOf, createHeader, type RunHeader } from '../../../engine/cluster/run.ts';
-import type { TimedCommand } from '../../../engine/cluster/script/scripted.ts';
-import { completeNetwork } from '../../../engine/network/settings.ts';
-import { directionsWhere } from '../../../engine/network/topology.ts';
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { NODES_MAX } from '../../../kit/protocol.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../util/random.ts';
-import { mutantNamed, protocolNamed } from '../../../protocols/kits.ts';
-import { drawLoad } from '../../../service/client/config.ts';
+import { deploymentOf, foundersOf } from '#engine/cluster/deployment.ts';
+import { clientsOf, createHeader, type RunHeader } from '#engine/cluster/run.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { NODES_MAX } from '#kit/protocol.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { mutantNamed, protocolNamed } from '#protocols/kits.ts';
+import { drawLoad } from '#service/client/config.ts';
 import { drawBasicRun } from '../basic.ts';
 import { hasMembership } from '../draw-log.ts';
 import { lateProposals } from '../draw-proposals.ts';

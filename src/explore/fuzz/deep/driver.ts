@@ -2,15 +2,15 @@
  * Injects faults while a run plays, so that they can target its current state. It only issues commands, which the
  * journal records, so the run replays without it.
  */
-import { CommandError, type Command } from '../../../engine/cluster/commands/commands.ts';
-import { eventTypes, type EventType, type RunEvent } from '../../../engine/cluster/events/events.ts';
-import { readEvent } from '../../../engine/cluster/events/packed-events.ts';
-import type { Scheduler } from '../../../engine/cluster/scheduler/scheduler.ts';
-import type { InlineCluster } from '../../../simulator/inline.ts';
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import { Reader } from '../../../util/codec.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { createRandom, nextFloat, nextItem, type Random } from '../../../util/random.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import { eventTypes, type EventType, type RunEvent } from '#engine/cluster/events/events.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { Reader } from '#util/codec.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { createRandom, nextFloat, nextItem, type Random } from '#util/random.ts';
 
 /** A coroutine that yields a deadline (µs). It resumes at the deadline, or earlier if an event occurs. */
 export type Task<Result = void> = Generator<number, Result>;

@@ -2,12 +2,12 @@
  * Reports exceptions in nodes. They only cause a crash, which the cluster tolerates, so they would otherwise go
  * unnoticed.
  */
-import type { EventLog } from '../../../engine/cluster/events/event-log.ts';
-import { DISK_FULL, eventTypes } from '../../../engine/cluster/events/events.ts';
-import { readEvent } from '../../../engine/cluster/events/packed-events.ts';
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import { Reader } from '../../../util/codec.ts';
-import { nameOf } from '../../../kit/protocol.ts';
+import type { EventLog } from '#engine/cluster/events/event-log.ts';
+import { DISK_FULL, eventTypes } from '#engine/cluster/events/events.ts';
+import { readEvent } from '#engine/cluster/events/packed-events.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { Reader } from '#util/codec.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { NO_EXCEPTION } from '../checks.ts';
 
 const CRASH = eventTypes.indexOf('crash');

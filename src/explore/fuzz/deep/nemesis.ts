@@ -1,11 +1,11 @@
 /** Fault and request primitives for the schedules, named after Jepsen's nemesis. */
-import { foundersOf } from '../../../engine/cluster/deployment.ts';
-import { clientsOf } from '../../../engine/cluster/run.ts';
-import { directionsWhere } from '../../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
-import { nextInteger } from '../../../util/random.ts';
-import type { ClientConfig } from '../../../service/client/config.ts';
-import type { Operation } from '../../../service/operation.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { clientsOf } from '#engine/cluster/run.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { nextInteger } from '#util/random.ts';
+import type { ClientConfig } from '#service/client/config.ts';
+import type { Operation } from '#service/operation.ts';
 import type { MembershipMode } from '../kinds.ts';
 import type { Driver, SendEvent, Task } from './driver.ts';
 

@@ -1,8 +1,8 @@
 /** Fault schedules: sequences of faults, each waiting for the effect of the previous one. */
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { nextInteger, shuffled } from '../../../util/random.ts';
-import { randomOperation } from '../../../service/draw.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger, shuffled } from '#util/random.ts';
+import { randomOperation } from '#service/draw.ts';
 import type { Task } from './driver.ts';
 import type { Nemesis } from './nemesis.ts';
 

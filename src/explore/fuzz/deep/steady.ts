@@ -2,11 +2,11 @@
  * Steady load on lossless links. Beyond liveness, the protocol must decide with few messages and without timeouts, and
  * let servers join and leave in bounded time.
  */
-import { isMember } from '../../../engine/cluster/members/membership.ts';
-import { directionsWhere } from '../../../engine/network/topology.ts';
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { nextInteger, shuffled } from '../../../util/random.ts';
+import { isMember } from '#engine/cluster/members/membership.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nextInteger, shuffled } from '#util/random.ts';
 import { JOIN_TIME, LIVENESS, MESSAGE_COST, RESPONSE_TIME } from '../checks.ts';
 import type { Driver, Task } from './driver.ts';
 

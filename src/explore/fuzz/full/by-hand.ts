@@ -1,10 +1,10 @@
 /** Enters By hand in the middle of a run's faults, plays random steps, and leaves again. */
-import { handViewIn } from '../../../engine/cluster/hand/hand.ts';
-import { placeOf } from '../../../engine/cluster/hand/waiting.ts';
-import { isClient, type AnyProtocol } from '../../../kit/protocol.ts';
-import { STEP_ROUND_MAX, type HandView, type MessageStep, type TraceStep } from '../../../kit/trace.ts';
-import { kitNamed } from '../../../protocols/kits.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, shuffled, type Random } from '../../../util/random.ts';
+import { handViewIn } from '#engine/cluster/hand/hand.ts';
+import { placeOf } from '#engine/cluster/hand/waiting.ts';
+import { isClient, type AnyProtocol } from '#kit/protocol.ts';
+import { STEP_ROUND_MAX, type HandView, type MessageStep, type TraceStep } from '#kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
 import type { Driver, Task } from '../deep/driver.ts';
 import type { Extension } from './extension.ts';
 

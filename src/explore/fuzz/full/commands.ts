@@ -1,6 +1,6 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
-import { nextFloat, nextInteger, nextItem } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { Driver, Task } from '../deep/driver.ts';
 import { hasMembership, randomServer } from '../draw-log.ts';
 import { randomNetwork } from '../draw-network.ts';

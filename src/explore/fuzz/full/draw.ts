@@ -2,13 +2,13 @@
  * Draws the full plan's runs: a deep run plus random extensions. Extensions use separate random generators, so the
  * other plans' seeds are unaffected.
  */
-import { checkGiven, givenKitOf, givenProtocols } from '../../../engine/cluster/given.ts';
-import { foundersOf } from '../../../engine/cluster/deployment.ts';
-import { drawNewSettings } from '../../../kit/config/draw.ts';
-import type { DeclaredValues } from '../../../kit/config/declaration.ts';
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { protocolNamed, protocolOf } from '../../../protocols/kits.ts';
-import { createRandom, mix, nextFloat, nextInteger, nextItem, shuffled, type Random } from '../../../util/random.ts';
+import { checkGiven, givenKitOf, givenProtocols } from '#engine/cluster/given.ts';
+import { foundersOf } from '#engine/cluster/deployment.ts';
+import { drawNewSettings } from '#kit/config/draw.ts';
+import type { DeclaredValues } from '#kit/config/declaration.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { protocolNamed, protocolOf } from '#protocols/kits.ts';
+import { createRandom, mix, nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
 import { drawDeepRun, SIZES } from '../deep/draw.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
 import {

@@ -1,7 +1,7 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import type { RunHeader } from '../../../engine/cluster/run.ts';
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { nextInteger, type Random } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { nextInteger, type Random } from '#util/random.ts';
 import type { FuzzRun } from '../run.ts';
 
 export type Extension = (random: Random, run: FuzzRun, plan: AnyFuzzProfile) => FuzzRun;

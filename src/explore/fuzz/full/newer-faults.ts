@@ -2,18 +2,18 @@
  * Draws the faults and fault settings that were added in later engine versions (those with `since`). The `basic` and
  * `deep` fuzz plans leave them out.
  */
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import { actorsOf } from '../../../engine/cluster/run.ts';
-import { conditionsOf } from '../../../engine/network/faults/conditions.ts';
-import { defaultsOf } from '../../../engine/network/faults/fault.ts';
-import type { CutFault, FaultSettings, FaultField, FieldValue } from '../../../engine/network/faults/fault.ts';
-import type { Fault, LinkFault, NodeFault } from '../../../engine/network/faults/fault.ts';
-import { faults } from '../../../engine/network/faults/registry.ts';
-import { completeNetwork } from '../../../engine/network/settings.ts';
-import { ENGINE_FIRST_KEPT, isKnownTo } from '../../../kit/engine.ts';
-import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
-import { nextFloat, nextInteger, nextItem, shuffled, type Random } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf } from '#engine/cluster/run.ts';
+import { conditionsOf } from '#engine/network/faults/conditions.ts';
+import { defaultsOf } from '#engine/network/faults/fault.ts';
+import type { CutFault, FaultSettings, FaultField, FieldValue } from '#engine/network/faults/fault.ts';
+import type { Fault, LinkFault, NodeFault } from '#engine/network/faults/fault.ts';
+import { faults } from '#engine/network/faults/registry.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { ENGINE_FIRST_KEPT, isKnownTo } from '#kit/engine.ts';
+import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
 import { randomNode } from '../draw-node.ts';
 import type { FuzzRun } from '../run.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';

@@ -1,7 +1,7 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import { actorsOf } from '../../../engine/cluster/run.ts';
-import { LEADERS_REGION } from '../../../engine/network/regions.ts';
-import { nextInteger, nextItem, shuffled } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { actorsOf } from '#engine/cluster/run.ts';
+import { LEADERS_REGION } from '#engine/network/regions.ts';
+import { nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';
 
 const NAMES = ['north', 'east', 'south', 'west'];

@@ -1,5 +1,5 @@
 /** Schedules that target reads which bypass the log. They need a healthy cluster, so deep/ambushes.ts is not used. */
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Driver, SendEvent, Task } from '../deep/driver.ts';
 import { Nemesis } from '../deep/nemesis.ts';
 import { split } from '../deep/schedules.ts';

@@ -1,9 +1,9 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import type { TimedCommand } from '../../../engine/cluster/script/scripted.ts';
-import { slowDisk } from '../../../engine/network/faults/slow-disk.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { SyncSettings } from '../../../kit/syncing.ts';
-import { nextInteger, nextItem } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { slowDisk } from '#engine/network/faults/slow-disk.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { SyncSettings } from '#kit/syncing.ts';
+import { nextInteger, nextItem } from '#util/random.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';
 
 const slow = (node: NodeId, sync: number): Command => ({

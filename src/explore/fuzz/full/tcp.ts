@@ -1,6 +1,6 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import { RTO_MAX_US } from '../../../engine/network/tcp/stream.ts';
-import { nextItem } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { RTO_MAX_US } from '#engine/network/tcp/stream.ts';
+import { nextItem } from '#util/random.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';
 
 /** Moves the run to TCP, and adds power cuts. */

@@ -1,10 +1,10 @@
 /** Draws a program's fuzz runs. Its timeouts are unknown, so faults are timed from a fault-free trial run. */
-import { countAnswers } from '../../../check/linearizability/answered.ts';
-import { historyOf } from '../../../check/linearizability/history.ts';
-import { programHeader } from '../../../engine/cluster/program.ts';
-import type { TimedCommand } from '../../../engine/cluster/script/scripted.ts';
-import { messagesToSynod } from '../../../protocols/program/journal.ts';
-import { createRandom, nextFloat, nextInteger, nextItem } from '../../../util/random.ts';
+import { countAnswers } from '#check/linearizability/answered.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import { messagesToSynod } from '#protocols/program/journal.ts';
+import { createRandom, nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { FuzzRequest } from '../../job.ts';
 import { withScript } from '../../shrink/commands.ts';
 import { LIVENESS, NO_EXCEPTION } from '../checks.ts';

@@ -2,7 +2,7 @@
  * Executes one run of a lock-step program: the script or the driver until `until`, then a healed phase in which the
  * cluster must answer. Healing is not part of the script, so the shrinker may remove any command.
  */
-import type { InlineOptions } from '../../../simulator/inline.ts';
+import type { InlineOptions } from '#simulator/inline.ts';
 import { lateAgreement, lateLastEntry } from '../../judge/agreement.ts';
 import { JudgedRun } from '../../judge/judged-run.ts';
 import {

@@ -1,11 +1,11 @@
-import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import { crashPoints } from '../../../engine/cluster/events/events.ts';
-import { programNetwork } from '../../../engine/cluster/program.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { defaultsOf, type FaultSettings } from '../../../engine/network/faults/fault.ts';
-import { nodeFaults } from '../../../engine/network/faults/registry.ts';
-import { directionsWhere } from '../../../engine/network/topology.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../../util/random.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { crashPoints } from '#engine/cluster/events/events.ts';
+import { programNetwork } from '#engine/cluster/program.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { defaultsOf, type FaultSettings } from '#engine/network/faults/fault.ts';
+import { nodeFaults } from '#engine/network/faults/registry.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { ProgramFault } from './target.ts';
 
 interface Aim {

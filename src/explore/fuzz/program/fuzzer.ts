@@ -1,9 +1,9 @@
 /** Fuzzes a lock-step program on one thread. It keeps its processes from one piece of the job to the next. */
-import { programExactness, type ProgramDifference } from '../../../engine/cluster/program.ts';
-import type { JobPrograms } from '../../../kit/programs.ts';
-import { nameOf } from '../../../kit/protocol.ts';
-import { messagesToSynod } from '../../../protocols/program/journal.ts';
-import { Refusal } from '../../../util/refusal.ts';
+import { programExactness, type ProgramDifference } from '#engine/cluster/program.ts';
+import type { JobPrograms } from '#kit/programs.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { messagesToSynod } from '#protocols/program/journal.ts';
+import { Refusal } from '#util/refusal.ts';
 import type { Finding, FuzzRequest, Job, JobUpdate, RunSize } from '../../job.ts';
 import { shrinkingProgram } from '../../shrink/program.ts';
 import type { ExecutedRun } from '../execute.ts';

@@ -1,6 +1,6 @@
 /** Prepares a finding's run for a retry with the edited program. */
-import type { Run } from '../../../engine/cluster/run.ts';
-import { programOf } from '../../../protocols/program/config.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { programOf } from '#protocols/program/config.ts';
 import { commandsOf, repairsOf, usualClients } from '../../judge/healing.ts';
 import type { ExecutedRun } from '../execute.ts';
 

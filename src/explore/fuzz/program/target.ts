@@ -1,5 +1,5 @@
-import { reportChecks, uncheckedReports } from '../../../protocols/program/checks/unchecked.ts';
-import { requestTypes } from '../../../protocols/program/lin-kv.ts';
+import { reportChecks, uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { requestTypes } from '#protocols/program/lin-kv.ts';
 import { OPAQUE_TRAFFIC } from './timing.ts';
 
 /** Faults that every correct program survives. */

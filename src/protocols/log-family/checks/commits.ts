@@ -1,13 +1,13 @@
-import { nameOf, type NodeId } from '../../../kit/actors.ts';
-import { ENGINE_ALL_VIOLATIONS } from '../../../kit/engine.ts';
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import { countLogVotes } from '../../../kit/votes/log-votes.ts';
-import type { Saved, VoteReader } from '../../../kit/protocol.ts';
-import { both, NO_EVENT, violationOf } from '../../../kit/proofs/violation.ts';
-import { wasRequested } from '../../../service/client/checks.ts';
-import type { LogCommand } from '../../../service/command.ts';
-import { applyOperation } from '../../../service/database/database.ts';
-import { deletePaged, getPaged, setPaged } from '../../../util/paged.ts';
+import { nameOf, type NodeId } from '#kit/actors.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { countLogVotes } from '#kit/votes/log-votes.ts';
+import type { Saved, VoteReader } from '#kit/protocol.ts';
+import { both, NO_EVENT, violationOf } from '#kit/proofs/violation.ts';
+import { wasRequested } from '#service/client/checks.ts';
+import type { LogCommand } from '#service/command.ts';
+import { applyOperation } from '#service/database/database.ts';
+import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Committed, LogFacts, LogServerFacts, SavedEntry } from './facts.ts';
 import type { EffectOf } from './observer.ts';
 

@@ -1,8 +1,8 @@
 /** Formats a log and a database as trees for the inspector. */
-import { viewDatabase } from '../../../service/database/database.ts';
-import type { Database } from '../../../service/database/tables.ts';
-import type { Json } from '../../../util/json.ts';
-import { getPaged, latestPaged, type Paged } from '../../../util/paged.ts';
+import { viewDatabase } from '#service/database/database.ts';
+import type { Database } from '#service/database/tables.ts';
+import type { Json } from '#util/json.ts';
+import { getPaged, latestPaged, type Paged } from '#util/paged.ts';
 
 /** Maximum number of log entries in the inspector, which shows the latest. */
 const TREE_ENTRIES_MAX = 100;

@@ -1,10 +1,10 @@
 /** The server state that Raft and ZAB have in common: identity, log and state machine. */
-import type { NodeId } from '../../../kit/actors.ts';
-import type { Effect, NodeSetup } from '../../../kit/protocol.ts';
-import type { LogCommand } from '../../../service/command.ts';
-import { createDatabase, forkDatabase, type Database } from '../../../service/database/tables.ts';
-import { createPaged, forkPaged, type Paged } from '../../../util/paged.ts';
-import { createRandom, type Random } from '../../../util/random.ts';
+import type { NodeId } from '#kit/actors.ts';
+import type { Effect, NodeSetup } from '#kit/protocol.ts';
+import type { LogCommand } from '#service/command.ts';
+import { createDatabase, forkDatabase, type Database } from '#service/database/tables.ts';
+import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
+import { createRandom, type Random } from '#util/random.ts';
 
 /** The effects of a step, for code that works with either protocol's messages. */
 export type Effects = Effect<unknown>[];

@@ -1,9 +1,9 @@
-import { CLIENT_FIRST } from '../../../kit/actors.ts';
-import type { SearchRequest, SearchModel } from '../../../kit/proofs/model.ts';
-import { NEVER_US, type SearchScope } from '../../../kit/proofs/proofs.ts';
-import type { FieldClasses } from '../../../kit/proofs/renaming.ts';
-import { requestOf } from '../../../service/client/first-request.ts';
-import { createRandom } from '../../../util/random.ts';
+import { CLIENT_FIRST } from '#kit/actors.ts';
+import type { SearchRequest, SearchModel } from '#kit/proofs/model.ts';
+import { NEVER_US, type SearchScope } from '#kit/proofs/proofs.ts';
+import type { FieldClasses } from '#kit/proofs/renaming.ts';
+import { requestOf } from '#service/client/first-request.ts';
+import { createRandom } from '#util/random.ts';
 import type { LogState } from '../machine/state.ts';
 
 /** Fields that do not distinguish two states of the search. */

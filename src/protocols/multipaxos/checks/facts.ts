@@ -4,17 +4,17 @@
  */
 import { NO_BALLOT, formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { createBounded, forkBounded } from '../../../util/bounded.ts';
-import type { Bounded } from '../../../util/bounded.ts';
-import { forkClientFacts, createClientFacts, type ClientFacts } from '../../../service/client/checks.ts';
-import { applyOperation, createDatabase } from '../../../service/database/database.ts';
-import type { Database } from '../../../service/database/database.ts';
-import { createPaged, deletePaged, forkPaged, getPaged, setPaged } from '../../../util/paged.ts';
-import type { Paged } from '../../../util/paged.ts';
-import { ENGINE_VOTES } from '../../../kit/engine.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
-import type { LogCommand, Member } from '../../../service/command.ts';
+import { createBounded, forkBounded } from '#util/bounded.ts';
+import type { Bounded } from '#util/bounded.ts';
+import { forkClientFacts, createClientFacts, type ClientFacts } from '#service/client/checks.ts';
+import { applyOperation, createDatabase } from '#service/database/database.ts';
+import type { Database } from '#service/database/database.ts';
+import { createPaged, deletePaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import { ENGINE_VOTES } from '#kit/engine.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
+import type { LogCommand, Member } from '#service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 
 /** Number of applied slots that are remembered. */

@@ -1,8 +1,8 @@
 /** Draws a reachable state, by playing a few ballots over the first slots while messages get lost. */
-import { commandName, type GivenState } from '../../../kit/given.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../../util/random.ts';
+import { commandName, type GivenState } from '#kit/given.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { compareBallots, NO_BALLOT } from '../../paxos-family/ballot.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';

@@ -1,7 +1,7 @@
 /** Catch-up: requesting and sending missed chosen commands (*Paxos Made Live*, sections 4.2 and 5.5). */
-import { getPaged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { nextItem } from '../../../util/random.ts';
+import { getPaged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextItem } from '#util/random.ts';
 import { legacy } from './legacy.ts';
 import { otherMembers, standingOf } from './members.ts';
 import { ITEMS_MAX } from './messages.ts';

@@ -1,8 +1,8 @@
 /** Describes messages and requests for the event log. */
 import { formatBallot } from '../../paxos-family/ballot.ts';
-import { textOf } from '../../../service/command.ts';
-import { describeServiceMessage } from '../../../service/messages/describe.ts';
-import { describeLogRequest } from '../../../service/log-request.ts';
+import { textOf } from '#service/command.ts';
+import { describeServiceMessage } from '#service/messages/describe.ts';
+import { describeLogRequest } from '#service/log-request.ts';
 import type { MultiPaxosRequest } from './config.ts';
 import type { MultiPaxosMessage, Promised, SlotItem } from './messages.ts';
 

@@ -1,5 +1,5 @@
 /** The election timeout when PreVote is enabled (prevote.ts). */
-import { nextInteger } from '../../../util/random.ts';
+import { nextInteger } from '#util/random.ts';
 import { mayLead } from './members.ts';
 import type { Out, ServerState } from './state.ts';
 import { ELECTION } from './timers.ts';

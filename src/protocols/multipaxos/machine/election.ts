@@ -7,13 +7,13 @@
  * server proposes only in slots whose membership includes its current disk ID. Each slot lists at most one disk per
  * server, so a server never proposes in the same slot with two different disks.
  */
-import { assert } from '../../../util/assert.ts';
+import { assert } from '#util/assert.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { pagedEntries } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { nextInteger } from '../../../util/random.ts';
-import { sessionKey } from '../../../service/database/sessions.ts';
+import { pagedEntries } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger } from '#util/random.ts';
+import { sessionKey } from '#service/database/sessions.ts';
 import { catchUpTo } from './catchup.ts';
 import { refuseChange } from './reconfiguration.ts';
 import { otherMembers, hasMember, isQuorumOf, latestConfig, mayLead } from './members.ts';

@@ -1,10 +1,10 @@
 /** Presents a server's memory and disk as trees for the inspector, and describes its disk records. */
 import { formatBallot } from '../../paxos-family/ballot.ts';
-import { loadDatabase, viewDatabase } from '../../../service/database/database.ts';
-import type { Database } from '../../../service/database/database.ts';
-import { getPaged, latestPaged } from '../../../util/paged.ts';
-import type { Json, Saved } from '../../../kit/protocol.ts';
-import { textOf, textOfMember } from '../../../service/command.ts';
+import { loadDatabase, viewDatabase } from '#service/database/database.ts';
+import type { Database } from '#service/database/database.ts';
+import { getPaged, latestPaged } from '#util/paged.ts';
+import type { Json, Saved } from '#kit/protocol.ts';
+import { textOf, textOfMember } from '#service/command.ts';
 import { standingOf } from './members.ts';
 import type { MemberConfig } from './messages.ts';
 import { readRecord, slotOfRecord } from './records.ts';

@@ -7,12 +7,12 @@
  * with no-ops, so that the change takes effect without waiting for clients (Lamport, Malkhi, Zhou, *Reconfiguring a
  * State Machine*).
  */
-import { assert } from '../../../util/assert.ts';
-import { getPaged, setPaged } from '../../../util/paged.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
+import { assert } from '#util/assert.ts';
+import { getPaged, setPaged } from '#util/paged.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import { takeNext } from './queue.ts';
-import { NO_OP } from '../../../service/command.ts';
-import type { LogCommand } from '../../../service/command.ts';
+import { NO_OP } from '#service/command.ts';
+import type { LogCommand } from '#service/command.ts';
 import { askForPromises, isPhase1Complete, stepDown, sendDecide } from './election.ts';
 import { applyChosen, markChosen } from './learner.ts';
 import { otherLearners, configAt, hasMember, isQuorumOf, latestConfig } from './members.ts';

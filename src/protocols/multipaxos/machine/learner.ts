@@ -6,16 +6,16 @@
  * command *if it was cast in that leader's ballot*: the leader proposes one command per slot, and steps down on
  * learning of a higher ballot. For any other slot, the follower must send a query.
  */
-import { assert } from '../../../util/assert.ts';
-import { admit } from '../../../service/database/admissions.ts';
+import { assert } from '#util/assert.ts';
+import { admit } from '#service/database/admissions.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { applyOperation } from '../../../service/database/database.ts';
-import { getPaged, setPaged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
+import { applyOperation } from '#service/database/database.ts';
+import { getPaged, setPaged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { sendQuery, catchUpTo } from './catchup.ts';
 import { onChangeApplied } from './reconfiguration.ts';
-import { textOf } from '../../../service/command.ts';
+import { textOf } from '#service/command.ts';
 import { onMembersChanged, preempt } from './election.ts';
 import { legacy } from './legacy.ts';
 import { isAcceptor, nodesOf } from './members.ts';

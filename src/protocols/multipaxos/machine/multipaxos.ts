@@ -3,11 +3,11 @@
  * (Lamport, *Paxos Made Simple*, section 3; van Renesse & Altinbuken, *Paxos Made Moderately Complex*; Chandra,
  * Griesemer, Redstone, *Paxos Made Live*.) Servers are in server.ts, clients in src/service/client/client.ts.
  */
-import { configuredBy } from '../../../kit/config/describe.ts';
-import type { Protocol } from '../../../kit/protocol.ts';
-import type { LogClientState } from '../../../service/client/client.ts';
-import { heartbeatCaution } from '../../../service/settings.ts';
-import { serveLog } from '../../../service/log-service.ts';
+import { configuredBy } from '#kit/config/describe.ts';
+import type { Protocol } from '#kit/protocol.ts';
+import type { LogClientState } from '#service/client/client.ts';
+import { heartbeatCaution } from '#service/settings.ts';
+import { serveLog } from '#service/log-service.ts';
 import { multipaxosSettings, checkRequest, whyFixed } from './config.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';

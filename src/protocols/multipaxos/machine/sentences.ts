@@ -3,7 +3,7 @@
  * keep its original wording to replay exactly (src/kit/engine.ts).
  */
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 
 interface Sentences {
   /** Reasons for rejecting a membership change temporarily. */

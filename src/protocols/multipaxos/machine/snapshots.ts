@@ -5,11 +5,11 @@
  * A snapshot is also taken when a membership change is applied and when it takes effect. The disk does not record which
  * slots are chosen, so a restarted server might otherwise know only members that have long been removed.
  */
-import { assert } from '../../../util/assert.ts';
-import { loadDatabase, saveDatabase } from '../../../service/database/database.ts';
+import { assert } from '#util/assert.ts';
+import { loadDatabase, saveDatabase } from '#service/database/database.ts';
 import { compareBallots } from '../../paxos-family/ballot.ts';
-import { deletePaged, getPaged, pagedEntries } from '../../../util/paged.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
+import { deletePaged, getPaged, pagedEntries } from '#util/paged.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import { catchUpTo } from './catchup.ts';
 import { onMembersChanged, preempt } from './election.ts';
 import { becomeMember } from './joining.ts';

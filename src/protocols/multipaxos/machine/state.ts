@@ -4,17 +4,17 @@
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { createDatabase, forkDatabase } from '../../../service/database/database.ts';
-import type { Database } from '../../../service/database/database.ts';
-import { createPaged, forkPaged } from '../../../util/paged.ts';
-import type { Paged } from '../../../util/paged.ts';
-import type { Effect, Json, NodeId, NodeSetup } from '../../../kit/protocol.ts';
-import { createRandom } from '../../../util/random.ts';
-import type { Random } from '../../../util/random.ts';
-import type { LogCommand, Member } from '../../../service/command.ts';
+import { createDatabase, forkDatabase } from '#service/database/database.ts';
+import type { Database } from '#service/database/database.ts';
+import { createPaged, forkPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import type { Effect, Json, NodeId, NodeSetup } from '#kit/protocol.ts';
+import { createRandom } from '#util/random.ts';
+import type { Random } from '#util/random.ts';
+import type { LogCommand, Member } from '#service/command.ts';
 import type { MultiPaxosConfig } from './config.ts';
-import type { ChangeRequester } from '../../../service/members/change-replies.ts';
-import type { ClientRequest } from '../../../service/messages/client-messages.ts';
+import type { ChangeRequester } from '#service/members/change-replies.ts';
+import type { ClientRequest } from '#service/messages/client-messages.ts';
 import type { MemberConfig, MultiPaxosMessage, SlotItem } from './messages.ts';
 
 export type Out = Effect<MultiPaxosMessage>[];

@@ -1,8 +1,8 @@
 /** Encodes and decodes the bodies of Multi-Paxos messages. The packet carries the kind separately. */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { CodecError } from '../../../util/codec.ts';
-import type { Reader, Writer } from '../../../util/codec.ts';
+import { CodecError } from '#util/codec.ts';
+import type { Reader, Writer } from '#util/codec.ts';
 import {
   decodeServiceMessage,
   encodeServiceMessage,
@@ -11,7 +11,7 @@ import {
   readMembers,
   writeCommand,
   writeMembers,
-} from '../../../service/messages/log-wire.ts';
+} from '#service/messages/log-wire.ts';
 import { ITEMS_MAX, KIND, messageKinds } from './messages.ts';
 import type { MemberConfig, MultiPaxosMessage, SlotItem } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../../kit/mutants/mutant.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 import { logAcceptorMutants } from './acceptor.ts';
 import { logMutants } from './log.ts';
 

@@ -1,7 +1,7 @@
 /** Reads one slot of Multi-Paxos from a cluster state (paxos-family/exact). */
-import { MEMBERS_CHANGE, type ExactKit, type ClusterState } from '../../../kit/proofs/exact.ts';
-import { textOf } from '../../../service/command.ts';
-import { getPaged, pagedEntries } from '../../../util/paged.ts';
+import { MEMBERS_CHANGE, type ExactKit, type ClusterState } from '#kit/proofs/exact.ts';
+import { textOf } from '#service/command.ts';
+import { getPaged, pagedEntries } from '#util/paged.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import { analyseSlot } from '../../paxos-family/exact/outcomes.ts';
 import type { OpenBallot, PromiseReport, SlotAcceptor, SlotState } from '../../paxos-family/exact/proposals.ts';

@@ -1,6 +1,6 @@
-import { releasedDraws } from '../../../kit/config/draw.ts';
-import type { FuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
+import { releasedDraws } from '#kit/config/draw.ts';
+import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
 import { multipaxosSettings, type MultiPaxosConfig } from '../machine/config.ts';
 
 /** Enough attempts to make progress on a healthy network, where an attempt fails only by chance. */

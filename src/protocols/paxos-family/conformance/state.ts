@@ -7,9 +7,9 @@
  */
 import { isBallot } from '../ballot.ts';
 import type { Ballot } from '../ballot.ts';
-import { nameOf, NODES_MAX } from '../../../kit/protocol.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
+import { nameOf, NODES_MAX } from '#kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
 
 /** The radix for packing a node ID with a round or an epoch. */
 const NODES = NODES_MAX + 1;

@@ -1,8 +1,8 @@
-import type { SlotAttempt, FaceCluster, ReplyTally } from '../../../kit/face/face.ts';
-import { say } from '../../../kit/face/claim.ts';
-import { tallied } from '../../../kit/face/phrases.ts';
-import type { NodeId, SlotView } from '../../../kit/protocol.ts';
-import { missingFor, quorumsIn, smallestQuorum, type Phase } from '../../../kit/votes/quorum.ts';
+import type { SlotAttempt, FaceCluster, ReplyTally } from '#kit/face/face.ts';
+import { say } from '#kit/face/claim.ts';
+import { tallied } from '#kit/face/phrases.ts';
+import type { NodeId, SlotView } from '#kit/protocol.ts';
+import { missingFor, quorumsIn, smallestQuorum, type Phase } from '#kit/votes/quorum.ts';
 import { sameBallot } from '../ballot.ts';
 import type { PaxosSlot, Proposing } from '../view.ts';
 import { rankOf } from './ranks.ts';

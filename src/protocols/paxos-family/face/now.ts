@@ -1,14 +1,8 @@
 import { compareBallots, formatBallot, type Ballot } from '../ballot.ts';
-import type {
-  FaceCluster,
-  FaceHeadline,
-  FaceServer,
-  PendingProposal,
-  PhaseInProgress,
-} from '../../../kit/face/face.ts';
-import { phrase, say } from '../../../kit/face/claim.ts';
-import { nodesWithStatus, numberText, shortList, wantedValue } from '../../../kit/face/phrases.ts';
-import { nameOf, type NodeId, type SlotView } from '../../../kit/protocol.ts';
+import type { FaceCluster, FaceHeadline, FaceServer, PendingProposal, PhaseInProgress } from '#kit/face/face.ts';
+import { phrase, say } from '#kit/face/claim.ts';
+import { nodesWithStatus, numberText, shortList, wantedValue } from '#kit/face/phrases.ts';
+import { nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
 import type { PaxosReplica, PaxosSlot, Proposing } from '../view.ts';
 import { tallyOf, votesCast } from './attempts.ts';
 

@@ -1,5 +1,5 @@
-import { formatRank, type Rank } from '../../../kit/votes/rank.ts';
-import { shortened } from '../../../util/graphemes.ts';
+import { formatRank, type Rank } from '#kit/votes/rank.ts';
+import { shortened } from '#util/graphemes.ts';
 
 const VALUE_MAX = 8;
 

@@ -1,8 +1,8 @@
 /** The promises and votes of one slot in a practice state, and what a quorum of them reports. */
-import { placesOf } from '../../../kit/practice.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { shuffled, type Random } from '../../../util/random.ts';
+import { placesOf } from '#kit/practice.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
+import { shuffled, type Random } from '#util/random.ts';
 import { compareBallots, sameBallot, type Ballot } from '../ballot.ts';
 
 export interface SlotVote {

@@ -5,17 +5,17 @@
  * An acceptor's variables are those on its disk, so a promise or vote is an action when it is saved, and must be saved
  * before it is sent. A crash in between counts as a lost message.
  */
-import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../util/bounded.ts';
-import { ENGINE_ALL_VIOLATIONS } from '../../../kit/engine.ts';
-import type { Checker, Fact, Violation } from '../../../kit/proofs/checker.ts';
-import { readOnce } from '../../../util/packed.ts';
-import { createPaged, forkPaged, getPaged, pagedEntries, setPaged, type Paged } from '../../../util/paged.ts';
+import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
+import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
+import { readOnce } from '#util/packed.ts';
+import { createPaged, forkPaged, getPaged, pagedEntries, setPaged, type Paged } from '#util/paged.ts';
 import type { PaxosConfig, PaxosRequest } from '../machine/config.ts';
 import { quote, type PaxosMessage, type Promised } from '../machine/messages.ts';
 import { readRecord, type AcceptorSlot } from '../machine/state.ts';
-import type { Input, NodeId, Saved } from '../../../kit/protocol.ts';
-import type { QuorumSystem } from '../../../kit/votes/quorum.ts';
-import { both, violationOf } from '../../../kit/proofs/violation.ts';
+import type { Input, NodeId, Saved } from '#kit/protocol.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { both, violationOf } from '#kit/proofs/violation.ts';
 import {
   checks,
   falseReport,

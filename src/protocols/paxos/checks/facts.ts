@@ -4,12 +4,12 @@
  */
 import { NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { createBounded, forkBounded, getBounded, setBounded } from '../../../util/bounded.ts';
-import type { Bounded } from '../../../util/bounded.ts';
-import { createPaged, forkPaged, getPaged, setPaged } from '../../../util/paged.ts';
-import type { Paged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
+import { createBounded, forkBounded, getBounded, setBounded } from '#util/bounded.ts';
+import type { Bounded } from '#util/bounded.ts';
+import { createPaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 
 /** Number of instances remembered. The oldest is evicted first, and no longer checked. */

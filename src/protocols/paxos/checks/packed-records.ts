@@ -1,6 +1,6 @@
 /** Recognises acceptor and proposer records from their bytes, only in the exact form that machine/state.ts writes. */
-import type { Reader } from '../../../util/codec.ts';
-import { digitsIn, literal, skip, skipJsonString, skipText } from '../../../util/packed.ts';
+import type { Reader } from '#util/codec.ts';
+import { digitsIn, literal, skip, skipJsonString, skipText } from '#util/packed.ts';
 import { proposerOf, roundOf } from '../../paxos-family/conformance/state.ts';
 import { ROUND_KEY } from '../machine/state.ts';
 

@@ -6,15 +6,15 @@
  * paths.
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
-import { getBounded } from '../../../util/bounded.ts';
-import type { Fact, Shortcut } from '../../../kit/proofs/checker.ts';
-import type { Reader } from '../../../util/codec.ts';
-import { ENGINE_VOTES } from '../../../kit/engine.ts';
-import { nodesIn, numberedKeyIn, skipText } from '../../../util/packed.ts';
-import { pagedEntries } from '../../../util/paged.ts';
-import { NODES_MAX, type NodeId, type Saved } from '../../../kit/protocol.ts';
-import { isQuorumMask } from '../../../kit/votes/quorum.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
+import { getBounded } from '#util/bounded.ts';
+import type { Fact, Shortcut } from '#kit/proofs/checker.ts';
+import type { Reader } from '#util/codec.ts';
+import { ENGINE_VOTES } from '#kit/engine.ts';
+import { nodesIn, numberedKeyIn, skipText } from '#util/packed.ts';
+import { pagedEntries } from '#util/paged.ts';
+import { NODES_MAX, type NodeId, type Saved } from '#kit/protocol.ts';
+import { isQuorumMask } from '#kit/votes/quorum.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
 import { NONE, numberOf, proposerOf, roundOf } from '../../paxos-family/conformance/state.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';

@@ -1,8 +1,8 @@
 /** Draws a reachable state of one instance, by playing a few ballots in which messages get lost. */
-import type { GivenState } from '../../../kit/given.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
-import { nextFloat, nextInteger, nextItem, type Random } from '../../../util/random.ts';
+import type { GivenState } from '#kit/given.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { paxos } from '../machine/paxos.ts';

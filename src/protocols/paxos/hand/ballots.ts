@@ -1,8 +1,8 @@
 /** Reads what proposers and learners have reported By hand (machine/by-hand.ts). */
-import { listText } from '../../../kit/face/listing.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { HandView, Standing, WaitingMessage } from '../../../kit/trace.ts';
-import { describePhase, isQuorum, majorityOf, type Phase } from '../../../kit/votes/quorum.ts';
+import { listText } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { HandView, Standing, WaitingMessage } from '#kit/trace.ts';
+import { describePhase, isQuorum, majorityOf, type Phase } from '#kit/votes/quorum.ts';
 import { ballotEntry, learnerEntry, ROUND_ENTRY, type HeldBallot, type Learning } from '../machine/by-hand.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';

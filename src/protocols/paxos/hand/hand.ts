@@ -1,4 +1,4 @@
-import type { HandKit } from '../../../kit/trace.ts';
+import type { HandKit } from '#kit/trace.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { RETRY } from '../machine/proposer.ts';

@@ -1,7 +1,7 @@
 /** Says in a line what the nodes made of a step. */
-import { listText } from '../../../kit/face/listing.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, valueText, type OutcomeView, type Reaction, type TraceStep } from '../../../kit/trace.ts';
+import { listText } from '#kit/face/listing.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { STEP_SLOT_DEFAULT, valueText, type OutcomeView, type Reaction, type TraceStep } from '#kit/trace.ts';
 import { compareBallots, formatBallot, isBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accept, PaxosMessage, Prepare } from '../machine/messages.ts';

@@ -1,7 +1,7 @@
 /** Turns a step into moves, or refuses it by the rules of *Paxos Made Simple*, sections 2.2, 2.3 and 2.5. */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, valueText } from '../../../kit/trace.ts';
-import type { AcceptStep, HandAction, LearnStep, PhaseStep, PrepareStep, StepPlan } from '../../../kit/trace.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { STEP_SLOT_DEFAULT, valueText } from '#kit/trace.ts';
+import type { AcceptStep, HandAction, LearnStep, PhaseStep, PrepareStep, StepPlan } from '#kit/trace.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import type { HeldBallot } from '../machine/by-hand.ts';

@@ -1,8 +1,8 @@
 /** The Paxos acceptor (*Paxos Made Simple*, section 2.2, phases 1b and 2b; durable state: section 2.5). */
 import { NO_BALLOT, compareBallots } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { getPaged, setPaged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
+import { getPaged, setPaged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { Accept, Prepare } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
 import { slotRecord } from './state.ts';

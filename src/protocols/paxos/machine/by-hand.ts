@@ -2,10 +2,10 @@
  * The proposer, By hand (src/kit/trace.ts): it begins each phase when it is told to. The rules stay in proposer.ts. It
  * also keeps its earlier ballots, because an accept that leaves late is no different from one that arrives late.
  */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { replyWith } from '../../../kit/reply.ts';
-import type { HandMachine, Standing } from '../../../kit/trace.ts';
-import { getPaged } from '../../../util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { replyWith } from '#kit/reply.ts';
+import type { HandMachine, Standing } from '#kit/trace.ts';
+import { getPaged } from '#util/paged.ts';
 import { formatBallot, isBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from './config.ts';
 import { quote } from './messages.ts';

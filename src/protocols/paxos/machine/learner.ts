@@ -5,10 +5,10 @@
  */
 import { NO_BALLOT, compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { clearPaged, deletePaged, getPaged, pagedEntries, setPaged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
-import { nextInteger, nextItem } from '../../../util/random.ts';
+import { clearPaged, deletePaged, getPaged, pagedEntries, setPaged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { nextInteger, nextItem } from '#util/random.ts';
 import { LEARNED_ITEMS_MAX, QUERY_RANGES_MAX } from './messages.ts';
 import type { Accepted, Learned, LearnedItem, Query } from './messages.ts';
 import { onChosen } from './proposer.ts';

@@ -2,14 +2,14 @@
  * The proposer. (*Paxos Made Simple*, section 2.2, phases 1a and 2a; progress: section 2.4; never the same ballot
  * twice: section 2.5.)
  */
-import { assert } from '../../../util/assert.ts';
+import { assert } from '#util/assert.ts';
 import { NO_BALLOT, compareBallots, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { getPaged } from '../../../util/paged.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
-import { nextInteger } from '../../../util/random.ts';
-import { replyWith } from '../../../kit/reply.ts';
+import { getPaged } from '#util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { nextInteger } from '#util/random.ts';
+import { replyWith } from '#kit/reply.ts';
 import { quote } from './messages.ts';
 import type { Nack, Promised } from './messages.ts';
 import { sentencesOf } from './sentences.ts';

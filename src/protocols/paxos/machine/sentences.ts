@@ -4,8 +4,8 @@
  */
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { ENGINE_IGNORED_NOTES } from '../../../kit/engine.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { ENGINE_IGNORED_NOTES } from '#kit/engine.ts';
 import { formatVote, quote } from './messages.ts';
 
 interface Vote {

@@ -4,13 +4,13 @@
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { damagedRecord } from '../../../kit/protocol.ts';
-import type { Effect, Json, NodeId, NodeSetup, Saved } from '../../../kit/protocol.ts';
+import { damagedRecord } from '#kit/protocol.ts';
+import type { Effect, Json, NodeId, NodeSetup, Saved } from '#kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
-import { createPaged, forkPaged } from '../../../util/paged.ts';
-import type { Paged } from '../../../util/paged.ts';
-import { createRandom } from '../../../util/random.ts';
-import type { Random } from '../../../util/random.ts';
+import { createPaged, forkPaged } from '#util/paged.ts';
+import type { Paged } from '#util/paged.ts';
+import { createRandom } from '#util/random.ts';
+import type { Random } from '#util/random.ts';
 import type { PaxosConfig } from './config.ts';
 import type { PaxosMessage } from './messages.ts';
 import { everything } from './ranges.ts';

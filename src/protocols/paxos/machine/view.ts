@@ -1,8 +1,8 @@
 /** Presents a node to the user: a summary of its state, trees of its memory and disk, and descriptions of records. */
 import { formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { getPaged, latestPaged } from '../../../util/paged.ts';
-import type { Json, NodeId, Saved, NodeView } from '../../../kit/protocol.ts';
+import { getPaged, latestPaged } from '#util/paged.ts';
+import type { Json, NodeId, Saved, NodeView } from '#kit/protocol.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import { formatVote } from './messages.ts';
 import { LEARN } from './learner.ts';

@@ -1,10 +1,10 @@
 import { compareBallots, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
-import { deletePaged, getPaged, setPaged } from '../../../util/paged.ts';
+import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import type { PaxosState } from '../machine/paxos.ts';
 import { readRecord, slotRecord, type AcceptorSlot } from '../machine/state.ts';
-import type { Effect, Saved } from '../../../kit/protocol.ts';
-import { savingLast, sending, type Mutant } from '../../../kit/mutants/mutant.ts';
+import type { Effect, Saved } from '#kit/protocol.ts';
+import { savingLast, sending, type Mutant } from '#kit/mutants/mutant.ts';
 import { paxosMutant, type PaxosTampering } from './proposer.ts';
 
 const NO_SLOT: AcceptorSlot = { promised: NO_BALLOT, acceptedBallot: NO_BALLOT, acceptedValue: '' };

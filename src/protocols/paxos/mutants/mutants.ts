@@ -1,4 +1,4 @@
-import type { Mutant } from '../../../kit/mutants/mutant.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 import { paxosAcceptorMutants } from './acceptor.ts';
 import { paxosProposerMutants } from './proposer.ts';
 

@@ -1,11 +1,11 @@
 import { compareBallots, isBallot, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
-import { createPaged, getPaged, setPaged } from '../../../util/paged.ts';
+import { createPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accepted, PaxosMessage } from '../machine/messages.ts';
 import { paxos, type PaxosRequest, type PaxosState } from '../machine/paxos.ts';
-import type { Effect, NodeId } from '../../../kit/protocol.ts';
-import type { QuorumSystem } from '../../../kit/votes/quorum.ts';
-import { counted, savingLast, sending, tampered, type Mutant, type Tampering } from '../../../kit/mutants/mutant.ts';
+import type { Effect, NodeId } from '#kit/protocol.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { counted, savingLast, sending, tampered, type Mutant, type Tampering } from '#kit/mutants/mutant.ts';
 
 export type PaxosTampering = Tampering<PaxosState, PaxosMessage, PaxosConfig, PaxosRequest>;
 

@@ -1,6 +1,6 @@
-import { nodeList } from '../../../kit/face/listing.ts';
-import { rolled, type Dice, type PracticeKit } from '../../../kit/practice.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { rolled, type Dice, type PracticeKit } from '#kit/practice.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { QUESTION_ROW } from '../../paxos-family/practice/draw.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';
 import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';

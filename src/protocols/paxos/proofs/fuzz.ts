@@ -1,9 +1,9 @@
-import { releasedDraws } from '../../../kit/config/draw.ts';
-import type { FuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
+import { releasedDraws } from '#kit/config/draw.ts';
+import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
-import { isQuorum } from '../../../kit/votes/quorum.ts';
-import { nextFloat } from '../../../util/random.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { nextFloat } from '#util/random.ts';
 import { DRAWN_RETRY_MAX_US, drawRetry, paxosSettings, type PaxosConfig } from '../machine/config.ts';
 
 /** Limits of the fault period. Runs without backoff are shorter, because duels fill them with rounds. */

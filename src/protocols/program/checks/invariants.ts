@@ -2,10 +2,10 @@
  * Checks a server's reported state against all earlier reports. It runs between steps, because a program may spread one
  * change over several reports. Agreement needs only events, so the monitor checks it (proofs.ts).
  */
-import { ENGINE_REPORT_CHECKS } from '../../../kit/engine.ts';
-import { violationOf } from '../../../kit/proofs/violation.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { getPaged, setPaged } from '../../../util/paged.ts';
+import { ENGINE_REPORT_CHECKS } from '#kit/engine.ts';
+import { violationOf } from '#kit/proofs/violation.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { getPaged, setPaged } from '#util/paged.ts';
 import type { PuppetTurn } from '../printed.ts';
 import { dropThrough, stateOf, type ProgramReport } from '../report.ts';
 import { recordState, type ReportFacts } from './facts.ts';

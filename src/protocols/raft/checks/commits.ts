@@ -1,6 +1,6 @@
-import { ENGINE_FIRST_KEPT } from '../../../kit/engine.ts';
-import type { VoteReader } from '../../../kit/protocol.ts';
-import { getBounded, setBounded } from '../../../util/bounded.ts';
+import { ENGINE_FIRST_KEPT } from '#kit/engine.ts';
+import type { VoteReader } from '#kit/protocol.ts';
+import { getBounded, setBounded } from '#util/bounded.ts';
 import { commitChecks } from '../../log-family/checks/commits.ts';
 import { votes } from '../machine/stored-votes.ts';
 import { nameEntry, serverOf, TERMS_MAX, type EntryId, type RaftFacts } from './facts.ts';

@@ -1,8 +1,8 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
-import { textOfMember, type Member } from '../../../service/command.ts';
-import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../util/bounded.ts';
-import { createPaged, forkPaged, getPaged, type Paged } from '../../../util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
+import { textOfMember, type Member } from '#service/command.ts';
+import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
+import { createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
 import { forkServers } from '../../log-family/checks/facts.ts';
 import type { Config } from '../machine/messages.ts';
 import type { LogEnd } from '../spec/rules.ts';

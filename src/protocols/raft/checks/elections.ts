@@ -1,8 +1,8 @@
-import type { Violation } from '../../../kit/proofs/checker.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { both, violationOf } from '../../../kit/proofs/violation.ts';
-import { textOfMember } from '../../../service/command.ts';
-import { getBounded, setBounded } from '../../../util/bounded.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { both, violationOf } from '#kit/proofs/violation.ts';
+import { textOfMember } from '#service/command.ts';
+import { getBounded, setBounded } from '#util/bounded.ts';
 import type { EffectOf } from '../../log-family/checks/observer.ts';
 import { commits } from './commits.ts';
 import { serverOf, TERMS_MAX, voterKey, type RaftFacts } from './facts.ts';

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
-import { createBounded, forkBounded, type Bounded } from '../../../util/bounded.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
+import { createBounded, forkBounded, type Bounded } from '#util/bounded.ts';
 import {
   forkLogFacts,
   createLogFacts,

@@ -1,5 +1,5 @@
-import { commandName } from '../../../kit/given.ts';
-import type { NodeId, Saved } from '../../../kit/protocol.ts';
+import { commandName } from '#kit/given.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
 import { diskRecord, entryRecord, readRecord, termRecord } from '../machine/records.ts';
 import {
   copiedIn,

@@ -1,16 +1,7 @@
-import {
-  BrokenRule,
-  GIVEN_ROUND_MAX,
-  isNone,
-  mustBe,
-  pathOf,
-  serverNamed,
-  serversIn,
-  stateOf,
-} from '../../../kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart, GivenState } from '../../../kit/given.ts';
-import { nameOf, ProtocolError, type NodeId, type Saved } from '../../../kit/protocol.ts';
-import type { Reachability } from '../../../kit/reachability.ts';
+import { BrokenRule, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serverNamed, serversIn, stateOf } from '#kit/given.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '#kit/given.ts';
+import { nameOf, ProtocolError, type NodeId, type Saved } from '#kit/protocol.ts';
+import type { Reachability } from '#kit/reachability.ts';
 import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';

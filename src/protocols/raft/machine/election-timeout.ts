@@ -2,7 +2,7 @@
  * The election timer, and the period after contact with a leader during which a follower rejects candidates. (Thesis,
  * sections 4.2.3 and 6.4.1.)
  */
-import { nextInteger } from '../../../util/random.ts';
+import { nextInteger } from '#util/random.ts';
 import { legacy } from './legacy.ts';
 import { hasMember, isVoter, latestConfig } from './members.ts';
 import type { RequestVote } from './messages.ts';

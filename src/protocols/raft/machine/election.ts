@@ -3,8 +3,8 @@
  * a candidate only if a majority would vote for it. PreVote and CheckQuorum prevent needless elections; safety depends
  * only on terms and votes.
  */
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_OP } from '../../../service/command.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_OP } from '#service/command.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { isBoundByLease, mayCampaign, onContactExpired, resetElectionTimer } from './election-timeout.ts';
 import { appendCommand, save, termAt } from './log.ts';

@@ -3,11 +3,11 @@
  * Algorithm*, 2014; Ongaro, *Consensus: Bridging Theory and Practice*, 2014.) Servers are in server.ts, clients in
  * src/service/client/client.ts.
  */
-import { configuredBy } from '../../../kit/config/describe.ts';
-import type { Protocol } from '../../../kit/protocol.ts';
-import type { LogClientState } from '../../../service/client/client.ts';
-import { heartbeatCaution } from '../../../service/settings.ts';
-import { serveLog } from '../../../service/log-service.ts';
+import { configuredBy } from '#kit/config/describe.ts';
+import type { Protocol } from '#kit/protocol.ts';
+import type { LogClientState } from '#service/client/client.ts';
+import { heartbeatCaution } from '#service/settings.ts';
+import { serveLog } from '#service/log-service.ts';
 import { raftSettings, checkRequest, type RaftConfig, type RaftRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';
 import { kindOf, messageKinds, type RaftMessage } from './messages.ts';

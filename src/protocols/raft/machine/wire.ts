@@ -1,5 +1,5 @@
 /** The binary encoding of Raft's message bodies. The packet carries the message type separately. */
-import { CodecError, type Reader, type Writer } from '../../../util/codec.ts';
+import { CodecError, type Reader, type Writer } from '#util/codec.ts';
 import {
   decodeServiceMessage,
   encodeServiceMessage,
@@ -8,7 +8,7 @@ import {
   readMembers,
   writeCommand,
   writeMembers,
-} from '../../../service/messages/log-wire.ts';
+} from '#service/messages/log-wire.ts';
 import { ENTRIES_MAX, messageKinds, refusalReasons, type Config, type Entry, type RaftMessage } from './messages.ts';
 
 /** Writes the body of a message. */

@@ -1,5 +1,5 @@
-import { savingLast, type Mutant } from '../../../kit/mutants/mutant.ts';
-import type { Saved } from '../../../kit/protocol.ts';
+import { savingLast, type Mutant } from '#kit/mutants/mutant.ts';
+import type { Saved } from '#kit/protocol.ts';
 import { saving } from '../../log-family/mutants/tampering.ts';
 import { latestConfig } from '../machine/members.ts';
 import type { PreVote, RequestVote } from '../machine/messages.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../../kit/mutants/mutant.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 import { electionMutants } from './elections.ts';
 import { replicationMutants } from './replication.ts';
 import { serviceMutants } from './service.ts';

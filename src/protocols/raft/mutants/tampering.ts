@@ -1,5 +1,5 @@
-import { sending } from '../../../kit/mutants/mutant.ts';
-import type { Effect, Input, NodeId } from '../../../kit/protocol.ts';
+import { sending } from '#kit/mutants/mutant.ts';
+import type { Effect, Input, NodeId } from '#kit/protocol.ts';
 import { tampering, type WrappedStep } from '../../log-family/mutants/tampering.ts';
 import type { RaftRequest } from '../machine/config.ts';
 import { inLease } from '../machine/election-timeout.ts';

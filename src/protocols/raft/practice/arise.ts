@@ -1,8 +1,8 @@
 /** Can these logs arise? */
-import { ariseForm, ariseQuestion } from '../../../kit/arise-question.ts';
-import { BrokenRule } from '../../../kit/given.ts';
-import { rolled, type QuestionKind } from '../../../kit/practice.ts';
-import { nameOf } from '../../../kit/protocol.ts';
+import { ariseForm, ariseQuestion } from '#kit/arise-question.ts';
+import { BrokenRule } from '#kit/given.ts';
+import { rolled, type QuestionKind } from '#kit/practice.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { checkRules } from '../given/rules.ts';
 import { drawLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, type ServerLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';

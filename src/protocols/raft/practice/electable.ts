@@ -1,9 +1,9 @@
 /** Who can be elected? */
-import { nodeList } from '../../../kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion } from '../../../kit/practice.ts';
-import type { QuestionDraft, QuestionKind } from '../../../kit/practice.ts';
-import { nameOf } from '../../../kit/protocol.ts';
-import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion } from '#kit/practice.ts';
+import type { QuestionDraft, QuestionKind } from '#kit/practice.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 import { isAhead, startsWith } from '../given/rules.ts';
 import { campaignOf, canWin, drawLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, mostOf } from './logs.ts';
 import { newestFirst, nodesOf, refusedText, supportersOf, type ServerLog } from './logs.ts';

@@ -1,7 +1,7 @@
 /** Which entries are safe? By Log Matching, the safe entries of a log are a prefix of it. */
-import { nodeList } from '../../../kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '../../../kit/practice.ts';
-import { nameOf } from '../../../kit/protocol.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { startsWith, type TermLog } from '../given/rules.ts';
 import { campaignOf, canWin, drawLogs, givenOf, hasConflict, holdersOf, keyOf, lastTerm, majorityLog } from './logs.ts';
 import { mostOf, newestFirst, nodesOf, prefixOf, refusedText, supportersOf, type ServerLog } from './logs.ts';

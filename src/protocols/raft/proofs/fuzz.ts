@@ -1,6 +1,6 @@
-import { releasedDraws } from '../../../kit/config/draw.ts';
-import type { FuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { releasedDraws } from '#kit/config/draw.ts';
+import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 import { raftSettings, type RaftConfig } from '../machine/config.ts';
 
 /** Enough attempts to make progress on a healthy network, where an attempt fails only by chance. */

@@ -1,6 +1,6 @@
-import { ENGINE_ALL_VIOLATIONS } from '../../../kit/engine.ts';
-import type { VoteReader } from '../../../kit/protocol.ts';
-import { getPaged } from '../../../util/paged.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
+import type { VoteReader } from '#kit/protocol.ts';
+import { getPaged } from '#util/paged.ts';
 import { commitChecks } from '../../log-family/checks/commits.ts';
 import { legacy } from '../machine/legacy.ts';
 import type { Zxid } from '../machine/messages.ts';

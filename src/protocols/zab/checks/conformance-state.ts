@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_EVENT } from '../../../kit/proofs/violation.ts';
-import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../util/bounded.ts';
-import { createPaged, forkPaged, getPaged, type Paged } from '../../../util/paged.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { NO_EVENT } from '#kit/proofs/violation.ts';
+import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
+import { createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
 import { forkServers } from '../../log-family/checks/facts.ts';
 import type { Config, Zxid } from '../machine/messages.ts';
 import type { StoredFact } from '../machine/records.ts';

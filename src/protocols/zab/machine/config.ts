@@ -1,12 +1,12 @@
 /** ZAB's settings and operator requests. */
-import { DURATION } from '../../../kit/config/declaration.ts';
-import { between, oneOf } from '../../../kit/config/draw.ts';
-import { defineSettings, type ConfigOf } from '../../../kit/config/table.ts';
-import { ENGINE_VERSION } from '../../../kit/engine.ts';
-import { drawLoad, loadSettings } from '../../../service/client/config.ts';
-import { checkLogRequest, type LogRequest } from '../../../service/log-request.ts';
-import { clientTimeout, followers } from '../../../service/settings.ts';
-import { nextInteger } from '../../../util/random.ts';
+import { DURATION } from '#kit/config/declaration.ts';
+import { between, oneOf } from '#kit/config/draw.ts';
+import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { drawLoad, loadSettings } from '#service/client/config.ts';
+import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
+import { clientTimeout, followers } from '#service/settings.ts';
+import { nextInteger } from '#util/random.ts';
 import { LOG_READ, readMode, snapshotSettings } from '../../log-family/machine/settings.ts';
 import { syncMode } from '../../log-family/machine/syncing.ts';
 

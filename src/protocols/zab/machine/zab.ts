@@ -2,11 +2,11 @@
  * ZAB, the atomic broadcast of ZooKeeper. (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for
  * primary-backup systems*, 2011.) Servers are in server.ts, clients in src/service/client/client.ts.
  */
-import { configuredBy } from '../../../kit/config/describe.ts';
-import type { Protocol } from '../../../kit/protocol.ts';
-import type { LogClientState } from '../../../service/client/client.ts';
-import { heartbeatCaution } from '../../../service/settings.ts';
-import { serveLog } from '../../../service/log-service.ts';
+import { configuredBy } from '#kit/config/describe.ts';
+import type { Protocol } from '#kit/protocol.ts';
+import type { LogClientState } from '#service/client/client.ts';
+import { heartbeatCaution } from '#service/settings.ts';
+import { serveLog } from '#service/log-service.ts';
 import { zabSettings, checkRequest, type ZabConfig, type ZabRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';
 import { kindOf, messageKinds, type ZabMessage } from './messages.ts';

@@ -1,7 +1,7 @@
 /** ZAB mutants and harmless controls. `ZK-n` names a ZooKeeper bug: issues.apache.org/jira/browse/ZOOKEEPER-n. */
-import { savingLast, sending, type Mutant } from '../../../kit/mutants/mutant.ts';
-import { readKey } from '../../../service/database/database.ts';
-import { createSessions, sessionKey } from '../../../service/database/sessions.ts';
+import { savingLast, sending, type Mutant } from '#kit/mutants/mutant.ts';
+import { readKey } from '#service/database/database.ts';
+import { createSessions, sessionKey } from '#service/database/sessions.ts';
 import { withInventedValue } from '../../log-family/mutants/tampering.ts';
 import { commitTo } from '../machine/commit.ts';
 import { positionAt } from '../machine/history.ts';

@@ -1,6 +1,6 @@
-import { releasedDraws } from '../../../kit/config/draw.ts';
-import type { FuzzProfile } from '../../../kit/proofs/fuzz.ts';
-import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { releasedDraws } from '#kit/config/draw.ts';
+import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 import { zabSettings, type ZabConfig } from '../machine/config.ts';
 import { VOTE_INTERVAL_MAX_US } from '../machine/timers.ts';
 

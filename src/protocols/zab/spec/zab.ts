@@ -12,15 +12,8 @@
  *
  * A transaction is committed once a quorum has acknowledged it to the leader of an epoch.
  */
-import { copy, read, write } from '../../../kit/spec/layout.ts';
-import type {
-  Inspected,
-  Invariant,
-  Sink,
-  Specification,
-  PackedState,
-  StepProperty,
-} from '../../../kit/spec/specification.ts';
+import { copy, read, write } from '#kit/spec/layout.ts';
+import type { Inspected, Invariant, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
 import {
   action,
   commitsAgree,

@@ -1,9 +1,9 @@
 /** Finds a run's elections in its packets: the candidates, times and outcomes. */
-import type { Candidacy } from '../../../kit/face/election.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import { sameRank } from '../../../kit/votes/rank.ts';
-import type { Flight, TraceStep } from '../../../picture/diagram/trace.ts';
-import { Reader } from '../../../util/codec.ts';
+import type { Candidacy } from '#kit/face/election.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import type { Flight, TraceStep } from '#picture/diagram/trace.ts';
+import { Reader } from '#util/codec.ts';
 import { faceIn } from '../cluster.ts';
 import { leaderOf } from '../leader.ts';
 import { isSent, type WhyContext } from './waiting.ts';

@@ -1,13 +1,13 @@
 /** Follows a forced value back from vote to earlier vote, to the proposer that was free to pick it. */
-import { phrase, say } from '../../../kit/face/claim.ts';
-import { inRank, type Face } from '../../../kit/face/face.ts';
-import type { PhasePromise } from '../../../kit/face/phases.ts';
-import { wantedValue } from '../../../kit/face/phrases.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '../../../kit/votes/rank.ts';
-import type { Flight, Sign, TraceStep } from '../../../picture/diagram/trace.ts';
-import { Reader } from '../../../util/codec.ts';
-import { pluralOf } from '../../../util/plural.ts';
+import { phrase, say } from '#kit/face/claim.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
+import type { PhasePromise } from '#kit/face/phases.ts';
+import { wantedValue } from '#kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import type { Flight, Sign, TraceStep } from '#picture/diagram/trace.ts';
+import { Reader } from '#util/codec.ts';
+import { pluralOf } from '#util/plural.ts';
 import { faceIn } from '../cluster.ts';
 import { reportedItsVote, valueText } from '../phases.ts';
 import { namesOf, reasonOf, type Reason, type WhyContext } from './reason.ts';

@@ -1,8 +1,8 @@
 /** Explains an election: which servers voted, which refused and by which rule, and which never got the request. */
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { phrase, say, type VoterOutcome } from '../../../kit/face/claim.ts';
-import type { ElectionReader } from '../../../kit/face/election.ts';
-import { nameOf } from '../../../kit/protocol.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { phrase, say, type VoterOutcome } from '#kit/face/claim.ts';
+import type { ElectionReader } from '#kit/face/election.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { faceIn } from '../cluster.ts';
 import { islandStatus } from '../islands.ts';
 import { leaderOf } from '../leader.ts';

@@ -2,14 +2,14 @@
  * Explains why a replicated log entry is chosen: which servers got it (or a later entry) from the leader, and which
  * elected the leader.
  */
-import type { ChosenWorld, World } from '../../../engine/cluster/world/world.ts';
-import { phrase, say } from '../../../kit/face/claim.ts';
-import { inRank, type Face } from '../../../kit/face/face.ts';
-import { isClient, nameOf, type AnyProtocol } from '../../../kit/protocol.ts';
-import { sameRank, type Rank } from '../../../kit/votes/rank.ts';
-import { causesOf } from '../../../picture/diagram/causes.ts';
-import type { Flight, Sign, Trace } from '../../../picture/diagram/trace.ts';
-import { faceOf } from '../../../protocols/kits.ts';
+import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
+import { phrase, say } from '#kit/face/claim.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
+import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import { causesOf } from '#picture/diagram/causes.ts';
+import type { Flight, Sign, Trace } from '#picture/diagram/trace.ts';
+import { faceOf } from '#protocols/kits.ts';
 import { carrierOf } from '../entries.ts';
 import { groundsOf, lastVote, proposerOf, shareVoted } from '../grounds.ts';
 import { namesOf, reasonOf, type Explanation, type Reason } from './reason.ts';

@@ -1,10 +1,10 @@
 /** Servers whose votes do not count because their disks were erased. */
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { ENGINE_LOG_RULES } from '../../../kit/engine.ts';
-import { phrase } from '../../../kit/face/claim.ts';
-import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import type { Trace } from '../../../picture/diagram/trace.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { ENGINE_LOG_RULES } from '#kit/engine.ts';
+import { phrase } from '#kit/face/claim.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Trace } from '#picture/diagram/trace.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { namesOf } from './reason.ts';
 
 /** Whether a server had lost its disk before event `before`, and no membership change had readmitted it. */

@@ -1,9 +1,9 @@
-import type { LossCause } from '../../../engine/cluster/events/events.ts';
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { connected } from '../../../engine/network/topology.ts';
-import { phrase, say, type Statement } from '../../../kit/face/claim.ts';
-import { nameOf, packetLabel, type AnyProtocol } from '../../../kit/protocol.ts';
-import type { Flight, Trace } from '../../../picture/diagram/trace.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { connected } from '#engine/network/topology.ts';
+import { phrase, say, type Statement } from '#kit/face/claim.ts';
+import { nameOf, packetLabel, type AnyProtocol } from '#kit/protocol.ts';
+import type { Flight, Trace } from '#picture/diagram/trace.ts';
 import { whyDelayed } from './delay.ts';
 import type { Explanation, Reason, Remedy } from './reason.ts';
 

@@ -1,10 +1,10 @@
 /** One sentence of an explanation. Reasons are ordered from the effect back to the root cause. */
-import type { World } from '../../../engine/cluster/world/world.ts';
-import type { Statement } from '../../../kit/face/claim.ts';
-import { nodeList } from '../../../kit/face/listing.ts';
-import type { AnyProtocol, NodeId } from '../../../kit/protocol.ts';
-import type { Flight, Trace, TraceStep } from '../../../picture/diagram/trace.ts';
-import { capital } from '../../../util/format.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { Statement } from '#kit/face/claim.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { Flight, Trace, TraceStep } from '#picture/diagram/trace.ts';
+import { capital } from '#util/format.ts';
 
 export interface WhyContext {
   readonly trace: Trace;

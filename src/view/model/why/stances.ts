@@ -1,8 +1,8 @@
-import { connected } from '../../../engine/network/topology.ts';
-import type { VoterOutcome } from '../../../kit/face/claim.ts';
-import type { NodeId } from '../../../kit/protocol.ts';
-import type { Rank } from '../../../kit/votes/rank.ts';
-import type { Flight, TraceStep } from '../../../picture/diagram/trace.ts';
+import { connected } from '#engine/network/topology.ts';
+import type { VoterOutcome } from '#kit/face/claim.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import type { Flight, TraceStep } from '#picture/diagram/trace.ts';
 import { faceIn } from '../cluster.ts';
 import { messageOf, type Campaign } from './campaigns.ts';
 import { flightFate, isSent, isStalled, type WhyContext } from './waiting.ts';

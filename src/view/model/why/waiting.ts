@@ -2,15 +2,15 @@
  * Explains what a node waits for: which nodes it asked, which answered, what blocks the rest, and possible remedies. It
  * reads the packets of the node's requests, so it works for every protocol.
  */
-import type { NodeWorld, World } from '../../../engine/cluster/world/world.ts';
-import { connected } from '../../../engine/network/topology.ts';
-import { joined, phrase, say, type ReplyState, type Statement } from '../../../kit/face/claim.ts';
-import type { Face } from '../../../kit/face/face.ts';
-import { haveStatus } from '../../../kit/face/phrases.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../../kit/protocol.ts';
-import { sameRank } from '../../../kit/votes/rank.ts';
-import type { Flight } from '../../../picture/diagram/trace.ts';
-import { Reader } from '../../../util/codec.ts';
+import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import { connected } from '#engine/network/topology.ts';
+import { joined, phrase, say, type ReplyState, type Statement } from '#kit/face/claim.ts';
+import type { Face } from '#kit/face/face.ts';
+import { haveStatus } from '#kit/face/phrases.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import type { Flight } from '#picture/diagram/trace.ts';
+import { Reader } from '#util/codec.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderOf, leadingOf, termOf } from '../leader.ts';

@@ -1,6 +1,6 @@
 /** A film's own time. It follows virtual time, and also passes during steps by hand, which take none. */
-import type { RunEvent } from '../../../engine/cluster/events/events.ts';
-import { Axis } from '../../../picture/diagram/axis.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { Axis } from '#picture/diagram/axis.ts';
 import type { FilmStep } from './film.ts';
 
 /** How long a packet flies when it is delivered by hand, and how long the picture rests before a step, µs. */

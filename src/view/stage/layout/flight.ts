@@ -1,6 +1,6 @@
-import type { LossCause } from '../../../engine/cluster/events/events.ts';
-import type { Groups } from '../../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { NodeMotion } from './motion.ts';
 import { contains } from './shore.ts';
 

@@ -1,5 +1,5 @@
 /** Places the nodes' inboxes in the water on both sides of the islands, which keep their size. Lengths are in px. */
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { boundingBox, squareAround, type Point } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { plateRect } from './plate.ts';

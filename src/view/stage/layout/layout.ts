@@ -2,9 +2,9 @@
  * Lays out nodes and islands. Each connected group is an island with its servers in a ring. Islands stand side by
  * side, and move as little as possible.
  */
-import type { Region } from '../../../engine/network/regions.ts';
-import type { Groups } from '../../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import type { Region } from '#engine/network/regions.ts';
+import type { Groups } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { boundingBox, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
 import { looks, type NodeForm, type NodeLook } from './look.ts';
 import { keptIn, setInRows, type Parcel } from './pack.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/protocol.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import { overlaps, rectAround, type Rect } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { keptIn } from './pack.ts';

@@ -1,9 +1,9 @@
-import type { ChosenWorld, NodeWorld, Term, World } from '../../../engine/cluster/world/world.ts';
-import type { FaultSettings, NodeFault } from '../../../engine/network/faults/fault.ts';
-import { regionOf } from '../../../engine/network/regions.ts';
-import type { Face, LabelledValue } from '../../../kit/face/face.ts';
-import { isClient, nameOf, type NodeId, type SlotView } from '../../../kit/protocol.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import type { ChosenWorld, NodeWorld, Term, World } from '#engine/cluster/world/world.ts';
+import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
+import { regionOf } from '#engine/network/regions.ts';
+import type { Face, LabelledValue } from '#kit/face/face.ts';
+import { isClient, nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { clusterOf, faceIn, rankOf } from '../../model/cluster.ts';
 import { activeFaults, isFrozen } from '../../model/freeze.ts';
@@ -16,7 +16,7 @@ import { fateOf, isMembershipChange, rankPhrase, readable, slotWord, withoutClie
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { hasOwnRoles } from './roles.ts';
-import { waitsForDisk } from '../../../engine/cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */
 const COLOURED_MAX = 9;

@@ -1,6 +1,6 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
-import { isClient, nameOf } from '../../../kit/protocol.ts';
-import { shortened } from '../../../util/graphemes.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import { shortened } from '#util/graphemes.ts';
 import { clamp } from '../layout/geometry.ts';
 import type { NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';

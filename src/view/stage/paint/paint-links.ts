@@ -1,6 +1,6 @@
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { directionKey } from '../../../engine/network/topology.ts';
-import { isClient, type NodeId } from '../../../kit/protocol.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { Lanes } from '../layout/flight.ts';
 import type { Point } from '../layout/geometry.ts';
 import { directionState, hasOwnSettings, isLinked, type LinkPair } from '../../model/links.ts';

@@ -1,7 +1,7 @@
 /** The contents of one column of the rows: its heading, and a cell for each server. */
-import { chosenValues, isDecided } from '../../../engine/cluster/world/credits.ts';
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { chosenValues, isDecided } from '#engine/cluster/world/credits.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';

@@ -1,5 +1,5 @@
 /** The rows as SVG, for the window and for exports. */
-import { nameOf } from '../../../kit/protocol.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { clamp } from '../layout/geometry.ts';
 import { BOLD, CENTRED, element, line, span, translated, type SvgLayer } from '../svg/markup.ts';
 import { drawAttempts } from './attempts/draw.ts';

@@ -1,5 +1,5 @@
-import type { World } from '../../../engine/cluster/world/world.ts';
-import { pluralOf } from '../../../util/plural.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { pluralOf } from '#util/plural.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { windowOf } from '../../model/server-rows.ts';
 import { line, span } from '../svg/markup.ts';

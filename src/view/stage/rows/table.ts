@@ -1,7 +1,7 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
-import type { ViolationWorld, World } from '../../../engine/cluster/world/world.ts';
-import { shortList } from '../../../kit/face/phrases.ts';
-import { capital } from '../../../util/format.ts';
+import type { ViolationWorld, World } from '#engine/cluster/world/world.ts';
+import { shortList } from '#kit/face/phrases.ts';
+import { capital } from '#util/format.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent } from '../../model/server-rows.ts';
 import { clamp } from '../layout/geometry.ts';

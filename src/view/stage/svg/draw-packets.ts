@@ -1,7 +1,7 @@
-import type { MessageKind, NodeId } from '../../../kit/protocol.ts';
-import { NO_OWNER } from '../../../picture/owners.ts';
-import { hasLetter, isHollow, letterDrop, shapePath } from '../../../picture/signs.ts';
-import { widthBound } from '../../../picture/shapes.ts';
+import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { NO_OWNER } from '#picture/owners.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '#picture/signs.ts';
+import { widthBound } from '#picture/shapes.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { BOLD, CENTRED, element, line, translated, span } from './markup.ts';
 

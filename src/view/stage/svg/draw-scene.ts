@@ -1,12 +1,12 @@
-import type { NodeId } from '../../../kit/protocol.ts';
-import { ownersOf } from '../../../picture/owners.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { ownersOf } from '#picture/owners.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';
 import { hasRoomForRoles } from '../nodes/figure.ts';
 import { rolesLine } from '../nodes/roles.ts';
-import { widthBound } from '../../../picture/shapes.ts';
+import { widthBound } from '#picture/shapes.ts';
 import { Lanes } from '../layout/flight.ts';
 import { islandKey, type StageLayout } from '../layout/layout.ts';
 import { HIGHEST_ACTOR, NodeMotion } from '../layout/motion.ts';

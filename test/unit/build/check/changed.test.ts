@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testsImporting } from '../../../../build/check/changed.mjs';
+import { testsImporting } from '#build/check/changed.mjs';
 
 const sources = new Map([
   ['src/kit.ts', "import story from './story.yaml?raw';\nimport type { A } from './types.ts';"],

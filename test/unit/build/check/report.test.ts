@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { Tally } from '../../../../build/check/tally.mjs';
-import { Times } from '../../../../build/check/times.mjs';
-import { SetupError } from '../../../../build/setup/steps.mjs';
+import { Tally } from '#build/check/tally.mjs';
+import { Times } from '#build/check/times.mjs';
+import { SetupError } from '#build/setup/steps.mjs';
 
 it('the report lists the time of every stage, including a failed one, and the ten slowest files', async () => {
   let now = 0;

@@ -2,21 +2,21 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ensureElectron } from '../../../../build/setup/electron.mjs';
-import { printStepsTo } from '../../../../build/setup/steps.mjs';
+import { ensureElectron } from '#build/setup/electron.mjs';
+import { printStepsTo } from '#build/setup/steps.mjs';
 
 const { download, fallback } = vi.hoisted(() => ({
   download: vi.fn<(details: { downloadOptions: { signal: AbortSignal } }) => Promise<never>>(),
   fallback: { fits: false, present: null as object | null },
 }));
 vi.mock('@electron/get', () => ({ downloadArtifact: download, ElectronDownloadCacheMode: {} }));
-vi.mock('../../../../build/setup/electron-fallback.mjs', () => ({
+vi.mock('#build/setup/electron-fallback.mjs', () => ({
   fallbackFits: async () => fallback.fits,
   presentFallback: () => fallback.present,
   fetchFallback: () => Promise.reject(new Error('offline too')),
 }));
 // Hides the Electron in node_modules, which would make set-up skip the download.
-vi.mock('../../../../build/setup/electron-official.mjs', async (load) => ({
+vi.mock('#build/setup/electron-official.mjs', async (load) => ({
   ...(await load<object>()),
   officialVersion: () => '0.0.0',
 }));

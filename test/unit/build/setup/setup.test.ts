@@ -15,11 +15,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { withLock } from '../../../../build/setup/lock.mjs';
-import { isComplete, newStagingFolder, publish, runtimesDir } from '../../../../build/setup/runtime-folder.mjs';
-import { unzip } from '../../../../build/setup/unzip.mjs';
+import { withLock } from '#build/setup/lock.mjs';
+import { isComplete, newStagingFolder, publish, runtimesDir } from '#build/setup/runtime-folder.mjs';
+import { unzip } from '#build/setup/unzip.mjs';
 import { zipOf } from '../zip-writer.ts';
-import { POSIX } from '../../../support/system.ts';
+import { POSIX } from '#test/support/system.ts';
 
 const setupModule = (name: string) => fileURLToPath(new URL(`../../../../build/setup/${name}.mjs`, import.meta.url));
 let folder = '';

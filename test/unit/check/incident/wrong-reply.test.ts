@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { incidentLines } from '../../../../src/check/incident/incident.ts';
-import { noServiceIn } from '../../../../src/check/incident/no-service.ts';
-import { wrongReplyIn } from '../../../../src/check/incident/wrong-reply.ts';
-import { checkHistory } from '../../../../src/check/linearizability/check.ts';
-import { clientViewOf } from '../../../../src/explore/fuzz/program/explain.ts';
-import { primaryCopy, programRun } from '../../../support/memory-programs.ts';
+import { incidentLines } from '#check/incident/incident.ts';
+import { noServiceIn } from '#check/incident/no-service.ts';
+import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { clientViewOf } from '#explore/fuzz/program/explain.ts';
+import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
 
 function incidentOf({ events, cluster }: ReturnType<typeof programRun>) {
   const end = { at: cluster.now, seq: cluster.scheduler.log.seq };

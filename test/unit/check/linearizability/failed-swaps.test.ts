@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { checkHistory } from '../../../../src/check/linearizability/check.ts';
-import { createRandom, nextInteger, nextItem } from '../../../../src/util/random.ts';
-import { isLinearizableByBruteForce } from '../../../support/brute-force.ts';
-import { historyFromNotation } from '../../../support/histories.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
+import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
 
 it('the checker agrees with brute force on failed swaps among unanswered writes', () => {
   const random = createRandom(1);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { historyText } from '../../../../src/check/linearizability/file.ts';
-import { HistoryFileError, readHistory } from '../../../../src/check/linearizability/read-file.ts';
-import { CALLS_MAX } from '../../../../src/check/linearizability/history.ts';
-import { callText } from '../../../../src/check/linearizability/sentences.ts';
-import { historyFromNotation } from '../../../support/histories.ts';
-import { simulatedHistory } from '../../../support/simulated-history.ts';
+import { historyText } from '#check/linearizability/file.ts';
+import { HistoryFileError, readHistory } from '#check/linearizability/read-file.ts';
+import { CALLS_MAX } from '#check/linearizability/history.ts';
+import { callText } from '#check/linearizability/sentences.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
+import { simulatedHistory } from '#test/support/simulated-history.ts';
 
 const head = { format: 'synod-history', version: 1 };
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkFile } from '../../../../src/check/linearizability/check-file.ts';
-import { readHistory } from '../../../../src/check/linearizability/read-file.ts';
-import { callText } from '../../../../src/check/linearizability/sentences.ts';
-import { kindOf } from '../../../../src/engine/cluster/run-file/kind.ts';
+import { checkFile } from '#check/linearizability/check-file.ts';
+import { readHistory } from '#check/linearizability/read-file.ts';
+import { callText } from '#check/linearizability/sentences.ts';
+import { kindOf } from '#engine/cluster/run-file/kind.ts';
 
 /** Each entry is `process type f value`, followed by any further fields. */
 const edn = (...entries: string[]): string =>

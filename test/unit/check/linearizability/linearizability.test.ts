@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory, ModelError } from '../../../../src/check/linearizability/check.ts';
-import { historyOf } from '../../../../src/check/linearizability/history.ts';
-import type { RunEvent } from '../../../../src/engine/cluster/events/events.ts';
-import { isLinearizableByBruteForce } from '../../../support/brute-force.ts';
-import { historyFromNotation } from '../../../support/histories.ts';
-import { simulatedHistory } from '../../../support/simulated-history.ts';
+import { checkHistory, ModelError } from '#check/linearizability/check.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
+import { simulatedHistory } from '#test/support/simulated-history.ts';
 import { databaseVerdicts, registerVerdicts } from './verdicts.ts';
 
 const all = [

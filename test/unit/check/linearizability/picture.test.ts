@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../../src/check/linearizability/check.ts';
-import { faultsOf, isFaultEvent, type FaultSpan } from '../../../../src/check/linearizability/faults.ts';
-import { historyBefore, HistoryRecorder, historyOf } from '../../../../src/check/linearizability/history.ts';
-import { drawPicture } from '../../../../src/check/linearizability/picture/draw.ts';
-import { barAt, layOut, placeOrder } from '../../../../src/check/linearizability/picture/layout.ts';
-import type { Shape } from '../../../../src/picture/shapes.ts';
-import { headHeight, NAMES, xOf, type PictureView } from '../../../../src/check/linearizability/picture/view.ts';
-import { historySvg } from '../../../../src/check/linearizability/picture/history-svg.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { libraryText } from '../../../../src/scenario/library.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { historyFromNotation } from '../../../support/histories.ts';
-import { runOf } from '../../../support/scenarios.ts';
-import { simulatedHistory } from '../../../support/simulated-history.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { faultsOf, isFaultEvent, type FaultSpan } from '#check/linearizability/faults.ts';
+import { historyBefore, HistoryRecorder, historyOf } from '#check/linearizability/history.ts';
+import { drawPicture } from '#check/linearizability/picture/draw.ts';
+import { barAt, layOut, placeOrder } from '#check/linearizability/picture/layout.ts';
+import type { Shape } from '#picture/shapes.ts';
+import { headHeight, NAMES, xOf, type PictureView } from '#check/linearizability/picture/view.ts';
+import { historySvg } from '#check/linearizability/picture/history-svg.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { libraryText } from '#scenario/library.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
+import { runOf } from '#test/support/scenarios.ts';
+import { simulatedHistory } from '#test/support/simulated-history.ts';
 
 function eventsOfScenario(name: string) {
   const { header, until } = runOf(libraryText(name));

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { specOf } from '../../../../src/protocols/specifications.ts';
-import { add, BitLayout, read, write } from '../../../../src/kit/spec/layout.ts';
-import { quorumsOf } from '../../../../src/kit/spec/quorums.ts';
-import { SpecSearch, search, type SpecSearchProgress } from '../../../../src/check/spec/search.ts';
-import { bitsOf, countBits, ScopeError, type Specification } from '../../../../src/kit/spec/specification.ts';
-import { isConsensusStep } from '../../../../src/protocols/paxos-family/spec/consensus.ts';
-import { isVotingStep, type VotingState } from '../../../../src/protocols/paxos-family/spec/voting.ts';
-import { Visited } from '../../../../src/check/spec/visited.ts';
+import { specOf } from '#protocols/specifications.ts';
+import { add, BitLayout, read, write } from '#kit/spec/layout.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import { SpecSearch, search, type SpecSearchProgress } from '#check/spec/search.ts';
+import { bitsOf, countBits, ScopeError, type Specification } from '#kit/spec/specification.ts';
+import { isConsensusStep } from '#protocols/paxos-family/spec/consensus.ts';
+import { isVotingStep, type VotingState } from '#protocols/paxos-family/spec/voting.ts';
+import { Visited } from '#check/spec/visited.ts';
 
 function counter(end: number, changed: Partial<Specification> = {}): Specification {
   return {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { mutantsOf, specOf, type SpecName } from '../../../../src/protocols/specifications.ts';
-import type { SpecScope } from '../../../../src/kit/spec/kit.ts';
-import { quorumsOf } from '../../../../src/kit/spec/quorums.ts';
-import { search, type SpecSearchOutcome, type SpecSearchOptions } from '../../../../src/check/spec/search.ts';
-import { bitsOf, type Specification } from '../../../../src/kit/spec/specification.ts';
-import type { QuorumSystem } from '../../../../src/kit/votes/quorum.ts';
-import { searchNaively } from '../../../support/naive-paxos.ts';
+import { mutantsOf, specOf, type SpecName } from '#protocols/specifications.ts';
+import type { SpecScope } from '#kit/spec/kit.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import { search, type SpecSearchOutcome, type SpecSearchOptions } from '#check/spec/search.ts';
+import { bitsOf, type Specification } from '#kit/spec/specification.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { searchNaively } from '#test/support/naive-paxos.ts';
 
 function scope(
   acceptors: number,

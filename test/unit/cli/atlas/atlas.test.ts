@@ -2,26 +2,20 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { cellKeysOf, type AtlasCell, type AtlasParameters } from '../../../../src/experiments/atlas/atlas.ts';
-import { atlasJob, atlasPlan } from '../../../../src/experiments/atlas/job.ts';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { helpText, readArguments } from '../../../../src/cli/arguments.ts';
-import { atlas, mergeAtlas } from '../../../../src/cli/atlas/atlas.ts';
-import { startInline } from '../../../../src/experiments/atlas/inline-host.ts';
-import {
-  atlasShards,
-  atlasSummary,
-  describeAtlas,
-  mergedAtlas,
-  type AtlasSummary,
-} from '../../../../src/cli/atlas/report.ts';
-import { parseShard, wholeJob } from '../../../../src/cli/jobs/shards.ts';
-import { finish } from '../../../../src/simulator/replay.ts';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
-import { runInline } from '../../../support/inline-jobs.ts';
+import { cellKeysOf, type AtlasCell, type AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { atlasJob, atlasPlan } from '#experiments/atlas/job.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { helpText, readArguments } from '#cli/arguments.ts';
+import { atlas, mergeAtlas } from '#cli/atlas/atlas.ts';
+import { startInline } from '#experiments/atlas/inline-host.ts';
+import { atlasShards, atlasSummary, describeAtlas, mergedAtlas, type AtlasSummary } from '#cli/atlas/report.ts';
+import { parseShard, wholeJob } from '#cli/jobs/shards.ts';
+import { finish } from '#simulator/replay.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { runInline } from '#test/support/inline-jobs.ts';
 
 /** Runs jobs inline, because the worker bundles may not be built. */
-vi.mock('../../../../src/host/jobs/run-job.ts', () => ({
+vi.mock('#host/jobs/run-job.ts', () => ({
   runJob: (plan, { onNews, signal }) => runInline(plan, onNews, signal),
 }));
 

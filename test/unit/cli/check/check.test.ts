@@ -2,17 +2,17 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { readArguments } from '../../../../src/cli/arguments.ts';
-import { check } from '../../../../src/cli/check/check.ts';
-import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '../../../../src/launch/exit-codes.ts';
-import { historyText } from '../../../../src/check/linearizability/file.ts';
-import { runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { Refusal } from '../../../../src/util/refusal.ts';
-import { libraryText } from '../../../../src/scenario/library.ts';
-import { historyFromNotation } from '../../../support/histories.ts';
-import { runOf } from '../../../support/scenarios.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { check } from '#cli/check/check.ts';
+import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { historyText } from '#check/linearizability/file.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { Refusal } from '#util/refusal.ts';
+import { libraryText } from '#scenario/library.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
+import { runOf } from '#test/support/scenarios.ts';
 
 let folder = '';
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'synod-check-'))));

@@ -2,12 +2,12 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { helpText, readArguments } from '../../../../src/cli/arguments.ts';
-import { compare } from '../../../../src/cli/compare/compare.ts';
-import { compareCommand } from '../../../../src/cli/compare/options.ts';
-import { replay } from '../../../../src/simulator/replay.ts';
-import { openRunFile } from '../../../../src/scenario/run-file.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { helpText, readArguments } from '#cli/arguments.ts';
+import { compare } from '#cli/compare/compare.ts';
+import { compareCommand } from '#cli/compare/options.ts';
+import { replay } from '#simulator/replay.ts';
+import { openRunFile } from '#scenario/run-file.ts';
 
 const file = join(import.meta.dirname, '../../experiments/compare/leader-cut-off.yaml');
 const folder = mkdtempSync(join(tmpdir(), 'synod-compare-'));

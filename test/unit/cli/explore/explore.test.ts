@@ -2,15 +2,15 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { readArguments } from '../../../../src/cli/arguments.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../../../src/launch/exit-codes.ts';
-import { exploreCommand } from '../../../../src/cli/explore/options.ts';
-import { explore } from '../../../../src/cli/explore/explore.ts';
-import { parseRunFile } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { labRanges } from '../../../../src/contract/lab.ts';
-import { explorable } from '../../../../src/protocols/proofs.ts';
-import { sample } from '../../../support/breadth.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { readArguments } from '#cli/arguments.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { exploreCommand } from '#cli/explore/options.ts';
+import { explore } from '#cli/explore/explore.ts';
+import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { labRanges } from '#contract/lab.ts';
+import { explorable } from '#protocols/proofs.ts';
+import { sample } from '#test/support/breadth.ts';
 
 const request = {
   type: 'explore',

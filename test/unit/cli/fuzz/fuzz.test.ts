@@ -2,21 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { helpText, readArguments } from '../../../../src/cli/arguments.ts';
-import { mergeShards } from '../../../../src/cli/fuzz/fuzz.ts';
-import { fuzzCommand, type FuzzOptions } from '../../../../src/cli/fuzz/options.ts';
-import {
-  describeFinding,
-  describeSummary,
-  findingLine,
-  summaryOf,
-  type FuzzSummary,
-} from '../../../../src/cli/fuzz/report.ts';
-import { fuzzShards, mergedSummary, requestOf } from '../../../../src/cli/fuzz/shard.ts';
-import { parseShard, wholeJob } from '../../../../src/cli/jobs/shards.ts';
-import { fuzzJob } from '../../../../src/explore/fuzz/fuzz-job.ts';
-import { runJobInline } from '../../../support/jobs.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { helpText, readArguments } from '#cli/arguments.ts';
+import { mergeShards } from '#cli/fuzz/fuzz.ts';
+import { fuzzCommand, type FuzzOptions } from '#cli/fuzz/options.ts';
+import { describeFinding, describeSummary, findingLine, summaryOf, type FuzzSummary } from '#cli/fuzz/report.ts';
+import { fuzzShards, mergedSummary, requestOf } from '#cli/fuzz/shard.ts';
+import { parseShard, wholeJob } from '#cli/jobs/shards.ts';
+import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
+import { runJobInline } from '#test/support/jobs.ts';
 
 const usual = {
   type: 'fuzz',

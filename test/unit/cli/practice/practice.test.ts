@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { practiceCommand } from '../../../../src/cli/practice/options.ts';
-import { practice } from '../../../../src/cli/practice/practice.ts';
-import { escaped } from '../../../../src/picture/svg.ts';
-import { writtenQuestions, type WrittenQuestion } from '../../../support/practice.ts';
+import { practiceCommand } from '#cli/practice/options.ts';
+import { practice } from '#cli/practice/practice.ts';
+import { escaped } from '#picture/svg.ts';
+import { writtenQuestions, type WrittenQuestion } from '#test/support/practice.ts';
 import { stepsOf } from '../../teaching/lesson/learner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-practice-'));

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { UsageError } from '../../../../src/cli/argument-values.ts';
-import { helpText, readArguments } from '../../../../src/cli/arguments.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../../../src/launch/exit-codes.ts';
-import { specCommand } from '../../../../src/cli/spec/options.ts';
-import { spec } from '../../../../src/cli/spec/spec.ts';
+import { UsageError } from '#cli/argument-values.ts';
+import { helpText, readArguments } from '#cli/arguments.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { specCommand } from '#cli/spec/options.ts';
+import { spec } from '#cli/spec/spec.ts';
 
 const majorities = [0b011, 0b101, 0b110];
 const usual = {

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
-import { runCommand } from '../../../../src/cli/run/options.ts';
-import { run } from '../../../../src/cli/run/run.ts';
-import { whyCommand } from '../../../../src/cli/why/options.ts';
-import { why } from '../../../../src/cli/why/why.ts';
+import { runCommand } from '#cli/run/options.ts';
+import { run } from '#cli/run/run.ts';
+import { whyCommand } from '#cli/why/options.ts';
+import { why } from '#cli/why/why.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-elections-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, it, vi } from 'vitest';
-import { whyCommand } from '../../../../src/cli/why/options.ts';
-import { why } from '../../../../src/cli/why/why.ts';
+import { whyCommand } from '#cli/why/options.ts';
+import { why } from '#cli/why/why.ts';
 
 const FIGURE_8 = fileURLToPath(new URL('../../../released/engine-4/figure-8.synod', import.meta.url));
 

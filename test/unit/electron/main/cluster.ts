@@ -1,31 +1,26 @@
 /** Test doubles for the service's parts, built on the real inline engine. The test advances time. */
 import type { MessagePort } from 'node:worker_threads';
-import { sentence } from '../../../../src/contract/log.ts';
-import type { ProgressMark, JournalSession as SavedSession } from '../../../../src/engine/cluster/run-file/journal.ts';
-import type { Frame, Playback } from '../../../../src/engine/cluster/events/frames.ts';
-import { stepsToNews } from '../../../../src/engine/cluster/replay.ts';
-import type { RunHeader } from '../../../../src/engine/cluster/run.ts';
-import type { TimelineUpdate } from '../../../../src/engine/cluster/timeline.ts';
-import { ReplayerRequestError } from '../../../../src/host/replayer/replayer-client.ts';
-import { Replayer as InlineReplayer, PastError } from '../../../../src/host/replayer/replayer.ts';
-import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '../../../../src/host/replayer/messages.ts';
-import { finish } from '../../../../src/simulator/replay.ts';
-import { InlineCluster, type InlineOptions } from '../../../../src/simulator/inline.ts';
-import type { SessionProgress } from '../../../../src/host/session-journal.ts';
-import { protocolNamed, protocolOf } from '../../../../src/protocols/kits.ts';
-import { ExpectationJudge, type Expected, type JudgeState } from '../../../../src/scenario/expect.ts';
-import type { Journal } from '../../../../electron/main/files/autosave.ts';
-import type {
-  ClusterHandle,
-  ClusterStartOptions,
-  Engine,
-  ReplayerHandle,
-} from '../../../../electron/main/run/handles.ts';
-import type { Files } from '../../../../electron/main/files/files.ts';
-import { Consents } from '../../../../electron/main/own/consents.ts';
-import { UserPrograms } from '../../../../electron/main/own/user-programs.ts';
-import type { ClusterService, ServiceOptions } from '../../../../electron/main/run/cluster-service.ts';
-import type { DocumentState } from '../../../../electron/main/files/document.ts';
+import { sentence } from '#contract/log.ts';
+import type { ProgressMark, JournalSession as SavedSession } from '#engine/cluster/run-file/journal.ts';
+import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
+import { stepsToNews } from '#engine/cluster/replay.ts';
+import type { RunHeader } from '#engine/cluster/run.ts';
+import type { TimelineUpdate } from '#engine/cluster/timeline.ts';
+import { ReplayerRequestError } from '#host/replayer/replayer-client.ts';
+import { Replayer as InlineReplayer, PastError } from '#host/replayer/replayer.ts';
+import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '#host/replayer/messages.ts';
+import { finish } from '#simulator/replay.ts';
+import { InlineCluster, type InlineOptions } from '#simulator/inline.ts';
+import type { SessionProgress } from '#host/session-journal.ts';
+import { protocolNamed, protocolOf } from '#protocols/kits.ts';
+import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
+import type { Journal } from '#electron/main/files/autosave.ts';
+import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from '#electron/main/run/handles.ts';
+import type { Files } from '#electron/main/files/files.ts';
+import { Consents } from '#electron/main/own/consents.ts';
+import { UserPrograms } from '#electron/main/own/user-programs.ts';
+import type { ClusterService, ServiceOptions } from '#electron/main/run/cluster-service.ts';
+import type { DocumentState } from '#electron/main/files/document.ts';
 
 /** Maps each port to its test replayer. The ports carry no messages here, and serve only as keys. */
 const replayers = new WeakMap<MessagePort, TestReplayer>();

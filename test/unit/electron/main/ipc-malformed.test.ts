@@ -1,8 +1,8 @@
 /** A compromised page can send anything. None of 10,000 malformed messages may reach a handler. */
 import { expect, test } from 'vitest';
-import { registerRequestHandlers, type RequestEvent, type RequestHandlers } from '../../../../electron/main/ipc.ts';
-import { windowRequests, type IpcResult, type WindowChannel } from '../../../../src/contract/contract.ts';
-import { createRandom, nextInteger, nextItem, type Random } from '../../../../src/util/random.ts';
+import { registerRequestHandlers, type RequestEvent, type RequestHandlers } from '#electron/main/ipc.ts';
+import { windowRequests, type IpcResult, type WindowChannel } from '#contract/contract.ts';
+import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 
 const MESSAGES = 10_000;
 const channels = Object.keys(windowRequests) as WindowChannel[];

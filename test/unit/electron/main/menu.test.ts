@@ -1,6 +1,6 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import { expect, test, vi } from 'vitest';
-import { menuTemplate } from '../../../../electron/main/menu.ts';
+import { menuTemplate } from '#electron/main/menu.ts';
 
 test('on macOS, editing keys come from roles, and no menu entry takes a typing key', () => {
   const menus = menuTemplate(

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { TaskCancelledError, TASK_SHOWN_AFTER_MS, Tasks, type TaskControl } from '../../../../electron/main/tasks.ts';
-import type { TaskProgress } from '../../../../src/engine/cluster/timeline.ts';
+import { TaskCancelledError, TASK_SHOWN_AFTER_MS, Tasks, type TaskControl } from '#electron/main/tasks.ts';
+import type { TaskProgress } from '#engine/cluster/timeline.ts';
 
 let news: TaskProgress[];
 let tasks: Tasks;

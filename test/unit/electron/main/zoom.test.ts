@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { zoomOf, type Zoom } from '../../../../electron/main/zoom.ts';
+import { zoomOf, type Zoom } from '#electron/main/zoom.ts';
 
 const none = { type: 'keyDown' as const, control: true, meta: false, alt: false, shift: false };
 

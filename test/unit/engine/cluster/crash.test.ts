@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { CrashPoint, RestartDisk } from '../../../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { puppet, puppetHeader, puppetScript, type Action } from '../../../support/puppet.ts';
+import type { CrashPoint, RestartDisk } from '#engine/cluster/events/events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
 
 const MS = 1000;
 const STEP: readonly Action[] = [

@@ -4,13 +4,13 @@
  * ones. See docs/reference/compatibility.md.
  */
 import { expect, it } from 'vitest';
-import { commandSchema } from '../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { presets } from '../../../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../../src/scenario/start.ts';
-import { headerOfEngine } from '../../../support/older-run.ts';
+import { commandSchema } from '#engine/cluster/commands/commands.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { presets } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { headerOfEngine } from '#test/support/older-run.ts';
 
 const golden: { readonly [engine: number]: Readonly<Record<string, string>> } = {
   3: {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { readStep, readTrace } from '../../../../src/engine/cluster/hand/read-step.ts';
-import { stepText } from '../../../../src/engine/cluster/hand/step-text.ts';
-import { nextRound, whyNotStep } from '../../../../src/engine/cluster/hand/world-view.ts';
-import { handViewIn } from '../../../../src/engine/cluster/hand/hand.ts';
-import { replay } from '../../../../src/simulator/replay.ts';
-import { nameOf } from '../../../../src/kit/protocol.ts';
-import type { WaitingMessage } from '../../../../src/kit/trace.ts';
-import { primaryCopy, programRun } from '../../../support/memory-programs.ts';
-import { headerWith, Played } from '../../../support/trace.ts';
+import { readStep, readTrace } from '#engine/cluster/hand/read-step.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { nextRound, whyNotStep } from '#engine/cluster/hand/world-view.ts';
+import { handViewIn } from '#engine/cluster/hand/hand.ts';
+import { replay } from '#simulator/replay.ts';
+import { nameOf } from '#kit/protocol.ts';
+import type { WaitingMessage } from '#kit/trace.ts';
+import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
+import { headerWith, Played } from '#test/support/trace.ts';
 
 const EXAM = { names: ['A', 'B', 'C', 'P1', 'P2'], acceptors: ['A', 'B', 'C'] };
 const exam = headerWith(EXAM);

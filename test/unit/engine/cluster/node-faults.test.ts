@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError, type Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import type { RestartDisk, RunEvent } from '../../../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { replay } from '../../../../src/simulator/replay.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { puppet, puppetHeader, puppetScript, type Action } from '../../../support/puppet.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import type { RestartDisk, RunEvent } from '#engine/cluster/events/events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
 
 const MS = 1000;
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { cutFaults } from '../../../../src/engine/network/faults/registry.ts';
-import { progressAt, type Packet } from '../../../../src/engine/network/packet.ts';
-import { PacketError } from '../../../../src/engine/network/packet.ts';
-import { Router } from '../../../../src/engine/network/router.ts';
-import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../../src/util/random.ts';
-import { randomNetwork } from '../../../../src/explore/fuzz/draw-network.ts';
-import { breadth } from '../../../support/breadth.ts';
+import { cutFaults } from '#engine/network/faults/registry.ts';
+import { progressAt, type Packet } from '#engine/network/packet.ts';
+import { PacketError } from '#engine/network/packet.ts';
+import { Router } from '#engine/network/router.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
+import { randomNetwork } from '#explore/fuzz/draw-network.ts';
+import { breadth } from '#test/support/breadth.ts';
 
 const nodes = [1, 2, 3, 4, 5];
 const SEED = 77;

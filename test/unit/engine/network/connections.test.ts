@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { isBreakNotice } from '../../../../src/engine/network/connection.ts';
-import { OrderedTransport } from '../../../../src/engine/network/ordered-transport.ts';
-import type { Packet } from '../../../../src/engine/network/packet.ts';
-import { Router } from '../../../../src/engine/network/router.ts';
-import { completeNetwork } from '../../../../src/engine/network/settings.ts';
-import { CLIENT_FIRST } from '../../../../src/kit/protocol.ts';
+import { isBreakNotice } from '#engine/network/connection.ts';
+import { OrderedTransport } from '#engine/network/ordered-transport.ts';
+import type { Packet } from '#engine/network/packet.ts';
+import { Router } from '#engine/network/router.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
 
 const LATENCY = 1000;
 const nodes = [1, 2, 3, CLIENT_FIRST];

@@ -1,16 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import {
-  completeFault,
-  conditionsOf,
-  nodeFaultNamed,
-  healthyConditions,
-} from '../../../../src/engine/network/faults/conditions.ts';
-import { defaultsOf, type NodeConditions } from '../../../../src/engine/network/faults/fault.ts';
-import { completeSettings, SettingsError } from '../../../../src/engine/network/faults/fields.ts';
-import { cutFaults, faults, linkFaults, nodeFaults } from '../../../../src/engine/network/faults/registry.ts';
-import { completeNetwork } from '../../../../src/engine/network/settings.ts';
-import { createRandom } from '../../../../src/util/random.ts';
+import { completeFault, conditionsOf, nodeFaultNamed, healthyConditions } from '#engine/network/faults/conditions.ts';
+import { defaultsOf, type NodeConditions } from '#engine/network/faults/fault.ts';
+import { completeSettings, SettingsError } from '#engine/network/faults/fields.ts';
+import { cutFaults, faults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { createRandom } from '#util/random.ts';
 
 const guide = readFileSync(new URL('../../../../docs/reference/faults.md', import.meta.url), 'utf8');
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { defaultsOf, type FaultSettings } from '../../../../src/engine/network/faults/fault.ts';
-import { LATENCY_MAX_US, drawLatency } from '../../../../src/engine/network/faults/latency.ts';
-import { normalQuantile } from '../../../../src/engine/network/faults/normal.ts';
-import { linkFaults } from '../../../../src/engine/network/faults/registry.ts';
-import { Link, type LinkState } from '../../../../src/engine/network/link.ts';
-import { completeNetwork, latencyMin, type NetworkSettings } from '../../../../src/engine/network/settings.ts';
-import { createRandom, nextInteger } from '../../../../src/util/random.ts';
-import { randomNetwork } from '../../../../src/explore/fuzz/draw-network.ts';
+import { defaultsOf, type FaultSettings } from '#engine/network/faults/fault.ts';
+import { LATENCY_MAX_US, drawLatency } from '#engine/network/faults/latency.ts';
+import { normalQuantile } from '#engine/network/faults/normal.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { Link, type LinkState } from '#engine/network/link.ts';
+import { completeNetwork, latencyMin, type NetworkSettings } from '#engine/network/settings.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { randomNetwork } from '#explore/fuzz/draw-network.ts';
 
 const DRAWS = 4000;
 const SIZE = 20;

@@ -1,24 +1,24 @@
 /** Checks that adding a fault takes only one entry in the registry. */
 import { describe, expect, it, vi } from 'vitest';
-import { commandSchema } from '../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { linkFaults } from '../../../../src/engine/network/faults/registry.ts';
-import { Link } from '../../../../src/engine/network/link.ts';
-import { completeNetwork, defaultNetwork, everyFault, presets } from '../../../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { naps } from '../../../support/naps.ts';
-import { drawFuzzRun } from '../../../../src/explore/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT } from '../../../../src/explore/job.ts';
-import { drawsDigest, releasedSeeds } from '../../../support/fuzz-seeds.ts';
+import { commandSchema } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { Link } from '#engine/network/link.ts';
+import { completeNetwork, defaultNetwork, everyFault, presets } from '#engine/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { naps } from '#test/support/naps.ts';
+import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { FUZZ_PLAN_DEFAULT } from '#explore/job.ts';
+import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 
-vi.mock(import('../../../../src/engine/network/faults/registry.ts'), async (original) => {
+vi.mock(import('#engine/network/faults/registry.ts'), async (original) => {
   const registry = await original();
-  const { naps } = await import('../../../support/naps.ts');
+  const { naps } = await import('#test/support/naps.ts');
   return { ...registry, faults: [...registry.faults, naps], linkFaults: [...registry.linkFaults, naps] };
 });
 

@@ -1,6 +1,6 @@
-import * as fc from '../../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { MinQueue } from '../../../../src/engine/network/queue.ts';
+import { MinQueue } from '#engine/network/queue.ts';
 
 const ascending = (a: number, b: number) => a < b;
 const distinct = fc.uniqueArray(fc.integer(), { maxLength: 200 });

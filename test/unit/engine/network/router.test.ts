@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { progressAt, type Packet } from '../../../../src/engine/network/packet.ts';
-import { Router } from '../../../../src/engine/network/router.ts';
-import { completeNetwork } from '../../../../src/engine/network/settings.ts';
+import { progressAt, type Packet } from '#engine/network/packet.ts';
+import { Router } from '#engine/network/router.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
 
 const nodes = [1, 2, 3, 4];
 const LATENCY = 1000;

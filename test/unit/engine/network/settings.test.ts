@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linkFaults } from '../../../../src/engine/network/faults/registry.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
 import {
   SettingsError,
   completeNetwork,
@@ -7,7 +7,7 @@ import {
   defaultNetwork,
   latencyMin,
   presets,
-} from '../../../../src/engine/network/settings.ts';
+} from '#engine/network/settings.ts';
 
 function refusal(given: unknown): SettingsError {
   try {

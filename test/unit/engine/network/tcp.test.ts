@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { isBreakNotice } from '../../../../src/engine/network/connection.ts';
-import { Router } from '../../../../src/engine/network/router.ts';
-import { completeNetwork } from '../../../../src/engine/network/settings.ts';
-import { assertStream, createStream, WAITING_MAX } from '../../../../src/engine/network/tcp/stream.ts';
-import { TcpTransport } from '../../../../src/engine/network/tcp/tcp-transport.ts';
-import type { TcpRules } from '../../../../src/engine/network/tcp/rules.ts';
-import { TwoChannelTransport } from '../../../../src/engine/network/tcp/two-channels.ts';
-import { toScenario } from '../../../../src/scenario/to-scenario.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { played, runOf } from '../../../support/scenarios.ts';
+import { isBreakNotice } from '#engine/network/connection.ts';
+import { Router } from '#engine/network/router.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { assertStream, createStream, WAITING_MAX } from '#engine/network/tcp/stream.ts';
+import { TcpTransport } from '#engine/network/tcp/tcp-transport.ts';
+import type { TcpRules } from '#engine/network/tcp/rules.ts';
+import { TwoChannelTransport } from '#engine/network/tcp/two-channels.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
 
 const MS = 1000;
 

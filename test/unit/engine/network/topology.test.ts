@@ -1,4 +1,4 @@
-import * as fc from '../../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import {
   TopologyError,
@@ -13,7 +13,7 @@ import {
   sameGroups,
   unpartitioned,
   type Groups,
-} from '../../../../src/engine/network/topology.ts';
+} from '#engine/network/topology.ts';
 
 const randomPartition = fc.integer({ min: 1, max: 15 }).chain((count) =>
   fc.array(fc.integer({ min: 0, max: 4 }), { minLength: count, maxLength: count }).map((islands) => {

@@ -1,20 +1,14 @@
 import { expect, it } from 'vitest';
-import {
-  exampleOf,
-  mainClass,
-  cellKeysOf,
-  type AtlasCell,
-  type AtlasParameters,
-} from '../../../../src/experiments/atlas/atlas.ts';
-import { exampleRun } from '../../../../src/experiments/atlas/example.ts';
-import { allRows, rowsNamed } from '../../../../src/experiments/atlas/rows.ts';
-import { startInline } from '../../../../src/experiments/atlas/inline-host.ts';
-import { posterOf } from '../../../../src/cli/atlas/poster.ts';
-import { parseRunFile, runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import { kits } from '../../../../src/protocols/kits.ts';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
+import { exampleOf, mainClass, cellKeysOf, type AtlasCell, type AtlasParameters } from '#experiments/atlas/atlas.ts';
+import { exampleRun } from '#experiments/atlas/example.ts';
+import { allRows, rowsNamed } from '#experiments/atlas/rows.ts';
+import { startInline } from '#experiments/atlas/inline-host.ts';
+import { posterOf } from '#cli/atlas/poster.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { kits } from '#protocols/kits.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
 
 const question: AtlasParameters = {
   rows: ['raft-basic', 'raft-checked'],

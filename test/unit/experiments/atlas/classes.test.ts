@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { outcomeOf, type TrialObservations } from '../../../../src/experiments/atlas/classes.ts';
+import { outcomeOf, type TrialObservations } from '#experiments/atlas/classes.ts';
 
 /** In these observations, the network is cut at time 100 and heals at 200, and the longest election timeout is 10. */
 const seen: TrialObservations = { cut: 100, healed: 200, timeout: 10, chosen: [], led: [50], possible: true };

@@ -1,11 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  canLead,
-  directedGraphs,
-  graphWith,
-  undirectedGraphs,
-  type Graph,
-} from '../../../../src/experiments/atlas/graphs.ts';
+import { canLead, directedGraphs, graphWith, undirectedGraphs, type Graph } from '#experiments/atlas/graphs.ts';
 
 function renamingsOf(servers: number): number[][] {
   const orders = (rest: readonly number[]): number[][] =>

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { parseComparison } from '../../../../src/scenario/comparison.ts';
-import { eventsOf } from '../../../support/events.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { eventsOf } from '#test/support/events.ts';
 
 /** Returns, by cluster title, the number of slots decided between `from` and `to` seconds. */
 function decidedIn(name: string, from: number, to: number): Record<string, number> {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ComparedCluster } from '../../../../src/experiments/compare/run/cluster.ts';
-import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { parseComparison } from '../../../../src/scenario/comparison.ts';
-import { parseScenario, ScenarioError } from '../../../../src/scenario/parse.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { parseScenario, ScenarioError } from '#scenario/parse.ts';
 
 const head = 'synod: 1\ntitle: Test\n';
 const three = `${head}compare:\n  - protocol: paxos\n  - protocol: raft\n  - protocol: multipaxos\n`;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readEvents } from '../../../../src/engine/cluster/events/packed-events.ts';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { ClusterGroup } from '../../../../src/experiments/compare/run/cluster-group.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { protocols } from '../../../../src/protocols/kits.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { ClusterGroup } from '#experiments/compare/run/cluster-group.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocols } from '#protocols/kits.ts';
 
 test.each(protocols)(
   '$name: a compared cluster has the same current and past events as the same run played alone',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { clustersIn } from '../../../../src/experiments/compare/clusters.ts';
-import { unchosenSettings } from '../../../../src/experiments/compare/fairness.ts';
-import { setupNotes } from '../../../../src/experiments/compare/model-notes.ts';
-import { ComparedCluster } from '../../../../src/experiments/compare/run/cluster.ts';
-import { measureRun, repeatSeed } from '../../../../src/experiments/compare/run/repeat.ts';
-import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { summariseRepeats } from '../../../../src/experiments/compare/summary.ts';
+import { clustersIn } from '#experiments/compare/clusters.ts';
+import { unchosenSettings } from '#experiments/compare/fairness.ts';
+import { setupNotes } from '#experiments/compare/model-notes.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { measureRun, repeatSeed } from '#experiments/compare/run/repeat.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { summariseRepeats } from '#experiments/compare/summary.ts';
 
 const startsOf = (rest: string) =>
   comparisonStartOf(clustersIn(`synod: 1\ntitle: T\nnodes: 3\n${rest}\n`, 'a.yaml'), null, 1).starts;

@@ -1,18 +1,13 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import type {
-  ComparedCommandResult,
-  FromLive,
-  LiveRequests,
-  LiveRun,
-} from '../../../../src/experiments/compare/live.ts';
-import { LiveComparison } from '../../../../src/experiments/compare/run/live-comparison.ts';
-import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { replay } from '../../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { comparisonText } from '../../../../src/scenario/comparison-text.ts';
-import { parseComparison } from '../../../../src/scenario/comparison.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { ComparedCommandResult, FromLive, LiveRequests, LiveRun } from '#experiments/compare/live.ts';
+import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { replay } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { comparisonText } from '#scenario/comparison-text.ts';
+import { parseComparison } from '#scenario/comparison.ts';
 
 const names = ['paxos', 'raft', 'multipaxos'];
 const starts = names.map((name) => ({

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isClient } from '../../../../src/kit/protocol.ts';
-import { ComparedCluster, type ComparedStart } from '../../../../src/experiments/compare/run/cluster.ts';
-import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { repeatPlan, repeatSeed } from '../../../../src/experiments/compare/run/repeat.ts';
-import { spreadsOf } from '../../../../src/experiments/compare/spread.ts';
-import { parseComparison } from '../../../../src/scenario/comparison.ts';
-import { eventsOf } from '../../../support/events.ts';
+import { isClient } from '#kit/protocol.ts';
+import { ComparedCluster, type ComparedStart } from '#experiments/compare/run/cluster.ts';
+import { comparisonStartOf } from '#experiments/compare/run/start.ts';
+import { repeatPlan, repeatSeed } from '#experiments/compare/run/repeat.ts';
+import { spreadsOf } from '#experiments/compare/spread.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { eventsOf } from '#test/support/events.ts';
 
 const comparison = comparisonStartOf(
   parseComparison(readFileSync(join(import.meta.dirname, 'leader-cut-off.yaml'), 'utf8'), 'leader-cut-off.yaml'),

@@ -1,11 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import type { ComparisonStatus, FromLive, LiveRequests, LiveRun } from '../../../../src/experiments/compare/live.ts';
-import { ComparedCluster } from '../../../../src/experiments/compare/run/cluster.ts';
-import { LiveComparison } from '../../../../src/experiments/compare/run/live-comparison.ts';
-import { replay } from '../../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { ComparisonStatus, FromLive, LiveRequests, LiveRun } from '#experiments/compare/live.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
+import { replay } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const script = [{ at: 3_000_000, command: { type: 'crash', node: 4, point: 'now' } as const }];
 const starts = ['paxos', 'raft', 'zab'].map((name) => ({

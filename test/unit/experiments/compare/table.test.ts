@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { cellText, columnNamed, columns, sorted } from '../../../../src/experiments/compare/columns.ts';
-import type { Measured } from '../../../../src/experiments/compare/measured.ts';
-import { medianText, spreadsOf, winnerOf } from '../../../../src/experiments/compare/spread.ts';
-import { tableCsv, tableSvg, tableText } from '../../../../src/experiments/compare/table.ts';
+import { cellText, columnNamed, columns, sorted } from '#experiments/compare/columns.ts';
+import type { Measured } from '#experiments/compare/measured.ts';
+import { medianText, spreadsOf, winnerOf } from '#experiments/compare/spread.ts';
+import { tableCsv, tableSvg, tableText } from '#experiments/compare/table.ts';
 
 const measured: Measured = {
   at: 60_000_000,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest } from '../../../../src/explore/job.ts';
-import { Locals } from '../../../../src/explore/search/locals.ts';
-import { scopeOf } from '../../../../src/explore/search/scope.ts';
-import { DatagramSearch } from '../../../../src/explore/search/search.ts';
-import type { PaxosConfig } from '../../../../src/protocols/paxos/machine/config.ts';
-import { exploreNaively } from '../../../support/naive-explore.ts';
-import { sample } from '../../../support/breadth.ts';
+import type { ExploreRequest } from '#explore/job.ts';
+import { Locals } from '#explore/search/locals.ts';
+import { scopeOf } from '#explore/search/scope.ts';
+import { DatagramSearch } from '#explore/search/search.ts';
+import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
+import { exploreNaively } from '#test/support/naive-explore.ts';
+import { sample } from '#test/support/breadth.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',

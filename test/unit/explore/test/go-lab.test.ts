@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { usualFaults } from '../../../../src/explore/fuzz/program/target.ts';
-import type { Finding } from '../../../../src/explore/job.ts';
-import { labParts } from '../../../../src/explore/test/go-lab.ts';
-import { TestPlan } from '../../../../src/explore/test/plan.ts';
-import { withSnapshots } from '../../../../src/protocols/program/go-lab/command.ts';
-import { LENIENT_ORDER, uncheckedDemands } from '../../../../src/protocols/program/go-lab/course.ts';
+import { usualFaults } from '#explore/fuzz/program/target.ts';
+import type { Finding } from '#explore/job.ts';
+import { labParts } from '#explore/test/go-lab.ts';
+import { TestPlan } from '#explore/test/plan.ts';
+import { withSnapshots } from '#protocols/program/go-lab/command.ts';
+import { LENIENT_ORDER, uncheckedDemands } from '#protocols/program/go-lab/course.ts';
 
 const SAVED = ['state-saved', 'snapshot-requested', 'snapshot-saved'];
 

@@ -1,21 +1,15 @@
 /** Whole tests of programs in memory, on a clock that advances only when it is read or slept on. */
 import { describe, expect, it } from 'vitest';
-import { ProgramFuzzer } from '../../../../src/explore/fuzz/program/fuzzer.ts';
-import { usualFaults } from '../../../../src/explore/fuzz/program/target.ts';
-import type { Finding, JobUpdate } from '../../../../src/explore/job.ts';
-import { lockStepRound } from '../../../../src/explore/test/lock-step.ts';
-import { TestPlan } from '../../../../src/explore/test/plan.ts';
-import { WallClockTester } from '../../../../src/explore/test/wall-clock.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
-import {
-  memoryPrograms,
-  primaryCopy,
-  proxyTo,
-  type Line,
-  type MemoryProgram,
-} from '../../../support/memory-programs.ts';
+import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
+import { usualFaults } from '#explore/fuzz/program/target.ts';
+import type { Finding, JobUpdate } from '#explore/job.ts';
+import { lockStepRound } from '#explore/test/lock-step.ts';
+import { TestPlan } from '#explore/test/plan.ts';
+import { WallClockTester } from '#explore/test/wall-clock.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import { memoryPrograms, primaryCopy, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
 
 /** A lock-step round takes this long, so that the number of rounds does not depend on the machine. */
 const ROUND_MS = 1500;

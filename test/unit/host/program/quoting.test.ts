@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { commandLineOf } from '../../../../src/contract/fuzz-command.ts';
-import { anchorPaths, surprisingPaths } from '../../../../src/host/program/shell-command.ts';
-import { StreamLines } from '../../../../src/host/program/stream-lines.ts';
+import { commandLineOf } from '#contract/fuzz-command.ts';
+import { anchorPaths, surprisingPaths } from '#host/program/shell-command.ts';
+import { StreamLines } from '#host/program/stream-lines.ts';
 
 function quote(text: string): string[] {
   const lines = new StreamLines();

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { posixLine } from '../../../../src/host/program/shell-command.ts';
-import { startAdvice } from '../../../../src/host/program/start-advice.ts';
-import { POSIX } from '../../../support/system.ts';
+import { posixLine } from '#host/program/shell-command.ts';
+import { startAdvice } from '#host/program/start-advice.ts';
+import { POSIX } from '#test/support/system.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), "synod it's "));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));

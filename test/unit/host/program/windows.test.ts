@@ -4,12 +4,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { startProblem } from '../../../../src/host/program/causes.ts';
-import { environmentFor, variableOf } from '../../../../src/host/program/environment.ts';
-import { killTree } from '../../../../src/host/program/groups.ts';
-import { anchorPaths, windowsWords } from '../../../../src/host/program/shell-command.ts';
-import { Watchdog } from '../../../../src/host/program/watchdog.ts';
-import { directProgram, findProgram } from '../../../../src/host/program/windows-program.ts';
+import { startProblem } from '#host/program/causes.ts';
+import { environmentFor, variableOf } from '#host/program/environment.ts';
+import { killTree } from '#host/program/groups.ts';
+import { anchorPaths, windowsWords } from '#host/program/shell-command.ts';
+import { Watchdog } from '#host/program/watchdog.ts';
+import { directProgram, findProgram } from '#host/program/windows-program.ts';
 
 // `which` detects Windows at load time.
 vi.mock('which', async (load) => {

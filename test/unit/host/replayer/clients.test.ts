@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { historyOf } from '../../../../src/check/linearizability/history.ts';
-import type { Linearization } from '../../../../src/check/linearizability/linearization.ts';
-import { Replayer } from '../../../../src/host/replayer/replayer.ts';
-import type { LinearizeQuery } from '../../../../src/host/replayer/clients.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish } from '../../../../src/simulator/replay.ts';
-import { protocolOf } from '../../../../src/protocols/kits.ts';
-import { libraryText } from '../../../../src/scenario/library.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { runOf } from '../../../support/scenarios.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import type { Linearization } from '#check/linearizability/linearization.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import type { LinearizeQuery } from '#host/replayer/clients.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#simulator/replay.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { libraryText } from '#scenario/library.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { runOf } from '#test/support/scenarios.ts';
 
 function loadScenario(name: string) {
   const { header, until } = runOf(libraryText(name));

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { readEvents, splitEvents } from '../../../../src/engine/cluster/events/event-log.ts';
-import { isStep, type RunEvent } from '../../../../src/engine/cluster/events/events.ts';
-import type { RunPlace, Run } from '../../../../src/engine/cluster/run.ts';
-import { applyEvent, createWorld, type World } from '../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { Replayer, type ReplayerHooks } from '../../../../src/host/replayer/replayer.ts';
-import type { FollowBatch } from '../../../../src/host/replayer/messages.ts';
-import { CheckpointIndex, type PastCheckpoint } from '../../../../src/host/replayer/checkpoint-index.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import { createRandom, nextInteger } from '../../../../src/util/random.ts';
-import { protocolOf } from '../../../../src/protocols/kits.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { randomRun } from '../../../support/random-run.ts';
-import { traced } from '../../../support/traced.ts';
-import { wildRun } from '../../../support/wild-run.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { readEvents, splitEvents } from '#engine/cluster/events/event-log.ts';
+import { isStep, type RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld, type World } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { Replayer, type ReplayerHooks } from '#host/replayer/replayer.ts';
+import type { FollowBatch } from '#host/replayer/messages.ts';
+import { CheckpointIndex, type PastCheckpoint } from '#host/replayer/checkpoint-index.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { randomRun } from '#test/support/random-run.ts';
+import { traced } from '#test/support/traced.ts';
+import { wildRun } from '#test/support/wild-run.ts';
 
 interface RecordedRun {
   readonly run: Run;

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createHeader, type Run } from '../../../../src/engine/cluster/run.ts';
-import type { FromRouter } from '../../../../src/host/thread/messages.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { FakeCluster } from '../../../support/fake-nodes.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { puppet, puppetHeader, puppetScript } from '../../../support/puppet.ts';
-import { eventually } from '../../../support/eventually.ts';
+import { createHeader, type Run } from '#engine/cluster/run.ts';
+import type { FromRouter } from '#host/thread/messages.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { FakeCluster } from '#test/support/fake-nodes.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { puppet, puppetHeader, puppetScript } from '#test/support/puppet.ts';
+import { eventually } from '#test/support/eventually.ts';
 
 const MS = 1000;
 const header = puppetHeader(2);

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { Worker, type WorkerOptions } from 'node:worker_threads';
 import { expect, it, onTestFinished } from 'vitest';
-import { SpareThreads } from '../../../../src/host/thread/spares.ts';
-import { eventually } from '../../../support/eventually.ts';
+import { SpareThreads } from '#host/thread/spares.ts';
+import { eventually } from '#test/support/eventually.ts';
 
 const ECHO = `const { parentPort } = require('node:worker_threads');
 parentPort.on('message', (data) => parentPort.postMessage(data));`;

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { getPriority } from 'node:os';
 import { expect, it } from 'vitest';
-import { spawnThread } from '../../../../src/host/thread/spawn.ts';
+import { spawnThread } from '#host/thread/spawn.ts';
 
 const PRIORITY_WORKER = `
   const { parentPort } = require('node:worker_threads');

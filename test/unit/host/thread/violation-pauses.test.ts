@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { ViolationPauses } from '../../../../src/host/thread/violation-pauses.ts';
-import { library } from '../../../../src/scenario/library.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { libraryRun } from '../../../support/scenarios.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { ViolationPauses } from '#host/thread/violation-pauses.ts';
+import { library } from '#scenario/library.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { libraryRun } from '#test/support/scenarios.ts';
 
 const HARMS = /^(Agreement|StateMachineSafety|Atomicity|OnceInEffect|Ids\w+)$/;
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../../src/scenario/start.ts';
-import { toScenario } from '../../../../src/scenario/to-scenario.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
 
 const scenario = (protocol: string, change: string, config = 'load: { pause: 70 ms, keys: 3, plain: true }') => `
 synod: 1

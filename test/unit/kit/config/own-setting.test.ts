@@ -2,26 +2,26 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { parseRunFile } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { drawNewSettings, releasedDraws, undrawnSettings } from '../../../../src/kit/config/draw.ts';
-import { effectiveConfig, settingIn, withEngineDefaults } from '../../../../src/kit/config/engines.ts';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { fuzzProfileOf } from '../../../../src/protocols/proofs.ts';
-import { scenarioJsonSchema } from '../../../../src/scenario/json-schema.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { toScenario } from '../../../../src/scenario/to-scenario.ts';
-import { createRandom } from '../../../../src/util/random.ts';
-import { sections } from '../../../manual/sections.ts';
-import { ENGINE_4 } from '../../../released/released.ts';
+import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { drawNewSettings, releasedDraws, undrawnSettings } from '#kit/config/draw.ts';
+import { effectiveConfig, settingIn, withEngineDefaults } from '#kit/config/engines.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { fuzzProfileOf } from '#protocols/proofs.ts';
+import { scenarioJsonSchema } from '#scenario/json-schema.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
+import { createRandom } from '#util/random.ts';
+import { sections } from '#test/manual/sections.ts';
+import { ENGINE_4 } from '#test/released/released.ts';
 
-vi.mock(import('../../../../src/protocols/raft/machine/config.ts'), async (original) => {
+vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
   const config = await original();
-  const { defineSettings } = await import('../../../../src/kit/config/table.ts');
-  const { DURATION } = await import('../../../../src/kit/config/declaration.ts');
-  const { between } = await import('../../../../src/kit/config/draw.ts');
-  const { ENGINE_VERSION: since } = await import('../../../../src/kit/engine.ts');
+  const { defineSettings } = await import('#kit/config/table.ts');
+  const { DURATION } = await import('#kit/config/declaration.ts');
+  const { between } = await import('#kit/config/draw.ts');
+  const { ENGINE_VERSION: since } = await import('#kit/engine.ts');
   const { declarations, released } = config.raftSettings;
   const linger = {
     ...DURATION,
@@ -116,7 +116,7 @@ describe('a setting that was added to a table', () => {
 
   it('a newly declared setting does not change the runs of released fuzz plans', async () => {
     const { raftSettings } = await vi.importActual<typeof import('../../../../src/protocols/raft/machine/config.ts')>(
-      '../../../../src/protocols/raft/machine/config.ts',
+      '#protocols/raft/machine/config.ts',
     );
     const [now, before] = [fuzzProfileOf('raft'), releasedDraws(raftSettings)].map((plan) => {
       const random = createRandom(1, 0);

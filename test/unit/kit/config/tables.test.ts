@@ -1,11 +1,11 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { drawNewSettings } from '../../../../src/kit/config/draw.ts';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import type { MultiPaxosConfig } from '../../../../src/protocols/multipaxos/machine/config.ts';
-import { fuzzable, fuzzProfileOf } from '../../../../src/protocols/proofs.ts';
-import { createRandom } from '../../../../src/util/random.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { drawNewSettings } from '#kit/config/draw.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';
+import { fuzzable, fuzzProfileOf } from '#protocols/proofs.ts';
+import { createRandom } from '#util/random.ts';
 
 const nodes = [1, 2, 3];
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { withoutCheckName } from '../../../../src/kit/proofs/harm.ts';
-import { library } from '../../../../src/scenario/library.ts';
-import { libraryRun } from '../../../support/scenarios.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { withoutCheckName } from '#kit/proofs/harm.ts';
+import { library } from '#scenario/library.ts';
+import { libraryRun } from '#test/support/scenarios.ts';
 
 it('withoutCheckName removes the check name from every violation of the broken stories', () => {
   const violations = library()

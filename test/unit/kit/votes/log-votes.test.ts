@@ -1,15 +1,9 @@
 import { expect, it } from 'vitest';
-import {
-  acceptedInLog,
-  countLogVotes,
-  createLogVotes,
-  forkLogVotes,
-  type LogVotes,
-} from '../../../../src/kit/votes/log-votes.ts';
-import type { NodeId, Saved, VoteReader } from '../../../../src/kit/protocol.ts';
-import { diskRecord, currentRecord, entryRecord } from '../../../../src/protocols/zab/machine/records.ts';
-import { votes } from '../../../../src/protocols/zab/machine/stored-votes.ts';
-import { NO_OP, type Member } from '../../../../src/service/command.ts';
+import { acceptedInLog, countLogVotes, createLogVotes, forkLogVotes, type LogVotes } from '#kit/votes/log-votes.ts';
+import type { NodeId, Saved, VoteReader } from '#kit/protocol.ts';
+import { diskRecord, currentRecord, entryRecord } from '#protocols/zab/machine/records.ts';
+import { votes } from '#protocols/zab/machine/stored-votes.ts';
+import { NO_OP, type Member } from '#service/command.ts';
 
 const log = (index: number, epoch: number, by: number): Saved =>
   entryRecord(index, { epoch, counter: index, leader: epoch, command: NO_OP }, by);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ProtocolError } from '../../../../src/kit/protocol.ts';
+import { ProtocolError } from '#kit/protocol.ts';
 import {
   SETS_MAX,
   WEIGHT_MAX,
@@ -14,8 +14,8 @@ import {
   majorityOf,
   minimalQuorums,
   smallestQuorum,
-} from '../../../../src/kit/votes/quorum.ts';
-import type { QuorumSystem } from '../../../../src/kit/votes/quorum.ts';
+} from '#kit/votes/quorum.ts';
+import type { QuorumSystem } from '#kit/votes/quorum.ts';
 
 const first = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 const majority: QuorumSystem = { type: 'majority' };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { arrowOf, timesIn, type DiagramView } from '../../../../src/picture/diagram/view.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { replayed, traced } from '../../../support/traced.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { arrowOf, timesIn, type DiagramView } from '#picture/diagram/view.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { replayed, traced } from '#test/support/traced.ts';
 
 /** Delivers the oldest packet `count` times, while time stands still. */
 function delivered(count: number) {

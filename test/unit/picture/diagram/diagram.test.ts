@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { drawDiagram, flightsIn } from '../../../../src/picture/diagram/draw.ts';
-import type { DiagramDrawing } from '../../../../src/picture/diagram/drawn.ts';
-import { causesOf, coneOf } from '../../../../src/picture/diagram/causes.ts';
-import { Trace } from '../../../../src/picture/diagram/trace.ts';
-import { arrowOf, distance, type DiagramView } from '../../../../src/picture/diagram/view.ts';
-import { faceOf, protocolNamed } from '../../../../src/protocols/kits.ts';
-import { traced } from '../../../support/traced.ts';
+import { drawDiagram, flightsIn } from '#picture/diagram/draw.ts';
+import type { DiagramDrawing } from '#picture/diagram/drawn.ts';
+import { causesOf, coneOf } from '#picture/diagram/causes.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { arrowOf, distance, type DiagramView } from '#picture/diagram/view.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { traced } from '#test/support/traced.ts';
 
 const SECOND = 1_000_000;
 const run = traced({

@@ -1,20 +1,20 @@
 /** Checks the window's claims about a program against the program's own variables, which Synod never sees. */
 import { expect, it } from 'vitest';
-import { ServiceLog } from '../../../../src/check/service/service-log.ts';
-import { serviceOf } from '../../../../src/check/service/summary.ts';
-import { readEvents } from '../../../../src/engine/cluster/events/event-log.ts';
-import { applyEvent, applyView, createWorld } from '../../../../src/engine/cluster/world/world.ts';
-import type { Claim } from '../../../../src/kit/face/claim.ts';
-import { headlineOf } from '../../../../src/view/model/headline.ts';
-import { leadingOf } from '../../../../src/view/model/leader.ts';
-import { isStuck } from '../../../../src/view/model/why/stuck.ts';
-import { whyUnchecked } from '../../../../src/protocols/program/availability.ts';
-import { readableEntry } from '../../../../src/protocols/program/lin-kv.ts';
-import { rowsTable } from '../../../../src/view/stage/rows/table.ts';
-import { logCells } from '../../../support/log-cells.ts';
-import { cardsOf } from '../../../../src/view/stage/nodes/cards.ts';
-import { createRandom, nextInteger, nextItem } from '../../../../src/util/random.ts';
-import { programRun, proxyTo, type MemoryProgram } from '../../../support/memory-programs.ts';
+import { ServiceLog } from '#check/service/service-log.ts';
+import { serviceOf } from '#check/service/summary.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
+import type { Claim } from '#kit/face/claim.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { leadingOf } from '#view/model/leader.ts';
+import { isStuck } from '#view/model/why/stuck.ts';
+import { whyUnchecked } from '#protocols/program/availability.ts';
+import { readableEntry } from '#protocols/program/lin-kv.ts';
+import { rowsTable } from '#view/stage/rows/table.ts';
+import { logCells } from '#test/support/log-cells.ts';
+import { cardsOf } from '#view/stage/nodes/cards.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
+import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
 
 function watch({ cluster, header }: ReturnType<typeof programRun>) {
   const world = createWorld(header);

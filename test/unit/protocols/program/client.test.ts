@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { countAnswers, programVerdict } from '../../../../src/check/linearizability/answered.ts';
-import { checkHistory } from '../../../../src/check/linearizability/check.ts';
-import { historyOf } from '../../../../src/check/linearizability/history.ts';
-import { layOut } from '../../../../src/check/linearizability/picture/layout.ts';
-import { leaderFault } from '../../../../src/engine/cluster/script/leader-faults.ts';
-import { primaryCopy, programRun, proxyTo, type Line, type MemoryProgram } from '../../../support/memory-programs.ts';
+import { countAnswers, programVerdict } from '#check/linearizability/answered.ts';
+import { checkHistory } from '#check/linearizability/check.ts';
+import { historyOf } from '#check/linearizability/history.ts';
+import { layOut } from '#check/linearizability/picture/layout.ts';
+import { leaderFault } from '#engine/cluster/script/leader-faults.ts';
+import { primaryCopy, programRun, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
 
 type Run = ReturnType<typeof programRun>;
 

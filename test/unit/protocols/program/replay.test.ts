@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { programExactness } from '../../../../src/engine/cluster/program.ts';
-import { Replayer } from '../../../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import { protocolOf } from '../../../../src/protocols/kits.ts';
-import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
-import {
-  memoryPrograms,
-  primaryCopy,
-  programRun,
-  proxyTo,
-  type MemoryProgram,
-} from '../../../support/memory-programs.ts';
-import { breadth } from '../../../support/breadth.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { programExactness } from '#engine/cluster/program.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import { memoryPrograms, primaryCopy, programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { breadth } from '#test/support/breadth.ts';
 
 const END = 100_000;
 const faults: readonly Command[] = [

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { programHeader } from '../../../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import { uncheckedReports } from '../../../../src/protocols/program/checks/unchecked.ts';
-import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
-import { CLIENT_FIRST } from '../../../../src/kit/protocol.ts';
-import { ExpectationJudge, expectedOf } from '../../../../src/scenario/expect.ts';
-import { readExpectation } from '../../../../src/scenario/expectations.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { memoryPrograms } from '../../../support/memory-programs.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { ExpectationJudge, expectedOf } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { memoryPrograms } from '#test/support/memory-programs.ts';
 
 /** A command, or a server and the reports of one of its steps. */
 type Step = Command | [node: number, ...reports: object[]];

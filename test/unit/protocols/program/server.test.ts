@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { rowWith, sentence } from '../../../../src/contract/log.ts';
-import { canonical, partsOf } from '../../../../src/protocols/program/json-text.ts';
-import { program } from '../../../../src/protocols/program/machine.ts';
-import { callService, createServices } from '../../../../src/protocols/program/services.ts';
-import { primaryCopy, programRun, type MemoryProgram } from '../../../support/memory-programs.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { rowWith, sentence } from '#contract/log.ts';
+import { canonical, partsOf } from '#protocols/program/json-text.ts';
+import { program } from '#protocols/program/machine.ts';
+import { callService, createServices } from '#protocols/program/services.ts';
+import { primaryCopy, programRun, type MemoryProgram } from '#test/support/memory-programs.ts';
 
 const idle = { clients: 0 };
 const ignore = (): void => {};

@@ -1,8 +1,8 @@
 /** Checks both themes against the WCAG 2.2 contrast ratios: 4.5 for text, 3 for graphics. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { CLIENTS_MAX, NODES_MAX } from '../../../../src/kit/protocol.ts';
-import { TINT } from '../../../../src/view/stage/rows/rank-colour.ts';
+import { CLIENTS_MAX, NODES_MAX } from '#kit/protocol.ts';
+import { TINT } from '#view/stage/rows/rank-colour.ts';
 
 const css = readFileSync('renderer/design/colours.css', 'utf8');
 

@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
-import type { Operation, OperationResult } from '../../../../src/service/operation.ts';
-import {
-  forkClient,
-  initClient,
-  memoryOfClient,
-  stepClient,
-  viewClient,
-} from '../../../../src/service/client/client.ts';
-import type { ClientInput, LogClientState } from '../../../../src/service/client/client.ts';
-import type { LoadConfig } from '../../../../src/service/client/config.ts';
-import type { ClientMessage, ClientRequest } from '../../../../src/service/messages/client-messages.ts';
-import type { MultiPaxosConfig } from '../../../../src/protocols/multipaxos/machine/config.ts';
-import { multipaxos } from '../../../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { Effect } from '../../../../src/kit/protocol.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { Operation, OperationResult } from '#service/operation.ts';
+import { forkClient, initClient, memoryOfClient, stepClient, viewClient } from '#service/client/client.ts';
+import type { ClientInput, LogClientState } from '#service/client/client.ts';
+import type { LoadConfig } from '#service/client/config.ts';
+import type { ClientMessage, ClientRequest } from '#service/messages/client-messages.ts';
+import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import type { Effect } from '#kit/protocol.ts';
 
 const C1 = 16;
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { isClient } from '../../../../src/kit/protocol.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { runOf } from '../../../support/scenarios.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { isClient } from '#kit/protocol.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { runOf } from '#test/support/scenarios.ts';
 
 /** Returns a function that lists the servers which the client asked between two seconds. */
 function play(head: string, nearest: boolean, seconds: number) {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { STEP_CORRUPT } from '../../../../src/engine/cluster/scheduler/batch.ts';
-import { checksumOf, readChecksum, writeChecksum } from '../../../../src/engine/cluster/scheduler/checksum.ts';
-import type { CrashPoint } from '../../../../src/engine/cluster/events/events.ts';
-import { Reader, Writer } from '../../../../src/util/codec.ts';
-import { type Action } from '../../../support/puppet.ts';
-import { batch, started, type Input } from '../../../support/runner.ts';
+import { STEP_CORRUPT } from '#engine/cluster/scheduler/batch.ts';
+import { checksumOf, readChecksum, writeChecksum } from '#engine/cluster/scheduler/checksum.ts';
+import type { CrashPoint } from '#engine/cluster/events/events.ts';
+import { Reader, Writer } from '#util/codec.ts';
+import { type Action } from '#test/support/puppet.ts';
+import { batch, started, type Input } from '#test/support/runner.ts';
 
 describe('a frozen node', () => {
   it('a frozen node handles nothing until it thaws, then self-sent messages, inputs and overdue timers', () => {

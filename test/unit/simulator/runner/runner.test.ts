@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { RunEvent } from '../../../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { recordedEffects } from '../../../../src/kit/effects.ts';
-import { NodeRunner } from '../../../../src/simulator/runner/runner.ts';
-import { CodecError } from '../../../../src/util/codec.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { puppet, puppetHeader, puppetScript, type Action } from '../../../support/puppet.ts';
-import { batch, runner, started, type Input } from '../../../support/runner.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { recordedEffects } from '#kit/effects.ts';
+import { NodeRunner } from '#simulator/runner/runner.ts';
+import { CodecError } from '#util/codec.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
+import { batch, runner, started, type Input } from '#test/support/runner.ts';
 
 function story(...actions: readonly Action[]) {
   const cluster = new InlineCluster(puppetHeader(1), { protocol: puppet });

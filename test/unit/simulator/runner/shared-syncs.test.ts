@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { Measures } from '../../../../src/experiments/compare/measures.ts';
-import type { ScenarioRun } from '../../../../src/scenario/start.ts';
-import { eventsOf } from '../../../support/events.ts';
-import { played } from '../../../support/scenarios.ts';
-import { ALL_SLOW, slowDisk, writersRun } from '../../../support/shared-syncs.ts';
-import { Trace } from '../../../../src/picture/diagram/trace.ts';
-import { faceOf } from '../../../../src/protocols/kits.ts';
-import { Reader } from '../../../../src/util/codec.ts';
+import { Measures } from '#experiments/compare/measures.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { played } from '#test/support/scenarios.ts';
+import { ALL_SLOW, slowDisk, writersRun } from '#test/support/shared-syncs.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
 
 function measure(run: ScenarioRun) {
   const { scheduler } = played(run);

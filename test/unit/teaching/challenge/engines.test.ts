@@ -1,13 +1,13 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { clientDefaults } from '../../../../src/engine/cluster/client/client-settings.ts';
-import { runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { ENGINE_VERSION, EXACT_ENGINES } from '../../../../src/engine/cluster/run.ts';
-import { linkFaults } from '../../../../src/engine/network/faults/registry.ts';
-import { ENGINE_CHALLENGES, headerInEngine } from '../../../../src/teaching/challenge/engines.ts';
-import { identify, readChallenge } from '../../../../src/teaching/challenge/library.ts';
-import { releasedDefaults } from '../../../../src/teaching/challenge/released-defaults.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { gradeText, Player } from '../../../support/challenges.ts';
+import { clientDefaults } from '#engine/cluster/client/client-settings.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { ENGINE_VERSION, EXACT_ENGINES } from '#engine/cluster/run.ts';
+import { linkFaults } from '#engine/network/faults/registry.ts';
+import { ENGINE_CHALLENGES, headerInEngine } from '#teaching/challenge/engines.ts';
+import { identify, readChallenge } from '#teaching/challenge/library.ts';
+import { releasedDefaults } from '#teaching/challenge/released-defaults.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { gradeText, Player } from '#test/support/challenges.ts';
 
 const homework = (setup = '') =>
   readChallenge(

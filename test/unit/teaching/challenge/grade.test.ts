@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { solvesItself } from '../../../../src/teaching/challenge/grade.ts';
-import { readChallenge } from '../../../../src/teaching/challenge/library.ts';
-import { grade } from '../../../../src/cli/grade/grade.ts';
-import { gradeCommand } from '../../../../src/cli/grade/options.ts';
-import { runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { Branches } from '../../../../electron/main/run/branches.ts';
-import { challengeNamed, gradeText, Player, plays } from '../../../support/challenges.ts';
+import { solvesItself } from '#teaching/challenge/grade.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
+import { grade } from '#cli/grade/grade.ts';
+import { gradeCommand } from '#cli/grade/options.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { Branches } from '#electron/main/run/branches.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
 
 const HOMEWORK = `synod: 1
 title: Homework

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { challengePlayed, identify, readChallenge } from '../../../../src/teaching/challenge/library.ts';
-import { mutantOf } from '../../../../src/contract/checks.ts';
-import { revealFlaw } from '../../../../src/kit/mutants/hidden-flaw.ts';
-import { challenges } from '../../../../src/protocols/challenges.ts';
-import { mutantsOf } from '../../../../src/protocols/kits.ts';
-import { toScenario } from '../../../../src/scenario/to-scenario.ts';
-import { challengeNamed, gradeText, Player, plays } from '../../../support/challenges.ts';
+import { challengePlayed, identify, readChallenge } from '#teaching/challenge/library.ts';
+import { mutantOf } from '#contract/checks.ts';
+import { revealFlaw } from '#kit/mutants/hidden-flaw.ts';
+import { challenges } from '#protocols/challenges.ts';
+import { mutantsOf } from '#protocols/kits.ts';
+import { toScenario } from '#scenario/to-scenario.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
 
 describe.each(Object.keys(challenges))('%s', (name) => {
   const header = challengeNamed(name);

@@ -3,14 +3,14 @@
  * marked as proved. library.test.ts plays the solutions at par.
  */
 import { expect, test } from 'vitest';
-import { Judge } from '../../../../src/teaching/challenge/judge.ts';
-import type { ChallengeHeader } from '../../../../src/teaching/challenge/setup.ts';
-import { CommandError } from '../../../../src/engine/cluster/commands/commands.ts';
-import { crashPoints } from '../../../../src/engine/cluster/events/events.ts';
-import { finish } from '../../../../src/simulator/replay.ts';
-import { parProofs } from '../../../../src/protocols/challenges.ts';
-import { challengeNamed, Player } from '../../../support/challenges.ts';
-import { LONG } from '../../../support/breadth.ts';
+import { Judge } from '#teaching/challenge/judge.ts';
+import type { ChallengeHeader } from '#teaching/challenge/setup.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
+import { crashPoints } from '#engine/cluster/events/events.ts';
+import { finish } from '#simulator/replay.ts';
+import { parProofs } from '#protocols/challenges.ts';
+import { challengeNamed, Player } from '#test/support/challenges.ts';
+import { LONG } from '#test/support/breadth.ts';
 
 /** Lets the run continue without further moves until the judge has decided. */
 function outcomeOf(header: ChallengeHeader, player: Player): string {

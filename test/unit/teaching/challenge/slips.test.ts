@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { challenges } from '../../../../src/protocols/challenges.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { readChallenge } from '../../../../src/teaching/challenge/library.ts';
-import { challengeWarnings } from '../../../../src/teaching/challenge/slips.ts';
-import { gradeText, Player } from '../../../support/challenges.ts';
+import { challenges } from '#protocols/challenges.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
+import { challengeWarnings } from '#teaching/challenge/slips.ts';
+import { gradeText, Player } from '#test/support/challenges.ts';
 
 const HOMEWORK = `synod: 1
 title: Blue wins

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { blocksOf, pages } from '../../../manual/pages.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { blocksOf, pages } from '#test/manual/pages.ts';
 import { Learner, stepsOf } from './learner.ts';
 
 const example = blocksOf(

@@ -1,10 +1,10 @@
 /** Lessons 11 to 14: their open tasks, solved in other ways than *Show me* takes, and their questions. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { lessonTexts } from '../../../../src/protocols/lessons.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import type { RehearsedStep } from '../../../../src/teaching/lesson/rehearsal.ts';
-import { POINTS_MAX, questionsOf, scoreBlindRules } from '../../../support/blind-rules.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import type { RehearsedStep } from '#teaching/lesson/rehearsal.ts';
+import { POINTS_MAX, questionsOf, scoreBlindRules } from '#test/support/blind-rules.ts';
 import { Learner, stepsOf } from './learner.ts';
 
 /** A command, or seconds to let pass. */

@@ -1,10 +1,10 @@
-import { NEED_A_STEP, type Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../src/simulator/replay.ts';
-import { LessonPlayer, type LessonHost } from '../../../../src/teaching/lesson/player.ts';
-import type { RunPosition } from '../../../../src/teaching/lesson/position.ts';
-import { rehearse, type RehearsedStep } from '../../../../src/teaching/lesson/rehearsal.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
+import { NEED_A_STEP, type Command } from '#engine/cluster/commands/commands.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { LessonPlayer, type LessonHost } from '#teaching/lesson/player.ts';
+import type { RunPosition } from '#teaching/lesson/position.ts';
+import { rehearse, type RehearsedStep } from '#teaching/lesson/rehearsal.ts';
+import { parseScenario } from '#scenario/parse.ts';
 
 export function stepsOf(text: string): RehearsedStep[] {
   return [...rehearse(parseScenario(text, 'my.yaml').lesson!, 'my.yaml')];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError, type Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { lessonTexts } from '../../../../src/protocols/lessons.ts';
-import type { RehearsedStep } from '../../../../src/teaching/lesson/rehearsal.ts';
-import { mix } from '../../../../src/util/random.ts';
-import { breadth } from '../../../support/breadth.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import type { RehearsedStep } from '#teaching/lesson/rehearsal.ts';
+import { mix } from '#util/random.ts';
+import { breadth } from '#test/support/breadth.ts';
 import { Learner, stepsOf } from './learner.ts';
 
 const C1 = 16;

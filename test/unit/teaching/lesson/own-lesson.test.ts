@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { listStories } from '../../../../src/cli/library/library.ts';
-import { blocksOf, pages } from '../../../manual/pages.ts';
+import { listStories } from '#cli/library/library.ts';
+import { blocksOf, pages } from '#test/manual/pages.ts';
 import { Learner, stepsOf } from './learner.ts';
 
 const example = blocksOf(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lessonTexts } from '../../../../src/protocols/lessons.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { POINTS_MAX, questionsOf, scoreBlindRules, type Question } from '../../../support/blind-rules.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { POINTS_MAX, questionsOf, scoreBlindRules, type Question } from '#test/support/blind-rules.ts';
 import { stepsOf } from './learner.ts';
 
 /** How many times longer or shorter than all the wrong options the right one may be. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { PracticeQuestion } from '../../../../src/kit/practice.ts';
-import { OfferBalance, offersOf, PlaceBalance } from '../../../../src/teaching/practice/balance.ts';
-import { createRandom } from '../../../../src/util/random.ts';
+import type { PracticeQuestion } from '#kit/practice.ts';
+import { OfferBalance, offersOf, PlaceBalance } from '#teaching/practice/balance.ts';
+import { createRandom } from '#util/random.ts';
 
 const option = (size: number) => ({ text: 'x '.repeat(size), size, form: String(size), expect: [], why: '' });
 

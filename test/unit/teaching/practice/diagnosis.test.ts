@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { diagnose } from '../../../../src/teaching/practice/diagnosis.ts';
+import { diagnose } from '#teaching/practice/diagnosis.ts';
 
 /** The first answer is always right. Two misconceptions have other answers to the first four questions. */
 const steps = Array.from({ length: 8 }, (_, at) => ({

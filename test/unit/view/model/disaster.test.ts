@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { consequenceOf, isHarm } from '../../../../src/view/model/disaster.ts';
-import { protocolNamed } from '../../../../src/protocols/kits.ts';
-import { proofSummaryOf } from '../../../../src/protocols/proofs.ts';
-import { clientChecks } from '../../../../src/service/client/checks.ts';
+import { consequenceOf, isHarm } from '#view/model/disaster.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { proofSummaryOf } from '#protocols/proofs.ts';
+import { clientChecks } from '#service/client/checks.ts';
 
 const raft = protocolNamed('raft');
 const proven = proofSummaryOf('raft');

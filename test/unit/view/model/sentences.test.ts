@@ -1,13 +1,13 @@
 /** Tests only the wording of the window's statements. test/property/claims checks that they are true. */
 import { expect, it } from 'vitest';
-import { conflictOf } from '../../../../src/view/model/chosen.ts';
-import { headlineOf } from '../../../../src/view/model/headline.ts';
-import { summaryLines } from '../../../../src/view/model/summary.ts';
-import { commandClause } from '../../../../src/view/model/words.ts';
-import { faceOf } from '../../../../src/protocols/kits.ts';
-import { transaction, TRANSACTIONS } from '../../../property/claims/transaction-runs.ts';
-import { libraryRun, played } from '../../../support/scenarios.ts';
-import { replayed, traced } from '../../../support/traced.ts';
+import { conflictOf } from '#view/model/chosen.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { summaryLines } from '#view/model/summary.ts';
+import { commandClause } from '#view/model/words.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { transaction, TRANSACTIONS } from '#test/property/claims/transaction-runs.ts';
+import { libraryRun, played } from '#test/support/scenarios.ts';
+import { replayed, traced } from '#test/support/traced.ts';
 
 const worldOf = (run: ReturnType<typeof libraryRun>) => replayed(run.header, played(run)).world;
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { leaderOf } from '../../../../src/view/model/leader.ts';
-import { whyChosen } from '../../../../src/view/model/why/choice.ts';
-import { whyLost } from '../../../../src/view/model/why/loss.ts';
-import { isStuck, whyStuck } from '../../../../src/view/model/why/stuck.ts';
-import { whyWaiting } from '../../../../src/view/model/why/waiting.ts';
-import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { readEvents } from '../../../../src/engine/cluster/events/event-log.ts';
-import { FIRST_LOG_MARK } from '../../../../src/explore/search/replay-path.ts';
-import { Trace } from '../../../../src/picture/diagram/trace.ts';
-import { faceOf } from '../../../../src/protocols/kits.ts';
-import { played, runOf } from '../../../support/scenarios.ts';
-import { replayed, traced } from '../../../support/traced.ts';
+import { leaderOf } from '#view/model/leader.ts';
+import { whyChosen } from '#view/model/why/choice.ts';
+import { whyLost } from '#view/model/why/loss.ts';
+import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
+import { whyWaiting } from '#view/model/why/waiting.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
+import { Trace } from '#picture/diagram/trace.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
+import { replayed, traced } from '#test/support/traced.ts';
 
 const SECOND = 1_000_000;
 const propose = (node: number, value: string): Command => ({ type: 'propose', node, value, slot: 1 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { faceOf } from '../../../../src/protocols/kits.ts';
-import { fold, slotsFrom, spanText, totalWidth } from '../../../../src/view/stage/rows/folding.ts';
-import { abridger, emsOf, labelOf } from '../../../../src/view/stage/rows/labels.ts';
-import { rankColours } from '../../../../src/view/stage/rows/rank-colour.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { fold, slotsFrom, spanText, totalWidth } from '#view/stage/rows/folding.ts';
+import { abridger, emsOf, labelOf } from '#view/stage/rows/labels.ts';
+import { rankColours } from '#view/stage/rows/rank-colour.ts';
 
 it('100,000 slots fold around the wanted ones, and only those are measured', () => {
   const measured: number[] = [];

@@ -1,10 +1,10 @@
 /** Tells every fault of a finding's run. */
-import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
-import { restartsIn, spanText } from '../../../../check/incident/trail.ts';
-import { faultsOf, isFaultEvent } from '../../../../check/linearizability/faults.ts';
-import type { RunEvent } from '../../../../engine/cluster/events/events.ts';
-import type { NetworkSettings } from '../../../../engine/network/settings.ts';
-import { nameOf } from '../../../../kit/protocol.ts';
+import { secondsText, type IncidentStep } from '#check/incident/incident.ts';
+import { restartsIn, spanText } from '#check/incident/trail.ts';
+import { faultsOf, isFaultEvent } from '#check/linearizability/faults.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { NetworkSettings } from '#engine/network/settings.ts';
+import { nameOf } from '#kit/protocol.ts';
 import type { FindingRecording } from './recording.ts';
 
 export function faultSteps(recording: FindingRecording): IncidentStep[] {

@@ -1,14 +1,14 @@
 /** Indexes a finding's run by step and by packet. The reported states are in no event, so it replays the run. */
-import { isStep, type RunEvent } from '../../../../engine/cluster/events/events.ts';
-import { replayWindows } from '../../../../engine/cluster/replay.ts';
-import type { Run } from '../../../../engine/cluster/run.ts';
-import { InlineCluster } from '../../../../simulator/inline.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
-import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
-import { decode, type ProgramMessage } from '../../../../protocols/program/messages.ts';
-import type { ProgramServerState } from '../../../../protocols/program/server-state.ts';
-import { Reader } from '../../../../util/codec.ts';
-import { getPaged } from '../../../../util/paged.ts';
+import { isStep, type RunEvent } from '#engine/cluster/events/events.ts';
+import { replayWindows } from '#engine/cluster/replay.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ReportedState } from '#protocols/program/checks/facts.ts';
+import { decode, type ProgramMessage } from '#protocols/program/messages.ts';
+import type { ProgramServerState } from '#protocols/program/server-state.ts';
+import { Reader } from '#util/codec.ts';
+import { getPaged } from '#util/paged.ts';
 import type { ExecutedRun } from '../../execute.ts';
 
 export interface SentPacket extends ProgramMessage {

@@ -1,12 +1,12 @@
 /** Tells what the servers of a finding's run reported, and quotes single steps. */
-import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
-import type { Run } from '../../../../engine/cluster/run.ts';
-import { goLabOf } from '../../../../protocols/program/go-lab/command.ts';
-import { isClient, nameOf } from '../../../../kit/protocol.ts';
-import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
-import { programOf } from '../../../../protocols/program/config.ts';
-import { excerpt } from '../../../../protocols/program/json-text.ts';
-import { program } from '../../../../protocols/program/machine.ts';
+import { secondsText, type IncidentStep } from '#check/incident/incident.ts';
+import type { Run } from '#engine/cluster/run.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
+import type { ReportedState } from '#protocols/program/checks/facts.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { excerpt } from '#protocols/program/json-text.ts';
+import { program } from '#protocols/program/machine.ts';
 import type { FindingRecording, RecordedStep, SentPacket } from './recording.ts';
 
 const LEADERS_MAX = 6;

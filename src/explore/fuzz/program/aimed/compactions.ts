@@ -1,7 +1,7 @@
 /** Guesses when a server compacts its log. Many programs do not report that, but their saves show it. */
-import type { RunEvent } from '../../../../engine/cluster/events/events.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
-import type { ReportFacts } from '../../../../protocols/program/checks/facts.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { ReportFacts } from '#protocols/program/checks/facts.ts';
 
 /** A record has lost entries if it shrinks by this many characters, and by a third. */
 const SHRINK_MIN = 40;

@@ -1,6 +1,6 @@
 /** Closes links with whichever faults are allowed. Cuts may overlap, and spare the packets that are being held. */
-import { directionKey, directionsWhere, type Direction } from '../../../../engine/network/topology.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
+import { directionKey, directionsWhere, type Direction } from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
 import type { ProgramDriver } from './driver.ts';
 
 const keyOf = ({ from, to }: Direction): number => directionKey(from, to);

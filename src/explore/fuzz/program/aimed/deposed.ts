@@ -1,5 +1,5 @@
 /** Schedules around a leader that does not know that it has been replaced. */
-import { isClient, type NodeId } from '../../../../kit/protocol.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { SendEvent, Task } from '../../deep/driver.ts';
 import { split } from '../../deep/schedules.ts';
 import type { ProgramNemesis } from './nemesis.ts';

@@ -1,7 +1,7 @@
 /** Draws a run whose faults the driver aims. */
-import { programHeader } from '../../../../engine/cluster/program.ts';
-import { nextFloat, nextItem, type Random } from '../../../../util/random.ts';
-import type { FuzzRequest } from '../../../job.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { nextFloat, nextItem, type Random } from '#util/random.ts';
+import type { FuzzRequest } from '#explore/job.ts';
 import type { Pace, Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import type { TrafficProfile } from '../timing.ts';

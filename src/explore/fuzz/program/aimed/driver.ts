@@ -1,9 +1,9 @@
 /** The deep plan's driver for a user's program: it infers roles from traffic, and injects only the chosen faults. */
-import type { Command } from '../../../../engine/cluster/commands/commands.ts';
-import { eventTypes, isStep } from '../../../../engine/cluster/events/events.ts';
-import { directionKey } from '../../../../engine/network/topology.ts';
-import type { InlineCluster } from '../../../../simulator/inline.ts';
-import { isClient, type NodeId } from '../../../../kit/protocol.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { eventTypes, isStep } from '#engine/cluster/events/events.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import type { InlineCluster } from '#simulator/inline.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
 import { Driver, type Pace, type SendEvent } from '../../deep/driver.ts';
 import { hasLeaders, type TrafficProfile } from '../timing.ts';
 import type { ProgramFault } from '../target.ts';

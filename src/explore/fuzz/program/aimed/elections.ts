@@ -1,6 +1,6 @@
 /** Schedules that attack a program's elections. Each needs at least three servers. */
-import type { NodeId } from '../../../../kit/protocol.ts';
-import { nextInteger } from '../../../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger } from '#util/random.ts';
 import type { Task } from '../../deep/driver.ts';
 import { split } from '../../deep/schedules.ts';
 import { ELECTION_TIMEOUTS, type ProgramNemesis } from './nemesis.ts';

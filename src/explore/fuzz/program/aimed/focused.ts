@@ -1,8 +1,8 @@
 /** The runs of the `full` plan that set up one hard situation. They come at fixed turns, so a short test has some. */
-import { completeNetwork } from '../../../../engine/network/settings.ts';
-import { createRandom, nextInteger } from '../../../../util/random.ts';
-import type { FuzzRequest } from '../../../job.ts';
-import { rulesOf } from '../../../judge/rules.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import type { FuzzRequest } from '#explore/job.ts';
+import { rulesOf } from '#explore/judge/rules.ts';
 import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { hasLeaders, type MeasuredTiming } from '../timing.ts';

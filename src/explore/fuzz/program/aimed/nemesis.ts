@@ -1,9 +1,9 @@
 /** The nemesis for a user's program, which takes only lin-kv requests and cannot be told to campaign. */
-import { clientsOf } from '../../../../engine/cluster/run.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
-import type { KvOperation } from '../../../../protocols/program/lin-kv.ts';
-import type { ObservedResult, Operation } from '../../../../service/operation.ts';
-import { nextInteger, shuffled } from '../../../../util/random.ts';
+import { clientsOf } from '#engine/cluster/run.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { KvOperation } from '#protocols/program/lin-kv.ts';
+import type { ObservedResult, Operation } from '#service/operation.ts';
+import { nextInteger, shuffled } from '#util/random.ts';
 import type { SendEvent, Task } from '../../deep/driver.ts';
 import { Nemesis } from '../../deep/nemesis.ts';
 import { Cuts } from './cuts.ts';

@@ -1,5 +1,5 @@
 /** Schedules that attack a program's replication and storage. */
-import { nextInteger } from '../../../../util/random.ts';
+import { nextInteger } from '#util/random.ts';
 import type { Task } from '../../deep/driver.ts';
 import { split } from '../../deep/schedules.ts';
 import { repairOf, strikes } from '../faults.ts';

@@ -1,5 +1,5 @@
 /** Chooses and plays the schedules of a program's run. */
-import { nextInteger } from '../../../../util/random.ts';
+import { nextInteger } from '#util/random.ts';
 import { playAmbushes } from '../../deep/ambushes.ts';
 import type { Task } from '../../deep/driver.ts';
 import { blackout, comeback, deafen, seesaw, straggler, usurper } from '../../deep/schedules.ts';

@@ -1,6 +1,6 @@
 /** Schedules that attack compaction and snapshots. `period` is about the number of entries between two snapshots. */
-import type { NodeId } from '../../../../kit/protocol.ts';
-import { nextInteger } from '../../../../util/random.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { nextInteger } from '#util/random.ts';
 import type { SendEvent, Task } from '../../deep/driver.ts';
 import { ELECTION_TIMEOUTS, type ProgramNemesis } from './nemesis.ts';
 

@@ -1,8 +1,8 @@
 /** Recognises elections in a program's traffic by its pattern, because the names of its messages are unknown. */
-import { isStep, type RunEvent } from '../../../../engine/cluster/events/events.ts';
-import { isClient, type NodeId } from '../../../../kit/protocol.ts';
-import { decode, labelOf } from '../../../../protocols/program/messages.ts';
-import { Reader } from '../../../../util/codec.ts';
+import { isStep, type RunEvent } from '#engine/cluster/events/events.ts';
+import { isClient, type NodeId } from '#kit/protocol.ts';
+import { decode, labelOf } from '#protocols/program/messages.ts';
+import { Reader } from '#util/codec.ts';
 import type { SendEvent } from '../../deep/driver.ts';
 import type { TrafficProfile } from '../timing.ts';
 

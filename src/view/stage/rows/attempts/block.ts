@@ -1,9 +1,9 @@
 /** An unfolded slot: a column per attempt, each as detailed as the room allows. Lengths are in px. */
-import type { World } from '../../../../engine/cluster/world/world.ts';
-import { namer } from '../../../../kit/trace.ts';
-import { sameRank } from '../../../../kit/votes/rank.ts';
-import { attemptsIn, type AttemptFacts } from '../../../model/attempts.ts';
-import { faceIn } from '../../../model/cluster.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { namer } from '#kit/trace.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import { attemptsIn, type AttemptFacts } from '#view/model/attempts.ts';
+import { faceIn } from '#view/model/cluster.ts';
 import { abridger, emsOf, labelOf } from '../labels.ts';
 import { isControl } from './controls.ts';
 import { cellTexts, headingTexts, phaseText, signText, type Wording } from './words.ts';

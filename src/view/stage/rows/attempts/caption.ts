@@ -1,17 +1,17 @@
 /** The line above an unfolded slot, which names the slot and says where it stands. */
-import { chosenValues } from '../../../../engine/cluster/world/credits.ts';
-import type { World } from '../../../../engine/cluster/world/world.ts';
-import { listText } from '../../../../kit/face/listing.ts';
-import { numberText } from '../../../../kit/face/phrases.ts';
-import { isQuorum } from '../../../../kit/votes/quorum.ts';
-import { protocolNamed } from '../../../../protocols/kits.ts';
-import { capital } from '../../../../util/format.ts';
-import { pluralOf } from '../../../../util/plural.ts';
-import type { AttemptFacts } from '../../../model/attempts.ts';
-import { faceIn } from '../../../model/cluster.ts';
-import type { ServerRow } from '../../../model/server-rows.ts';
-import { quorumsOf, votersOf } from '../../../model/voters.ts';
-import { slotWord } from '../../../model/words.ts';
+import { chosenValues } from '#engine/cluster/world/credits.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { listText } from '#kit/face/listing.ts';
+import { numberText } from '#kit/face/phrases.ts';
+import { isQuorum } from '#kit/votes/quorum.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import { pluralOf } from '#util/plural.ts';
+import type { AttemptFacts } from '#view/model/attempts.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import type { ServerRow } from '#view/model/server-rows.ts';
+import { quorumsOf, votersOf } from '#view/model/voters.ts';
+import { slotWord } from '#view/model/words.ts';
 import type { AttemptBlock } from './block.ts';
 import { isForced, type Wording } from './words.ts';
 

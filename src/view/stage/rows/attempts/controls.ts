@@ -1,12 +1,12 @@
 /** By hand, the cells of an unfolded slot are the controls. This finds the steps that a cell offers. */
-import { stepForPacket, whyNotStep } from '../../../../engine/cluster/hand/world-view.ts';
-import type { World } from '../../../../engine/cluster/world/world.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, type TraceStep } from '../../../../kit/trace.ts';
-import { kitNamed } from '../../../../protocols/kits.ts';
-import { attemptsIn, type AttemptFacts } from '../../../model/attempts.ts';
-import { faceIn } from '../../../model/cluster.ts';
-import { votersOf } from '../../../model/voters.ts';
+import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import { STEP_SLOT_DEFAULT, type TraceStep } from '#kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { attemptsIn, type AttemptFacts } from '#view/model/attempts.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { votersOf } from '#view/model/voters.ts';
 import type { CellSubject } from './words.ts';
 
 export interface CellOffer {

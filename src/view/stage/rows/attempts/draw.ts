@@ -1,7 +1,7 @@
 /** Draws the attempts of an unfolded slot as SVG. */
-import type { Phase } from '../../../../kit/votes/quorum.ts';
-import { sameRank } from '../../../../kit/votes/rank.ts';
-import type { AttemptCell, AttemptFacts } from '../../../model/attempts.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import { sameRank } from '#kit/votes/rank.ts';
+import type { AttemptCell, AttemptFacts } from '#view/model/attempts.ts';
 import { BOLD, CENTRED, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
 import { emsOf } from '../labels.ts';
 import { HEAD_HEIGHT, NOTES_HEIGHT, type PlacedRow } from '../placed-rows.ts';

@@ -1,9 +1,9 @@
 /** Chooses the slots that show their attempts, and shares the room among them. Lengths are in px. */
-import { SHARED } from '../../../../engine/cluster/world/attempt-log.ts';
-import { isDecided } from '../../../../engine/cluster/world/credits.ts';
-import type { World } from '../../../../engine/cluster/world/world.ts';
-import { faceIn } from '../../../model/cluster.ts';
-import type { ServerRow } from '../../../model/server-rows.ts';
+import { SHARED } from '#engine/cluster/world/attempt-log.ts';
+import { isDecided } from '#engine/cluster/world/credits.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import type { ServerRow } from '#view/model/server-rows.ts';
 import { AttemptBlock, DETAILS, type Detail } from './block.ts';
 
 /** At most this many slots are unfolded at the price of each other's words. */

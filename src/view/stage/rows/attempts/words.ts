@@ -1,11 +1,11 @@
 /** The words of an unfolded slot: short ones for its cells and headings, and sentences for tips and screen readers. */
-import type { LossCause } from '../../../../engine/cluster/events/events.ts';
-import type { Face } from '../../../../kit/face/face.ts';
-import type { NodeId } from '../../../../kit/protocol.ts';
-import type { Phase } from '../../../../kit/votes/quorum.ts';
-import type { Rank } from '../../../../kit/votes/rank.ts';
-import { capital } from '../../../../util/format.ts';
-import type { AttemptCell, AttemptFacts, CastVote, PromiseFate } from '../../../model/attempts.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import type { Rank } from '#kit/votes/rank.ts';
+import { capital } from '#util/format.ts';
+import type { AttemptCell, AttemptFacts, CastVote, PromiseFate } from '#view/model/attempts.ts';
 
 export interface Wording {
   readonly face: Face;

@@ -2,22 +2,22 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { RecentRunList } from '../../../../../electron/main/files/recent.ts';
-import { readRunOrScenario } from '../../../../../electron/main/run/runs.ts';
-import { SweepCache } from '../../../../../electron/main/experiments/sweep-cache.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { comparisonStartOf, type ComparisonStart } from '../../../../../src/experiments/compare/run/start.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { protocols } from '../../../../../src/protocols/kits.ts';
-import { sweepIn } from '../../../../../src/experiments/sweep/read.ts';
-import { parseComparison } from '../../../../../src/scenario/comparison.ts';
-import { Comparisons, type ComparisonDeps } from '../../../../../electron/main/experiments/comparisons.ts';
-import type { RunToLoad } from '../../../../../electron/main/run/run-start.ts';
-import type { MainProblem } from '../../../../../src/contract/contract.ts';
-import { LiveComparison } from '../../../../../src/experiments/compare/run/live-comparison.ts';
-import { runInline } from '../../../../support/inline-jobs.ts';
-import type { FromLive } from '../../../../../src/experiments/compare/live.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
+import { RecentRunList } from '#electron/main/files/recent.ts';
+import { readRunOrScenario } from '#electron/main/run/runs.ts';
+import { SweepCache } from '#electron/main/experiments/sweep-cache.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { comparisonStartOf, type ComparisonStart } from '#experiments/compare/run/start.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocols } from '#protocols/kits.ts';
+import { sweepIn } from '#experiments/sweep/read.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { Comparisons, type ComparisonDeps } from '#electron/main/experiments/comparisons.ts';
+import type { RunToLoad } from '#electron/main/run/run-start.ts';
+import type { MainProblem } from '#contract/contract.ts';
+import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
+import { runInline } from '#test/support/inline-jobs.ts';
+import type { FromLive } from '#experiments/compare/live.ts';
+import { replay } from '#simulator/replay.ts';
 
 /** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
 function setUp() {

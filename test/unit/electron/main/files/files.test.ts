@@ -2,12 +2,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { currentIdentity, anonymize } from '../../../../../electron/main/files/report.ts';
-import { Files } from '../../../../../electron/main/files/files.ts';
-import { readRunOrScenario, defaultRunStart, judgeReplay } from '../../../../../electron/main/run/runs.ts';
-import { saveUserFile } from '../../../../../electron/main/files/save.ts';
-import { parseRunFile } from '../../../../../src/engine/cluster/run-file/run-file.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { currentIdentity, anonymize } from '#electron/main/files/report.ts';
+import { Files } from '#electron/main/files/files.ts';
+import { readRunOrScenario, defaultRunStart, judgeReplay } from '#electron/main/run/runs.ts';
+import { saveUserFile } from '#electron/main/files/save.ts';
+import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { appInfo, testService } from '../cluster.ts';
 
 const SECOND = 1_000_000;

@@ -1,11 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { Futures } from '../../../../../electron/main/lab/futures.ts';
-import type { StartJob } from '../../../../../electron/main/lab/lab.ts';
-import { defaultRunStart } from '../../../../../electron/main/run/runs.ts';
-import type { FutureAnswer } from '../../../../../src/contract/futures.ts';
-import { planOf, jobOf } from '../../../../../src/explore/plan.ts';
-import { libraryRun } from '../../../../support/scenarios.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { Futures } from '#electron/main/lab/futures.ts';
+import type { StartJob } from '#electron/main/lab/lab.ts';
+import { defaultRunStart } from '#electron/main/run/runs.ts';
+import type { FutureAnswer } from '#contract/futures.ts';
+import { planOf, jobOf } from '#explore/plan.ts';
+import { libraryRun } from '#test/support/scenarios.ts';
 import { testService } from '../cluster.ts';
 
 const SECOND = 1_000_000;

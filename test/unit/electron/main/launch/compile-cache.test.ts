@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { setUpCompileCache } from '../../../../../electron/main/launch/compile-cache.ts';
+import { setUpCompileCache } from '#electron/main/launch/compile-cache.ts';
 
 let data = '';
 

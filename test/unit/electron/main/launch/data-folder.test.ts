@@ -18,9 +18,9 @@ import {
   lockProblem,
   recordLockOwner,
   removeLeftoverRuns,
-} from '../../../../../electron/main/launch/data-folder.ts';
-import { POSIX } from '../../../../support/system.ts';
-import { refuse, replace } from '../../../../support/windows.ts';
+} from '#electron/main/launch/data-folder.ts';
+import { POSIX } from '#test/support/system.ts';
+import { refuse, replace } from '#test/support/windows.ts';
 
 /** Higher than any possible process ID. */
 const GONE = 2 ** 22 + 1;

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { userArguments, needsNoValidation, userDataOf } from '../../../../../electron/main/launch/arguments.ts';
-import { OptionsError, readOptions } from '../../../../../electron/main/launch/options.ts';
+import { userArguments, needsNoValidation, userDataOf } from '#electron/main/launch/arguments.ts';
+import { OptionsError, readOptions } from '#electron/main/launch/options.ts';
 
 describe('userArguments', () => {
   test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { packArguments } from '../../../../../electron/main/launch/arguments.ts';
-import { parseSecondInstance } from '../../../../../electron/main/launch/second-instance.ts';
+import { packArguments } from '#electron/main/launch/arguments.ts';
+import { parseSecondInstance } from '#electron/main/launch/second-instance.ts';
 
 const ELSEWHERE = ['/opt/Synod/synod', '--allow-file-access-from-files', 'b.yaml'];
 

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { Recording } from '../../../../../electron/main/own/recording.ts';
-import { programHeader } from '../../../../../src/engine/cluster/program.ts';
-import { RECORDING_SIZE_MAX } from '../../../../../src/engine/cluster/run-file/output.ts';
-import { Pacer } from '../../../../../src/simulator/pacer.ts';
+import { Recording } from '#electron/main/own/recording.ts';
+import { programHeader } from '#engine/cluster/program.ts';
+import { RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.ts';
+import { Pacer } from '#simulator/pacer.ts';
 
 test('a full recording stops its program, once', () => {
   const header = programHeader({ command: './node', mode: 'wall-clock', nodes: 1, seed: 1 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { defaultRunStart } from '../../../../../electron/main/run/runs.ts';
-import type { Branch } from '../../../../../src/engine/cluster/timeline.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { defaultRunStart } from '#electron/main/run/runs.ts';
+import type { Branch } from '#engine/cluster/timeline.ts';
 import { testService } from '../cluster.ts';
 
 test('an inactive branch counts every chosen slot of its log, not only those with a timeline mark', async () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Branches, BRANCHES_MAX } from '../../../../../electron/main/run/branches.ts';
-import type { JournalEntry } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader, type Run } from '../../../../../src/engine/cluster/run.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
+import { Branches, BRANCHES_MAX } from '#electron/main/run/branches.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { createHeader, type Run } from '#engine/cluster/run.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
 const crash = (at: number, seq: number): JournalEntry => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { defaultRunStart } from '../../../../../electron/main/run/runs.ts';
-import { CommandError } from '../../../../../src/engine/cluster/commands/commands.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { defaultRunStart } from '#electron/main/run/runs.ts';
+import { CommandError } from '#engine/cluster/commands/commands.ts';
 import { testService } from '../cluster.ts';
 
 const start = (nodes = 3) => defaultRunStart({ nodes, seed: 1 });

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { Branches } from '../../../../../electron/main/run/branches.ts';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { libraryRun, recentRun, defaultRunStart } from '../../../../../electron/main/run/runs.ts';
-import { parseSession } from '../../../../../src/engine/cluster/run-file/read-journal.ts';
-import { sessionText } from '../../../../../src/engine/cluster/run-file/journal.ts';
+import { Branches } from '#electron/main/run/branches.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { libraryRun, recentRun, defaultRunStart } from '#electron/main/run/runs.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import { sessionText } from '#engine/cluster/run-file/journal.ts';
 import { testService, type TestCluster } from '../cluster.ts';
 
 const SECOND = 1_000_000;

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import type { Branch, TimelineUpdate } from '../../../../../src/engine/cluster/timeline.ts';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { defaultRunStart } from '../../../../../electron/main/run/runs.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { Branch, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { defaultRunStart } from '#electron/main/run/runs.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { testService, type TestCluster } from '../cluster.ts';
 
 const SECOND = 1_000_000;
@@ -326,7 +326,7 @@ describe('the autosave', () => {
     const before = branches();
     const forked = await digest();
     await service.rename(2, 'What if');
-    const { recentRun } = await import('../../../../../electron/main/run/runs.ts');
+    const { recentRun } = await import('#electron/main/run/runs.ts');
     const saved = journal().sessions.at(-1)!;
     const { run, end, digest: known } = saved.branches[1]!;
     const session = {

@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
-import { recentRun, judgeReplay } from '../../../../../electron/main/run/runs.ts';
-import { RunFileError } from '../../../../../src/engine/cluster/run-file/error.ts';
-import { sessionText } from '../../../../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../../../../src/engine/cluster/run-file/read-journal.ts';
-import { parseRunFile, runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import type { ScriptedCommand } from '../../../../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { readExpectation } from '../../../../../src/scenario/expectations.ts';
-import { expectedOf } from '../../../../../src/scenario/expect.ts';
+import { ClusterService } from '#electron/main/run/cluster-service.ts';
+import { recentRun, judgeReplay } from '#electron/main/run/runs.ts';
+import { RunFileError } from '#engine/cluster/run-file/error.ts';
+import { sessionText } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { readExpectation } from '#scenario/expectations.ts';
+import { expectedOf } from '#scenario/expect.ts';
 import { testService, type TestCluster } from '../cluster.ts';
 
 const SECOND = 1_000_000;

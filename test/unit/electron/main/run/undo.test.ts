@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { commandText } from '../../../../../src/contract/command-text.ts';
-import { undoLabel, UNDO_DEPTH_MAX, UndoStack, type UndoableAction } from '../../../../../electron/main/run/undo.ts';
-import { commandSchema, type Command } from '../../../../../src/engine/cluster/commands/commands.ts';
+import { commandText } from '#contract/command-text.ts';
+import { undoLabel, UNDO_DEPTH_MAX, UndoStack, type UndoableAction } from '#electron/main/run/undo.ts';
+import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
 
 const renamed = (branch: number): UndoableAction => ({ type: 'rename', branch, before: `Branch ${branch}` });
 

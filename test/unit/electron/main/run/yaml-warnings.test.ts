@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readRunOrScenario } from '../../../../../electron/main/run/runs.ts';
+import { readRunOrScenario } from '#electron/main/run/runs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-warnings-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { assetOf, isAppUrl } from '../../../../../electron/main/security/asset.ts';
-import { CONTENT_SECURITY_POLICY, SECURITY_HEADERS } from '../../../../../electron/main/security/csp.ts';
+import { assetOf, isAppUrl } from '#electron/main/security/asset.ts';
+import { CONTENT_SECURITY_POLICY, SECURITY_HEADERS } from '#electron/main/security/csp.ts';
 
 const root = '/opt/app/renderer';
 

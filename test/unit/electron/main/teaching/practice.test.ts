@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { TaskCancelledError, Tasks } from '../../../../../electron/main/tasks.ts';
-import { practiceLesson } from '../../../../../electron/main/teaching/practice.ts';
+import { TaskCancelledError, Tasks } from '#electron/main/tasks.ts';
+import { practiceLesson } from '#electron/main/teaching/practice.ts';
 
 const tasks = new Tasks(() => {});
 const draw = (protocol: string) => tasks.run('Drawing', (task) => practiceLesson({ protocol, seed: 7 }, task));

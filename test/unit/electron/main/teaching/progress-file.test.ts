@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { ProgressFile } from '../../../../../electron/main/teaching/progress-file.ts';
-import type { MainProblem } from '../../../../../src/contract/contract.ts';
-import { legacyProgress, mergeProgress, type ProgressEntry } from '../../../../../src/contract/progress.ts';
-import { refuse, replace } from '../../../../support/windows.ts';
+import { ProgressFile } from '#electron/main/teaching/progress-file.ts';
+import type { MainProblem } from '#contract/contract.ts';
+import { legacyProgress, mergeProgress, type ProgressEntry } from '#contract/progress.ts';
+import { refuse, replace } from '#test/support/windows.ts';
 
 let folder: string;
 let problems: MainProblem[];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { AutoClient, proposalWords } from '../../../../../src/engine/cluster/client/client.ts';
-import { clientDefaults } from '../../../../../src/engine/cluster/client/client-settings.ts';
-import { TEXT_LENGTH_MAX } from '../../../../../src/kit/protocol.ts';
+import { AutoClient, proposalWords } from '#engine/cluster/client/client.ts';
+import { clientDefaults } from '#engine/cluster/client/client-settings.ts';
+import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
 
 const settings = { ...clientDefaults, interval: 10_000 };
 const everybody = () => true;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { replayTo } from '../../../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { breadth } from '../../../../support/breadth.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replayTo } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { breadth } from '#test/support/breadth.ts';
 
 const SECOND = 1_000_000;
 const SEEDS = Array.from({ length: breadth(4, 100) }, (_, i) => i + 1);

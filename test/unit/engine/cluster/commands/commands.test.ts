@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { clientDefaults, clientSchema } from '../../../../../src/engine/cluster/client/client-settings.ts';
-import { commandSchema, subjectOf } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '../../../../../src/engine/cluster/run.ts';
-import { speedSchema } from '../../../../../src/contract/contract.ts';
-import { defaultNetwork } from '../../../../../src/engine/network/settings.ts';
-import { ProtocolError } from '../../../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { randomCommand, randomRun } from '../../../../support/random-run.ts';
-import { createRandom } from '../../../../../src/util/random.ts';
+import { clientDefaults, clientSchema } from '#engine/cluster/client/client-settings.ts';
+import { commandSchema, subjectOf } from '#engine/cluster/commands/commands.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
+import { speedSchema } from '#contract/contract.ts';
+import { defaultNetwork } from '#engine/network/settings.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { createRandom } from '#util/random.ts';
 
 describe('commands', () => {
   it.each([

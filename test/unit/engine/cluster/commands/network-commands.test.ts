@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { commandSchema, CommandError, type Command } from '../../../../../src/engine/cluster/commands/commands.ts';
-import type { RunEvent } from '../../../../../src/engine/cluster/events/events.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { applyEvent, createWorld, packetProgress } from '../../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { completeNetwork, type NetworkSettings } from '../../../../../src/engine/network/settings.ts';
-import { directionKey } from '../../../../../src/engine/network/topology.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { createRandom, nextInteger } from '../../../../../src/util/random.ts';
-import { eventsOf } from '../../../../support/events.ts';
-import { randomCommand, randomRun } from '../../../../support/random-run.ts';
+import { commandSchema, CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { applyEvent, createWorld, packetProgress } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { completeNetwork, type NetworkSettings } from '#engine/network/settings.ts';
+import { directionKey } from '#engine/network/topology.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { createRandom, nextInteger } from '#util/random.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { randomCommand, randomRun } from '#test/support/random-run.ts';
 
 const LATENCY = 100_000;
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { ComparedCluster } from '../../../../../src/experiments/compare/run/cluster.ts';
-import { journalWithLeaderPlaceholders } from '../../../../../src/engine/cluster/script/leader-faults.ts';
-import { parseRunFile, runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { recordRun } from '../../../../../src/experiments/compare/run/repeat.ts';
-import { protocols } from '../../../../../src/protocols/kits.ts';
-import { parseScenario } from '../../../../../src/scenario/parse.ts';
-import { scenarioRun } from '../../../../../src/scenario/start.ts';
+import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
+import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { recordRun } from '#experiments/compare/run/repeat.ts';
+import { protocols } from '#protocols/kits.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioRun } from '#scenario/start.ts';
 
 const S = 1_000_000;
 const STOP = 'at: 3 s, type: crash, node: leader, orderly: true';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RestartDisk } from '../../../../../src/engine/cluster/events/events.ts';
-import { Disk, type DiskSave, type DiskWrite } from '../../../../../src/engine/cluster/disk/disk.ts';
-import { LayeredMap, type DiskLayer } from '../../../../../src/engine/cluster/disk/layers.ts';
-import { createRandom, nextFloat, nextInteger } from '../../../../../src/util/random.ts';
+import type { RestartDisk } from '#engine/cluster/events/events.ts';
+import { Disk, type DiskSave, type DiskWrite } from '#engine/cluster/disk/disk.ts';
+import { LayeredMap, type DiskLayer } from '#engine/cluster/disk/layers.ts';
+import { createRandom, nextFloat, nextInteger } from '#util/random.ts';
 
 const save = (...writes: DiskWrite[]): DiskSave => ({ writes, lies: false });
 const lie = (...writes: DiskWrite[]): DiskSave => ({ writes, lies: true });

@@ -1,6 +1,6 @@
-import * as fc from '../../../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { Digest } from '../../../../../src/engine/cluster/events/digest.ts';
+import { Digest } from '#engine/cluster/events/digest.ts';
 
 const digestOf = (...records: readonly (readonly number[])[]) => {
   const digest = new Digest();

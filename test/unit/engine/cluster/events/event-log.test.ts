@@ -1,16 +1,11 @@
-import * as fc from '../../../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import {
-  EventLog,
-  readEvents,
-  splitEvents,
-  type PackedEvents,
-} from '../../../../../src/engine/cluster/events/event-log.ts';
-import { eventTypes, isStep, type RunEvent } from '../../../../../src/engine/cluster/events/events.ts';
-import { packedEventsSchema } from '../../../../../src/contract/contract.ts';
-import { firstDifference } from '../../../../../src/engine/cluster/events/packed-events.ts';
-import { CodecError } from '../../../../../src/util/codec.ts';
-import { LOG_START, eventsOf, logOf, oneOfEach, writeEvent } from '../../../../support/events.ts';
+import { EventLog, readEvents, splitEvents, type PackedEvents } from '#engine/cluster/events/event-log.ts';
+import { eventTypes, isStep, type RunEvent } from '#engine/cluster/events/events.ts';
+import { packedEventsSchema } from '#contract/contract.ts';
+import { firstDifference } from '#engine/cluster/events/packed-events.ts';
+import { CodecError } from '#util/codec.ts';
+import { LOG_START, eventsOf, logOf, oneOfEach, writeEvent } from '#test/support/events.ts';
 
 const CHUNK = 64 * 1024;
 const note = (at: number, text: string) => ({ at, type: 'note' as const, node: 1, text });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { requestText } from '../../../../../src/engine/cluster/events/request-text.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { readEvents } from '../../../../../src/engine/cluster/events/packed-events.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
+import { requestText } from '#engine/cluster/events/request-text.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 test('requestText replaces a lone surrogate with U+FFFD since engine 4', () => {
   const body = { type: 'propose', slot: 1, value: 'a\ud800b\\ud800 🌱' };

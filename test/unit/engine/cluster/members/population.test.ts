@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError, type Command } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { Scheduler } from '../../../../../src/engine/cluster/scheduler/scheduler.ts';
-import { applyEvent, createWorld } from '../../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
-import { nameOf } from '../../../../../src/kit/protocol.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { eventsOf } from '../../../../support/events.ts';
-import { puppet, puppetHeader, puppetScript, type Action } from '../../../../support/puppet.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { nameOf } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
 
 const MS = 1000;
 const [C1, C2] = [16, 17];

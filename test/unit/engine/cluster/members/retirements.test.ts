@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { readEvents } from '../../../../../src/engine/cluster/events/event-log.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
+import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const S = 1_000_000;
 const retire = (node: number, how: object = {}) =>

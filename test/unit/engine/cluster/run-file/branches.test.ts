@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { selectBranch } from '../../../../../src/cli/branch.ts';
-import type { SessionBranch } from '../../../../../src/engine/cluster/run-file/branches.ts';
-import { parseRunFile, runFileText, type RunFile } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { shortRunFile } from '../../../../support/run-files.ts';
+import { selectBranch } from '#cli/branch.ts';
+import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
+import { parseRunFile, runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { shortRunFile } from '#test/support/run-files.ts';
 
 const file = shortRunFile();
 const { run, end, digest } = file;

@@ -1,20 +1,20 @@
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import type { JournalEntry } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { fromBase64, toBase64 } from '../../../../../src/engine/cluster/run-file/base64.ts';
-import { singleBranchTree } from '../../../../../src/engine/cluster/run-file/branches.ts';
-import { sessionText, summaryOf } from '../../../../../src/engine/cluster/run-file/journal.ts';
-import { parseSession } from '../../../../../src/engine/cluster/run-file/read-journal.ts';
-import { parseRunFile, runFileText, type RunFile } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { RUN_COMMANDS_MAX } from '../../../../../src/engine/cluster/run-file/schema.ts';
-import { RUN_FILE_BYTES_MAX } from '../../../../../src/engine/cluster/run-file/size.ts';
-import { textChecksum } from '../../../../../src/engine/cluster/run-file/text-sum.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
-import { readStreamText } from '../../../../../src/host/run-file.ts';
-import type { ProgramMode } from '../../../../../src/protocols/program/config.ts';
-import { primaryCopy, programRun } from '../../../../support/memory-programs.ts';
-import { shortRunText } from '../../../../support/run-files.ts';
+import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { fromBase64, toBase64 } from '#engine/cluster/run-file/base64.ts';
+import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
+import { sessionText, summaryOf } from '#engine/cluster/run-file/journal.ts';
+import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
+import { parseRunFile, runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { RUN_COMMANDS_MAX } from '#engine/cluster/run-file/schema.ts';
+import { RUN_FILE_BYTES_MAX } from '#engine/cluster/run-file/size.ts';
+import { textChecksum } from '#engine/cluster/run-file/text-sum.ts';
+import { replay } from '#simulator/replay.ts';
+import { readStreamText } from '#host/run-file.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
+import { shortRunText } from '#test/support/run-files.ts';
 
 function recorded(mode: ProgramMode, crashed = 2): RunFile {
   const { cluster, play } = programRun(mode, primaryCopy());

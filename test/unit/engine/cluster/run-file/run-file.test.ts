@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { createHeader, ENGINE_VERSION } from '../../../../../src/engine/cluster/run.ts';
-import { singleBranchTree } from '../../../../../src/engine/cluster/run-file/branches.ts';
-import { RunFileError } from '../../../../../src/engine/cluster/run-file/error.ts';
-import { isRunFile, parseRunFile, runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { RUN_FILE_BYTES_MAX } from '../../../../../src/engine/cluster/run-file/size.ts';
-import { RUN_COMMANDS_MAX } from '../../../../../src/engine/cluster/run-file/schema.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
-import { Refusal } from '../../../../../src/util/refusal.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { openRunFile } from '../../../../../src/scenario/run-file.ts';
-import { shortRunFile, shortRunText } from '../../../../support/run-files.ts';
+import type { Command } from '#engine/cluster/commands/commands.ts';
+import { createHeader, ENGINE_VERSION } from '#engine/cluster/run.ts';
+import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
+import { RunFileError } from '#engine/cluster/run-file/error.ts';
+import { isRunFile, parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { RUN_FILE_BYTES_MAX } from '#engine/cluster/run-file/size.ts';
+import { RUN_COMMANDS_MAX } from '#engine/cluster/run-file/schema.ts';
+import { replay } from '#simulator/replay.ts';
+import { Refusal } from '#util/refusal.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { openRunFile } from '#scenario/run-file.ts';
+import { shortRunFile, shortRunText } from '#test/support/run-files.ts';
 
 const text = shortRunText();
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError, type Command } from '../../../../../src/engine/cluster/commands/commands.ts';
-import type { RunEvent } from '../../../../../src/engine/cluster/events/events.ts';
-import { STEP_TIMER } from '../../../../../src/engine/cluster/scheduler/batch.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { Scheduler } from '../../../../../src/engine/cluster/scheduler/scheduler.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { replay } from '../../../../../src/simulator/replay.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { Driver } from '../../../../support/driver.ts';
-import { eventsOf } from '../../../../support/events.ts';
-import { puppet, puppetHeader, puppetScript, type Action } from '../../../../support/puppet.ts';
+import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { STEP_TIMER } from '#engine/cluster/scheduler/batch.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { replay } from '#simulator/replay.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { Driver } from '#test/support/driver.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
 
 const MS = 1000;
 const paxos = createHeader(protocolNamed('paxos'), {

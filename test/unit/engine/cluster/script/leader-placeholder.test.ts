@@ -1,13 +1,13 @@
 /** The `leader` placeholder in scripts: files keep it, and it resolves to the current leader when the command fires. */
 import { describe, expect, it } from 'vitest';
-import { runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
-import { LEADER } from '../../../../../src/engine/cluster/script/leader.ts';
-import { namesLeader, resolveRoles } from '../../../../../src/engine/cluster/script/leader-placeholder.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { finish, replayTo } from '../../../../../src/simulator/replay.ts';
-import { openRunFile } from '../../../../../src/scenario/run-file.ts';
-import { eventsOf } from '../../../../support/events.ts';
-import { runOf } from '../../../../support/scenarios.ts';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { LEADER } from '#engine/cluster/script/leader.ts';
+import { namesLeader, resolveRoles } from '#engine/cluster/script/leader-placeholder.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { openRunFile } from '#scenario/run-file.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { runOf } from '#test/support/scenarios.ts';
 
 describe('the leader placeholder', () => {
   it('the leader placeholder resolves to the leading node in every field', () => {

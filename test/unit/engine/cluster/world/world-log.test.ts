@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { differencesOf } from '../../../../../src/engine/cluster/world/world-differences.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { differencesOf } from '#engine/cluster/world/world-differences.ts';
+import { InlineCluster } from '#simulator/inline.ts';
 import {
   applyEvent,
   createUnshownWorld,
@@ -12,10 +12,10 @@ import {
   SPECIAL_KEPT_MAX,
   TERMS_KEPT_MAX,
   type World,
-} from '../../../../../src/engine/cluster/world/world.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { eventsOf, type UnnumberedEvent } from '../../../../support/events.ts';
-import { randomRun } from '../../../../support/random-run.ts';
+} from '#engine/cluster/world/world.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
+import { randomRun } from '#test/support/random-run.ts';
 
 const C1 = 16;
 const header = createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 2, seed: 1 });

@@ -8,14 +8,14 @@ import {
   forkWorld,
   packetProgress,
   type World,
-} from '../../../../../src/engine/cluster/world/world.ts';
-import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/simulator/inline.ts';
-import { acceptedBy } from '../../../../../src/engine/cluster/world/votes.ts';
-import { protocolNamed } from '../../../../../src/protocols/kits.ts';
-import { slotRecord } from '../../../../../src/protocols/paxos/machine/state.ts';
-import { eventsOf, type UnnumberedEvent } from '../../../../support/events.ts';
-import { randomRun } from '../../../../support/random-run.ts';
+} from '#engine/cluster/world/world.ts';
+import { createHeader } from '#engine/cluster/run.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { acceptedBy } from '#engine/cluster/world/votes.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { slotRecord } from '#protocols/paxos/machine/state.ts';
+import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
+import { randomRun } from '#test/support/random-run.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
 

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { multipaxosConformance } from '../../../../../src/protocols/multipaxos/checks/conformance.ts';
-import type { LogConformance } from '../../../../../src/protocols/multipaxos/checks/conformance-state.ts';
-import { ENGINE_VERSION } from '../../../../../src/kit/engine.ts';
-import type { Ballot } from '../../../../../src/protocols/paxos-family/ballot.ts';
-import type { Violation } from '../../../../../src/kit/proofs/checker.ts';
-import { NO_OP, type LogCommand, type Member } from '../../../../../src/service/command.ts';
-import type { MultiPaxosMessage } from '../../../../../src/protocols/multipaxos/machine/messages.ts';
-import { multipaxos } from '../../../../../src/protocols/multipaxos/machine/multipaxos.ts';
+import { multipaxosConformance } from '#protocols/multipaxos/checks/conformance.ts';
+import type { LogConformance } from '#protocols/multipaxos/checks/conformance-state.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { Ballot } from '#protocols/paxos-family/ballot.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { NO_OP, type LogCommand, type Member } from '#service/command.ts';
+import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import {
   ballotRecord,
   bornRecord,
   logRecord,
   roundRecord,
   snapshotRecord,
-} from '../../../../../src/protocols/multipaxos/machine/records.ts';
-import type { Saved } from '../../../../../src/kit/protocol.ts';
-import { commandOf } from '../../../../support/live-forms.ts';
+} from '#protocols/multipaxos/machine/records.ts';
+import type { Saved } from '#kit/protocol.ts';
+import { commandOf } from '#test/support/live-forms.ts';
 
 const [RED, BLUE] = [commandOf(0), commandOf(1)];
 const WINDOW = 2;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { CodecError, Reader, Writer } from '../../../../../src/util/codec.ts';
-import type { Operation } from '../../../../../src/service/operation.ts';
-import { sortOf, textOf } from '../../../../../src/service/command.ts';
-import type { LogCommand } from '../../../../../src/service/command.ts';
-import { ITEMS_MAX, messageKinds } from '../../../../../src/protocols/multipaxos/machine/messages.ts';
-import type { MultiPaxosMessage } from '../../../../../src/protocols/multipaxos/machine/messages.ts';
-import { multipaxos } from '../../../../../src/protocols/multipaxos/machine/multipaxos.ts';
-import { b } from '../../../../support/multipaxos-server.ts';
+import { CodecError, Reader, Writer } from '#util/codec.ts';
+import type { Operation } from '#service/operation.ts';
+import { sortOf, textOf } from '#service/command.ts';
+import type { LogCommand } from '#service/command.ts';
+import { ITEMS_MAX, messageKinds } from '#protocols/multipaxos/machine/messages.ts';
+import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import { b } from '#test/support/multipaxos-server.ts';
 
 const operations: readonly Operation[] = [
   { type: 'begin' },

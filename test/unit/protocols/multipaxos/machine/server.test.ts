@@ -1,19 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../../../../src/service/operation.ts';
-import { multipaxos } from '../../../../../src/protocols/multipaxos/machine/multipaxos.ts';
-import { QUEUE_MAX } from '../../../../../src/protocols/multipaxos/machine/queue.ts';
-import type { Json } from '../../../../../src/kit/protocol.ts';
-import {
-  NO_OP,
-  Server,
-  accept,
-  accepted,
-  b,
-  learned,
-  promise,
-  put,
-  sent,
-} from '../../../../support/multipaxos-server.ts';
+import type { Operation } from '#service/operation.ts';
+import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
+import { QUEUE_MAX } from '#protocols/multipaxos/machine/queue.ts';
+import type { Json } from '#kit/protocol.ts';
+import { NO_OP, Server, accept, accepted, b, learned, promise, put, sent } from '#test/support/multipaxos-server.ts';
 
 const begin: Operation = { type: 'begin' };
 const request = (session: number, operation: Operation = begin, hops = 0) =>

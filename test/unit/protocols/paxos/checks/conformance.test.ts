@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { checks } from '../../../../../src/protocols/paxos-family/conformance/actions.ts';
-import { paxosConformance, type PaxosConformance } from '../../../../../src/protocols/paxos/checks/conformance.ts';
-import { ENGINE_VERSION } from '../../../../../src/kit/engine.ts';
-import { NO_BALLOT, type Ballot } from '../../../../../src/protocols/paxos-family/ballot.ts';
-import type { Violation } from '../../../../../src/kit/proofs/checker.ts';
-import type { PaxosMessage } from '../../../../../src/protocols/paxos/machine/messages.ts';
-import { paxos } from '../../../../../src/protocols/paxos/machine/paxos.ts';
-import { roundRecord, slotRecord } from '../../../../../src/protocols/paxos/machine/state.ts';
-import type { Saved } from '../../../../../src/kit/protocol.ts';
+import { checks } from '#protocols/paxos-family/conformance/actions.ts';
+import { paxosConformance, type PaxosConformance } from '#protocols/paxos/checks/conformance.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { NO_BALLOT, type Ballot } from '#protocols/paxos-family/ballot.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/messages.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import { roundRecord, slotRecord } from '#protocols/paxos/machine/state.ts';
+import type { Saved } from '#kit/protocol.ts';
 
 function ballotOf(name: string): Ballot {
   const [round, node] = name.split('.').map(Number);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ProtocolError } from '../../../../../src/kit/protocol.ts';
-import type { Effect, Json, Saved } from '../../../../../src/kit/protocol.ts';
-import { paxos } from '../../../../../src/protocols/paxos/machine/paxos.ts';
-import type { PaxosMessage } from '../../../../../src/protocols/paxos/machine/paxos.ts';
-import { setupOf } from '../../../../support/setup.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import type { Effect, Json, Saved } from '#kit/protocol.ts';
+import { paxos } from '#protocols/paxos/machine/paxos.ts';
+import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
+import { setupOf } from '#test/support/setup.ts';
 
 const nodes = [1, 2, 3];
 const b = (round: number, node: number) => ({ round, node });

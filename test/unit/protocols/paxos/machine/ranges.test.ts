@@ -1,6 +1,6 @@
-import * as fc from '../../../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { everything, firstRanges, rangeOf, removeFrom } from '../../../../../src/protocols/paxos/machine/ranges.ts';
+import { everything, firstRanges, rangeOf, removeFrom } from '#protocols/paxos/machine/ranges.ts';
 
 function without(...taken: number[]): number[] {
   const ranges = everything();

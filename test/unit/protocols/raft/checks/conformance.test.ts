@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { ENGINE_VERSION } from '../../../../../src/kit/engine.ts';
-import type { Violation } from '../../../../../src/kit/proofs/checker.ts';
-import type { Saved } from '../../../../../src/kit/protocol.ts';
-import { raftConformance } from '../../../../../src/protocols/raft/checks/conformance.ts';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
-import {
-  diskRecord,
-  entryRecord,
-  snapshotRecord,
-  termRecord,
-} from '../../../../../src/protocols/raft/machine/records.ts';
-import { deletionRecord } from '../../../../../src/protocols/log-family/machine/records.ts';
-import { NO_OP, type LogCommand } from '../../../../../src/service/command.ts';
-import { commandOf } from '../../../../support/live-forms.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import type { Saved } from '#kit/protocol.ts';
+import { raftConformance } from '#protocols/raft/checks/conformance.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
+import { diskRecord, entryRecord, snapshotRecord, termRecord } from '#protocols/raft/machine/records.ts';
+import { deletionRecord } from '#protocols/log-family/machine/records.ts';
+import { NO_OP, type LogCommand } from '#service/command.ts';
+import { commandOf } from '#test/support/live-forms.ts';
 
 const NODES = [1, 2, 3];
 const first = (node: number) => ({ node, epoch: 1 });

@@ -1,8 +1,8 @@
 /** The check also compares applied entries that are uncommitted, because a wrong commit produces such entries. */
 import { expect, test } from 'vitest';
-import { ENGINE_VERSION } from '../../../../../src/kit/engine.ts';
-import { raftInvariants } from '../../../../../src/protocols/raft/checks/invariants.ts';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
 
 test('two servers that apply different entries at one index violate StateMachineSafety', () => {
   const nodes = [1, 2, 3];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ProtocolError } from '../../../../../src/kit/protocol.ts';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
 
 const nodes = [1, 2, 3];
 

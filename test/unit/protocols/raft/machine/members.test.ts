@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
 import {
   BASIC,
   Cluster,
@@ -13,7 +13,7 @@ import {
   requestVote,
   sent,
   type Effects,
-} from '../../../../support/raft-server.ts';
+} from '#test/support/raft-server.ts';
 
 const change = (add: number[], remove: number[]) => ({ type: 'change-members', add, remove });
 const join = (node: number, epoch = 1) => ({ type: 'join', node, epoch, hops: 0 }) as const;

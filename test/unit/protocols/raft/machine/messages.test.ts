@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { CodecError, Reader, Writer } from '../../../../../src/util/codec.ts';
-import {
-  ENTRIES_MAX,
-  messageKinds,
-  refusalReasons,
-  type RaftMessage,
-} from '../../../../../src/protocols/raft/machine/messages.ts';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
-import type { LogCommand } from '../../../../../src/service/command.ts';
+import { CodecError, Reader, Writer } from '#util/codec.ts';
+import { ENTRIES_MAX, messageKinds, refusalReasons, type RaftMessage } from '#protocols/raft/machine/messages.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
+import type { LogCommand } from '#service/command.ts';
 
 const members = [
   { node: 1, epoch: 1 },

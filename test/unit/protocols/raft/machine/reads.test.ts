@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
 import {
   BASIC,
   Server,
@@ -11,7 +11,7 @@ import {
   requestVote,
   sent,
   type Effects,
-} from '../../../../support/raft-server.ts';
+} from '#test/support/raft-server.ts';
 
 const get = { type: 'get', key: 'x' } as const;
 const answered = (effects: Effects): number => sent(effects, 'response').length;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Disk } from '../../../../../src/engine/cluster/disk/disk.ts';
-import type { Json } from '../../../../../src/kit/protocol.ts';
-import { ENTRIES_MAX, type RaftMessage } from '../../../../../src/protocols/raft/machine/messages.ts';
-import { raft } from '../../../../../src/protocols/raft/machine/raft.ts';
-import type { RaftSlot } from '../../../../../src/protocols/raft/machine/view.ts';
+import { Disk } from '#engine/cluster/disk/disk.ts';
+import type { Json } from '#kit/protocol.ts';
+import { ENTRIES_MAX, type RaftMessage } from '#protocols/raft/machine/messages.ts';
+import { raft } from '#protocols/raft/machine/raft.ts';
+import type { RaftSlot } from '#protocols/raft/machine/view.ts';
 import {
   BASIC,
   Server,
@@ -20,7 +20,7 @@ import {
   sent,
   vote,
   type Effects,
-} from '../../../../support/raft-server.ts';
+} from '#test/support/raft-server.ts';
 
 /** Returns a leader with every part of its state populated. */
 function busy(): Server {

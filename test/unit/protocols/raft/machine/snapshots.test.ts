@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InstallSnapshot } from '../../../../../src/protocols/raft/machine/messages.ts';
+import type { InstallSnapshot } from '#protocols/raft/machine/messages.ts';
 import {
   BASIC,
   Cluster,
@@ -11,7 +11,7 @@ import {
   members,
   put,
   sent,
-} from '../../../../support/raft-server.ts';
+} from '#test/support/raft-server.ts';
 
 /** Returns a snapshot of two term-1 entries, in which x is 1. */
 function snapshot(term = 1): InstallSnapshot {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { search, type SpecSearchOptions } from '../../../../../src/check/spec/search.ts';
-import type { Specification, PackedState } from '../../../../../src/kit/spec/specification.ts';
-import { quorumsOf } from '../../../../../src/kit/spec/quorums.ts';
-import type { RaftScope } from '../../../../../src/protocols/raft/spec/layout.ts';
-import { raftSpecMutants } from '../../../../../src/protocols/raft/spec/mutants.ts';
-import { raftSpec } from '../../../../../src/protocols/raft/spec/raft.ts';
-import { electionsSpec } from '../../../../support/elections-spec.ts';
+import { search, type SpecSearchOptions } from '#check/spec/search.ts';
+import type { Specification, PackedState } from '#kit/spec/specification.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import type { RaftScope } from '#protocols/raft/spec/layout.ts';
+import { raftSpecMutants } from '#protocols/raft/spec/mutants.ts';
+import { raftSpec } from '#protocols/raft/spec/raft.ts';
+import { electionsSpec } from '#test/support/elections-spec.ts';
 
 function scope(servers: number, values: number, terms: number, entries: number): RaftScope {
   return { servers, values, terms, entries, quorums: quorumsOf({ type: 'majority' }, servers) };

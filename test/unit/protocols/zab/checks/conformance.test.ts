@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Violation } from '../../../../../src/kit/proofs/checker.ts';
-import { ENGINE_VERSION } from '../../../../../src/kit/engine.ts';
-import type { NodeId, Saved } from '../../../../../src/kit/protocol.ts';
-import { zabConformance } from '../../../../../src/protocols/zab/checks/conformance.ts';
-import type { Entry, ZabMessage } from '../../../../../src/protocols/zab/machine/messages.ts';
-import {
-  acceptedRecord,
-  diskRecord,
-  currentRecord,
-  entryRecord,
-} from '../../../../../src/protocols/zab/machine/records.ts';
-import { deletionRecord } from '../../../../../src/protocols/log-family/machine/records.ts';
-import { zab } from '../../../../../src/protocols/zab/machine/zab.ts';
-import { NO_OP } from '../../../../../src/service/command.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { ENGINE_VERSION } from '#kit/engine.ts';
+import type { NodeId, Saved } from '#kit/protocol.ts';
+import { zabConformance } from '#protocols/zab/checks/conformance.ts';
+import type { Entry, ZabMessage } from '#protocols/zab/machine/messages.ts';
+import { acceptedRecord, diskRecord, currentRecord, entryRecord } from '#protocols/zab/machine/records.ts';
+import { deletionRecord } from '#protocols/log-family/machine/records.ts';
+import { zab } from '#protocols/zab/machine/zab.ts';
+import { NO_OP } from '#service/command.ts';
 
 const nodes = [1, 2, 3];
 const entry = (epoch: number, counter: number): Entry => ({ epoch, counter, leader: 3, command: NO_OP });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { zab } from '../../../../../src/protocols/zab/machine/zab.ts';
+import { zab } from '#protocols/zab/machine/zab.ts';
 
 it.each([
   [4, 'looking'],

@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { CodecError, Reader, Writer } from '../../../../../src/util/codec.ts';
-import { ProtocolError } from '../../../../../src/kit/protocol.ts';
-import {
-  ENTRIES_MAX,
-  messageKinds,
-  modes,
-  type ZabMessage,
-} from '../../../../../src/protocols/zab/machine/messages.ts';
-import { zab } from '../../../../../src/protocols/zab/machine/zab.ts';
+import { CodecError, Reader, Writer } from '#util/codec.ts';
+import { ProtocolError } from '#kit/protocol.ts';
+import { ENTRIES_MAX, messageKinds, modes, type ZabMessage } from '#protocols/zab/machine/messages.ts';
+import { zab } from '#protocols/zab/machine/zab.ts';
 
 const last = { epoch: 300, counter: 70_000 };
 const entry = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { search } from '../../../../../src/check/spec/search.ts';
-import { quorumsOf } from '../../../../../src/kit/spec/quorums.ts';
-import type { ZabScope } from '../../../../../src/protocols/zab/spec/layout.ts';
-import { zabSpecMutants } from '../../../../../src/protocols/zab/spec/mutants.ts';
-import { zabSpec } from '../../../../../src/protocols/zab/spec/zab.ts';
+import { search } from '#check/spec/search.ts';
+import { quorumsOf } from '#kit/spec/quorums.ts';
+import type { ZabScope } from '#protocols/zab/spec/layout.ts';
+import { zabSpecMutants } from '#protocols/zab/spec/mutants.ts';
+import { zabSpec } from '#protocols/zab/spec/zab.ts';
 
 function scope(servers: number, values: number, epochs: number, entries: number): ZabScope {
   return { servers, values, epochs, entries, quorums: quorumsOf({ type: 'majority' }, servers) };

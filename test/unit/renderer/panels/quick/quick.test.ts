@@ -1,13 +1,8 @@
 import { expect, it } from 'vitest';
-import {
-  LATENCY_STOPS,
-  latencyRange,
-  latencyStop,
-  scaledLatency,
-} from '../../../../../renderer/panels/quick/network-summary.ts';
-import { pickProposalSender, parseWriteText } from '../../../../../renderer/stores/proposal.ts';
-import { completeNetwork } from '../../../../../src/engine/network/settings.ts';
-import { traced } from '../../../../support/traced.ts';
+import { LATENCY_STOPS, latencyRange, latencyStop, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
+import { pickProposalSender, parseWriteText } from '#renderer/stores/proposal.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import { traced } from '#test/support/traced.ts';
 
 it.each([
   [{ distribution: 'constant', min: 0 }, '0 µs'],

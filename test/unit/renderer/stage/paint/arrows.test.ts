@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { arrowsOf } from '../../../../../renderer/stage/paint/paint-arrows.ts';
-import { traced } from '../../../../support/traced.ts';
+import { arrowsOf } from '#renderer/stage/paint/paint-arrows.ts';
+import { traced } from '#test/support/traced.ts';
 
 describe('arrows on the stage', () => {
   it("one arrow is drawn per sender and receiver, in the colour of the packet's owner", () => {
