@@ -1,11 +1,15 @@
-// npm test: set-up, then tests of every feature. Its last line is `N passed, N failed`.
-// npm run test:long (--long): the same over more seeds, sizes and themes, and with installations.
+// npm test: set-up, then the quick tests of every feature. Its last line is `N passed, N failed`.
+// npm run test:slow (--slow): the tests that npm test leaves out.
+// npm run test:long (--long): both, over more seeds, sizes and themes, and with installations.
 // For developers: npm test -- --only types,unit,e2e runs those stages; --grep PATTERN narrows vitest and Playwright;
-// --changed runs the tests of files that differ from the last commit, --watch does so again at every save.
+// --changed runs the tests of files that differ from the last commit, --watch does so again at every save. The last
+// three choose among quick and slow tests alike.
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
+import { budgetReport, timeWorkload } from './check/budget.mjs';
 import { checkFormat, lint } from './check/lint.mjs';
-import { QUICK_STAGES } from './check/stages.mjs';
+import { STAGES } from './check/stages.mjs';
+import { forgetCounts, saveCounts } from './check/sum.mjs';
 import { Tally } from './check/tally.mjs';
 import { checkTypes } from './check/types.mjs';
 import { runPlaywright } from './check/playwright.mjs';
@@ -21,7 +25,6 @@ import { ensureWine } from './setup/wine.mjs';
 const WINDOWS = 'windows';
 const GO = 'go';
 const PACKAGING = 'packaging';
-const STAGES = [...QUICK_STAGES, WINDOWS, GO];
 
 await runCommand(async () => {
   const { values } = parseArgs({
@@ -30,15 +33,19 @@ await runCommand(async () => {
       grep: { type: 'string' },
       changed: { type: 'boolean' },
       watch: { type: 'boolean' },
+      slow: { type: 'boolean', default: false },
       long: { type: 'boolean', default: false },
     },
   });
   process.env.SYNOD_LONG = values.long ? '1' : '0';
-  const suite = values.long ? STAGES : QUICK_STAGES;
+  const name = values.long ? 'long' : values.slow ? 'slow' : 'quick';
+  const tier = values.long || values.grep || values.changed || values.watch ? 'both' : name;
+  process.env.SYNOD_TIER = tier;
+  const suite = STAGES[name];
   const wanted = values.only?.split(',') ?? (values.changed ? ['types', 'lint', 'format', ...VITEST_PROJECTS] : suite);
-  const unknown = wanted.filter((name) => !STAGES.includes(name));
+  const unknown = wanted.filter((name) => !STAGES.long.includes(name));
   if (unknown.length > 0) {
-    process.stderr.write(`unknown stage ${unknown.join(', ')}; there are: ${STAGES.join(', ')}\n`);
+    process.stderr.write(`unknown stage ${unknown.join(', ')}; there are: ${STAGES.long.join(', ')}\n`);
     return 2;
   }
   const runs = (name) => wanted.includes(name);
@@ -49,6 +56,8 @@ await runCommand(async () => {
   }
   const drawn = runs('e2e') || runs(PACKAGING);
 
+  forgetCounts(name);
+  const workloadMs = tier === 'quick' ? timeWorkload() : null;
   const tally = new Tally();
   const { times } = tally;
   const electron = await times.stage('set-up', async () => {
@@ -70,9 +79,12 @@ await runCommand(async () => {
     tally.check(false);
   }
   say(times.text());
+  if (workloadMs !== null && times.tests.length > 0) say(budgetReport(times.tests, (workloadMs + timeWorkload()) / 2));
   const left = suite.filter((name) => !runs(name));
   if (left.length > 0) say(`Stages not run: ${left.join(', ')}.`);
+  if (tier === 'quick') say('Left to npm run test:slow: the tests marked slow, and packaging.');
   if (!values.long) say('Left to npm run test:long: more seeds, every size in every theme, the .deb, installations, Windows under Wine, Go labs.');
+  if (tier === name) saveCounts(name, tally);
   say(tally.line());
   return tally.failed === 0 ? 0 : 1;
 });
@@ -83,11 +95,13 @@ async function runTests({ runs, electron, grep, changed, long }, tally) {
   if (electron) await times.stage('build', () => build());
   const projects = VITEST_PROJECTS.filter(runs);
   if (projects.length > 0) await times.stage('vitest', () => runVitest(projects, tally, { grep, changed }));
+  // Tiers divide only the stages that npm test has.
+  const whole = { grep, env: { ...process.env, SYNOD_TIER: 'both' } };
   if (runs(WINDOWS)) {
-    const tests = () => runVitest([WINDOWS], tally, { grep });
+    const tests = () => runVitest([WINDOWS], tally, whole);
     await times.stage(WINDOWS, () => tally.whereAvailable("the command line on Windows' Node, under Wine", ensureWine, tests));
   }
-  if (runs(GO)) await times.stage(GO, () => tally.whereAvailable('Go labs', ensureGo, () => runVitest([GO], tally, { grep })));
+  if (runs(GO)) await times.stage(GO, () => tally.whereAvailable('Go labs', ensureGo, () => runVitest([GO], tally, whole)));
   if (!electron) return;
   const env = {
     ...process.env,
@@ -98,6 +112,7 @@ async function runTests({ runs, electron, grep, changed, long }, tally) {
   if (!runs(PACKAGING)) return;
   await times.stage(PACKAGING, async () => {
     env.SYNOD_PACKAGED_PATH = (await makeDistribution(electron, { deb: long })).testProgram;
+    env.SYNOD_TIER = 'both';
     await runVitest([PACKAGING], tally, { grep, env });
     await runPlaywright(tally, { grep, env, project: 'packaged' });
   });

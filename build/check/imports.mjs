@@ -12,6 +12,7 @@ const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
  */
 export function importedPath(importer, name) {
   if (name.startsWith('.')) return posix.join(importer, '..', name);
+  if (name in imports) return posix.normalize(imports[name]);
   const [, room, rest] = /^(#\w+)\/(.*)/.exec(name) ?? [];
   return room === undefined ? name : posix.normalize(imports[`${room}/*`].replace('*', rest));
 }

@@ -12,7 +12,7 @@ import { startRunner } from './runner.mjs';
  */
 export async function runPlaywright(tally, { grep, env, project = 'e2e' }) {
   say(`\nplaywright: ${project}`);
-  const report = join(outDir, '.report', `${project}.json`);
+  const report = join(outDir, '.report', `${project}-${env.SYNOD_TIER ?? 'both'}.json`);
   mkdirSync(join(outDir, '.report'), { recursive: true });
   rmSync(report, { force: true });
   const args = [
@@ -30,8 +30,11 @@ export async function runPlaywright(tally, { grep, env, project = 'e2e' }) {
   })));
   const { stats = {}, suites = [] } = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
   const specs = suites.flatMap(specsOf);
-  for (const { file, tests } of specs) {
-    for (const { duration } of tests.flatMap(({ results }) => results)) tally.times.file(`test/e2e/${file}`, duration);
+  for (const { file, title, tests } of specs) {
+    for (const { duration } of tests.flatMap(({ results }) => results)) {
+      tally.times.file(`test/e2e/${file}`, duration);
+      tally.times.test(`test/e2e/${file}`, title, duration);
+    }
   }
   const untested = specs.filter(({ tests }) => tests.some(({ status }) => status === 'skipped')).map(({ title }) => title);
   // A test that passes only now and then counts as failed.

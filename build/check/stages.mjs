@@ -1,4 +1,10 @@
 import { VITEST_PROJECTS } from './vitest.mjs';
 
-/** The stages of `npm test`. The workflow for pull requests must name each. */
-export const QUICK_STAGES = ['types', 'lint', 'format', ...VITEST_PROJECTS, 'packaging', 'e2e'];
+const QUICK = ['types', 'lint', 'format', ...VITEST_PROJECTS, 'e2e'];
+
+/** The stages of each command. The workflow for pull requests must name each of `quick` and `slow`. */
+export const STAGES = {
+  quick: QUICK,
+  slow: [...VITEST_PROJECTS, 'e2e', 'packaging'],
+  long: [...QUICK, 'packaging', 'windows', 'go'],
+};

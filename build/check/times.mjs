@@ -3,6 +3,8 @@
 const SLOWEST = 10;
 
 export class Times {
+  /** Each test that ran: `{ file, title, ms }`. */
+  tests = [];
   #stages = new Map();
   #files = new Map();
   #clock;
@@ -25,6 +27,10 @@ export class Times {
   /** Adds to the time of a test file, such as `test/unit/engine/cluster/run-file/run-file.test.ts`. */
   file(path, ms) {
     add(this.#files, path.replaceAll('\\', '/'), ms);
+  }
+
+  test(path, title, ms) {
+    this.tests.push({ file: path.replaceAll('\\', '/'), title, ms });
   }
 
   text() {

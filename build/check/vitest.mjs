@@ -19,9 +19,12 @@ export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'propert
  */
 export async function runVitest(projects, tally, { grep, changed, env = process.env }) {
   say(`\nvitest: ${projects.join(', ')}`);
+  const tier = env.SYNOD_TIER ?? 'both';
   const files = changed ? changedTests() : [];
   if (changed && files.length === 0) return say('No test imports a file that has changed.');
-  const report = join(outDir, '.report', `vitest-${projects[0]}.json`);
+  // A single stage may have no slow test.
+  const narrowed = Boolean(grep || changed) || (tier === 'slow' && projects.length === 1);
+  const report = join(outDir, '.report', `vitest-${projects[0]}-${tier}.json`);
   mkdirSync(join(outDir, '.report'), { recursive: true });
   rmSync(report, { force: true });
   const code = await startRunner([
@@ -32,16 +35,23 @@ export async function runVitest(projects, tally, { grep, changed, env = process.
     ...projects.map((name) => `--project=${name}*`),
     // These wait for other programs and the network, most of the time.
     ...(projects.includes('packaging') ? ['--maxWorkers=3'] : []),
+    ...(tier === 'both' ? [] : [`--tagsFilter=${tier === 'slow' ? '' : '!'}slow`]),
     ...(grep ? ['--testNamePattern', grep] : []),
-    ...(changed ? [...files, '--passWithNoTests'] : []),
+    ...files,
+    ...(narrowed ? ['--passWithNoTests'] : []),
   ], env);
   const counts = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
   // With `grep`, most are left out because nobody asked for them.
   const tests = grep ? [] : (counts.testResults ?? []).flatMap((file) => file.assertionResults);
-  const untested = tests.filter(({ status }) => status !== 'passed' && status !== 'failed').map(({ fullName }) => fullName);
-  for (const { name, startTime, endTime } of counts.testResults ?? []) tally.times.file(relative(root, name), endTime - startTime);
+  const isWanted = ({ tags }) => tier === 'both' || tags.includes('slow') === (tier === 'slow');
+  const hasRun = ({ status }) => status === 'passed' || status === 'failed';
+  const untested = tests.filter((test) => isWanted(test) && !hasRun(test)).map(({ fullName }) => fullName);
+  for (const { name, startTime, endTime, assertionResults } of counts.testResults ?? []) {
+    tally.times.file(relative(root, name), endTime - startTime);
+    for (const { title, duration } of assertionResults.filter(hasRun)) tally.times.test(relative(root, name), title, duration);
+  }
   // A file that does not load is a failed suite without a failed test; the runner's code tells.
-  tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested, narrowed: Boolean(grep || changed) });
+  tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested, narrowed });
 }
 
 /** Runs the tests of what differs from the last commit, and again at every save, until it is interrupted. */

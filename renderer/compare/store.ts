@@ -16,7 +16,7 @@ import {
 } from '#contract/index.ts';
 import type { Frame, SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
 import { useBridge } from '../run/bridge.ts';
-import { commitTyping } from '../actions/commit-typing.ts';
+import { commitTyping } from '../lib/commit-typing.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
-import { commitTyping } from '../actions/commit-typing.ts';
+import { commitTyping } from '../lib/commit-typing.ts';
 
 defineProps<{ title: string; description?: string; width?: string }>();
 const emit = defineEmits<{ close: [] }>();

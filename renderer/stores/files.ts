@@ -3,7 +3,7 @@ import { computed, shallowRef } from 'vue';
 import { mainMessages, type LibraryListing, type WindowArgument } from '#contract/index.ts';
 import type { RecentRun, TaskProgress } from '#engine/cluster/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
-import { commitTyping } from '../actions/commit-typing.ts';
+import { commitTyping } from '../lib/commit-typing.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

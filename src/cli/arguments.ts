@@ -1,5 +1,5 @@
 import { didYouMean, matchName } from '#util/spelling.ts';
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
 import { flag, helpOf, type CommandDeclaration, type RequestOf } from './declare.ts';
 import { allStoryNames } from '#launch/stories.ts';

@@ -2,7 +2,7 @@ import { DivergedError } from '#engine/cluster/run-file/error.ts';
 import { systemCode, systemFault } from '#host/system-errors.ts';
 import { WriteError } from '#host/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
 import { EXIT_DIVERGED, EXIT_FAILED, EXIT_USAGE } from '#launch/exit-codes.ts';
 import { findCommand } from './arguments.ts';

@@ -6,7 +6,7 @@ import { saveText } from '#host/write-file.ts';
 import { parseScenario, readScenarioSource } from '#scenario/parse.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from './argument-values.ts';
 import { write } from './output.ts';
 import { printable } from '#util/printable.ts';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** synod: the same engine as in the app, without a window. Bundled to out/cli/cli.cjs. */
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { EXIT_OK } from '#launch/exit-codes.ts';
 import { exitCode, watchOutput, write } from './output.ts';
 

@@ -2,6 +2,7 @@
 // SYNOD_ELECTRON_ARGS and SYNOD_PACKAGED_PATH set; `npm run screenshots` takes pictures instead.
 import { defineConfig } from '@playwright/test';
 import { breadth } from '../support/breadth.ts';
+import { TIER } from '../support/tiers.ts';
 import { STATE_MS, TEST_MS } from '../support/timeouts.ts';
 
 // One test at a time per display, since windows would compete for the keyboard, pointer and clipboard.
@@ -21,7 +22,8 @@ export default defineConfig({
     { name: 'screenshots', testMatch: 'screenshots.ts', expect: { timeout: 120_000 } },
   ].map((project) => ({ ...project, outputDir: `../../out/.report/${project.name}-results` })),
   workers: Math.max(1, displays.length),
-  grepInvert: breadth([/@long/], []),
+  grep: TIER === 'slow' ? /@slow/ : /./,
+  grepInvert: [...breadth([/@long/], []), ...(TIER === 'quick' ? [/@slow/] : [])],
   retries: 0,
   fullyParallel: true,
   timeout: TEST_MS,

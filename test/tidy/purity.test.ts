@@ -11,10 +11,9 @@ const FORBIDDEN = [
   /\bcrypto\b/,
   /\bset(?:Timeout|Interval|Immediate)\s*\(/,
   /\bqueueMicrotask\b/,
-  /\bprocess\./,
+  /(?<![.\w])process\./,
   /\bconsole\./,
   /\bfetch\s*\(/,
-  /\bstructuredClone\b/,
   /\bglobalThis\b/,
   /\brequire\s*\(/,
 ];

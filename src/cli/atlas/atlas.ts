@@ -6,7 +6,7 @@ import { removeFile } from '#host/busy-files.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { saveRunFile } from '#host/run-file.ts';
 import { saveText } from '#host/write-file.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { addToAtlas, POSTERS, savedAtlas } from './folder.ts';
 import type { AtlasMergeOptions, AtlasOptions } from './options.ts';
 import { posterOf } from './poster.ts';

@@ -12,7 +12,7 @@ import {
 import { outcomeClasses } from '#experiments/atlas/classes.ts';
 import { ENGINE_VERSION, seedSchema } from '#engine/cluster/run.ts';
 import { sameJson } from '#util/json.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
 import type { ShardFormat, ShardOutput } from '../jobs/shards.ts';
 import type { Shard } from '../shared-options.ts';

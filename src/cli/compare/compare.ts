@@ -13,7 +13,7 @@ import { expectsViolation } from '#scenario/expectations.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import { refusalText } from '#engine/cluster/script/script.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { interruptSignal, strictExitCode } from '../command.ts';
 import type { CompareOptions } from './options.ts';
 import { runsCsv, runsJson, runsText, subjectText, type FinishedComparedRun } from './report.ts';

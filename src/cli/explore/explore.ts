@@ -6,7 +6,7 @@ import { Exploration } from '#explore/search/explore-job.ts';
 import { Refusal } from '#util/refusal.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { openRunFile } from '#scenario/run-file.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
 import { selectBranch } from '../branch.ts';
 import { readRun } from '../clusters.ts';

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
 import { parseDocument } from 'yaml';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import type { Finding } from '#explore/job.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { anchorPaths } from '#host/program/shell-command.ts';

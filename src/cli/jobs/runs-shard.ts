@@ -1,7 +1,7 @@
 /** The shard format of `sweep` and `compare --seeds`. It lists every run, because quartiles cannot be merged. */
 import * as z from 'zod';
 import { hashOf } from '#host/jobs/job-journal.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
 import type { Shard } from '../shared-options.ts';
 import type { ShardFormat } from './shards.ts';

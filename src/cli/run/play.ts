@@ -8,7 +8,7 @@ import { writtenExpectations } from '#scenario/run-file.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { expandFaultShorthands } from '#scenario/units.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
 import { conclude } from '../command.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';

@@ -8,7 +8,7 @@ import { sweepCsv, measuresWith } from '#experiments/sweep/csv.ts';
 import { sweepIn, type FileSweep } from '#experiments/sweep/read.ts';
 import { recordPiece, runCount, sweepPlan, SweepResults, type SweepRow } from '#experiments/sweep/results.ts';
 import type { Sweep, SweepReport } from '#experiments/sweep/sweep.ts';
-import manifest from '../../../package.json' with { type: 'json' };
+import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';

@@ -82,10 +82,9 @@ export class LiveNode {
   }
 
   private exchange(input: string, recorded?: string): ProcessOutput {
-    const { process, twin } = this;
-    process.write(input);
-    twin?.write(input);
-    const printed = process.answer();
+    this.process.write(input);
+    this.twin?.write(input);
+    const printed = this.process.answer();
     const answer = answerIn(printed);
     this.error = printed.error;
     if (++this.fed === 1) this.canReset = offersReset(answer);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { QUICK_STAGES } from '#build/check/stages.mjs';
+import { STAGES } from '#build/check/stages.mjs';
 import { programIn } from '#build/dist.mjs';
 import { builderConfig } from '#build/electron-builder.mjs';
 import { PACKAGES, reasonOf, tellPackages } from '#build/packages.mjs';
@@ -159,11 +159,22 @@ it('every push runs the smoke test on macOS and Windows', () => {
   expect(readFileSync(new URL('../../e2e/smoke.e2e.ts', import.meta.url), 'utf8')).toContain(`test('${name}'`);
 });
 
-it('a pull request runs every stage of npm test once', () => {
+it('a pull request runs every stage of npm test and of npm run test:slow once, and closes with their sum', () => {
   const { on, jobs } = workflow('test');
   expect(on.pull_request).toBeNull();
-  const stages = jobs.test.strategy.matrix.include.flatMap((job: { stages: string }) => job.stages.split(','));
-  expect(stages.toSorted()).toEqual(QUICK_STAGES.toSorted());
+  const machines = jobs.test.strategy.matrix.include;
+  for (const suite of ['quick', 'slow']) {
+    expect(machines.flatMap((machine) => machine[suite].split(',')).toSorted()).toEqual(STAGES[suite].toSorted());
+  }
+  expect(jobs.test.steps.map(({ run }) => run)).toEqual(
+    expect.arrayContaining([
+      'npm test -- --only ${{ matrix.quick }}',
+      'npm run test:slow -- --only ${{ matrix.slow }}',
+    ]),
+  );
+  expect(jobs.sum.steps.at(-1).run).toBe(
+    `node build/check/sum.mjs ${machines.map(({ name }) => `counts-${name}`).join(' ')}`,
+  );
 });
 
 it('the long suite runs on a schedule, and a release waits for it', () => {

@@ -1,4 +1,9 @@
-import { expect, it } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { budgetReport } from '#build/check/budget.mjs';
+import { saveCounts, sumCounts } from '#build/check/sum.mjs';
 import { Tally } from '#build/check/tally.mjs';
 import { Times } from '#build/check/times.mjs';
 import { SetupError } from '#build/setup/steps.mjs';
@@ -47,4 +52,24 @@ it.each([
 it('a bug in the set-up of a stage is not taken for a missing tool', async () => {
   const setUp = () => Promise.reject(new TypeError('a bug'));
   await expect(new Tally().whereAvailable('Wine', setUp, async () => {})).rejects.toThrow('a bug');
+});
+
+it('a test is over its budget by its multiple of the workload, not by its seconds', () => {
+  const tests = [
+    { file: 'test/unit/a.test.ts', title: 'cheap', ms: 1400 },
+    { file: 'test/unit/a.test.ts', title: 'dear', ms: 3000 },
+    { file: 'test/e2e/b.e2e.ts', title: 'a journey', ms: 9000 },
+  ];
+  expect(budgetReport(tests, 100).match(/\d+ of .*/g)).toEqual(['30 of 15   test/unit/a.test.ts: dear']);
+  expect(budgetReport(tests, 200)).toMatch(/^No quick test is over its budget/);
+});
+
+it('the closing line sums both suites, and a suite that left no counts is a failure', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-counts-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  saveCounts('quick', { passed: 5, failed: 1, untested: [] }, folder);
+  saveCounts('slow', { passed: 2, failed: 0, untested: ['a test'] }, folder);
+  expect(sumCounts([folder]).line()).toBe('not run: a test\n7 passed, 1 failed');
+  saveCounts('quick', { passed: 5, failed: 0, untested: [] }, folder);
+  expect(sumCounts([folder]).line()).toBe('not run: npm run test:slow, to its end\n5 passed, 1 failed');
 });
