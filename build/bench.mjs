@@ -106,7 +106,7 @@ async function bundleBenches(names) {
   for (const name of names) {
     const bundle = join(outDir, 'bench', `${name}.cjs`);
     // Packages stay outside: a bench is run where node_modules is.
-    await viteBuild(nodeBundle(join(FOLDER, `${name}.bench.ts`), bundle, [/^[^./]/]));
+    await viteBuild(nodeBundle(join(FOLDER, `${name}.bench.ts`), bundle, [/^[^./#]/]));
     bundles.push(bundle);
   }
   return bundles;

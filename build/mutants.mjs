@@ -14,7 +14,7 @@ await runCommand(async () => {
   await ensureDependencies();
   const [{ build }, { nodeBundle }] = await Promise.all([import('vite'), import('./vite.node.mjs')]);
   const bundle = join(outDir, 'bench', 'mutant-table.cjs');
-  await build(nodeBundle(join(root, 'test', 'bench', 'mutants', 'table.ts'), bundle, [/^[^./]/]));
+  await build(nodeBundle(join(root, 'test', 'bench', 'mutants', 'table.ts'), bundle, [/^[^./#]/]));
   const { default: table } = await import(pathToFileURL(bundle).href);
   const path = join(root, 'docs', 'reference', 'performance.md');
   const before = readFileSync(path, 'utf8');
