@@ -15,7 +15,7 @@ import { readEvents } from '#engine/cluster/events/packed-events.ts';
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
 import type { Term } from '#engine/cluster/world/world.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { eventsOf } from './past.ts';
+import { eventsOf } from '../support/past.ts';
 import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

@@ -18,7 +18,7 @@ import {
   flushThrottled,
   type TestScene,
 } from './mounting.ts';
-import { clusterAt, eventsOf } from './past.ts';
+import { clusterAt, eventsOf } from '../support/past.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;

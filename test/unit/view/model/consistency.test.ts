@@ -15,8 +15,8 @@ import { whyStuck } from '#view/model/why/stuck.ts';
 import { drawHeading } from '#view/stage/rows/draw-cell.ts';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
-import { played, runOf } from '../../support/scenarios.ts';
-import { replayed } from '../../support/traced.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
+import { replayed } from '#test/support/traced.ts';
 
 function moment(setup: string, commands: readonly string[], seconds: number) {
   const script = commands.map((command) => `{ ${command} }`).join(', ');

@@ -7,7 +7,7 @@ import { HIGHEST_ACTOR, NodeMotion } from '#view/stage/layout/motion.ts';
 import { LinkPainter } from '#view/stage/paint/paint-links.ts';
 import { timerLeft } from '#renderer/stage/nodes/timer-ring.ts';
 import { SvgContext } from '#view/stage/paint/svg-context.ts';
-import { traced } from '../../support/traced.ts';
+import { traced } from '#test/support/traced.ts';
 
 const SECOND = 1_000_000;
 type Commands = Parameters<typeof traced>[0]['commands'];

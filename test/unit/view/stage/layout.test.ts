@@ -1,4 +1,4 @@
-import * as fc from '../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { isolate, normalise, unpartitioned, type Groups } from '#engine/network/topology.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
@@ -8,7 +8,7 @@ import { layOutAroundCards } from '#renderer/stage/layout/make-room.ts';
 import { discRect, plateRect, reachOf } from '#view/stage/layout/plate.ts';
 import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
-import { breadth } from '../../support/breadth.ts';
+import { breadth } from '#test/support/breadth.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
 

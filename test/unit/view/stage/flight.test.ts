@@ -1,4 +1,4 @@
-import * as fc from '../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { ageOf, brokeAt, Lanes, lossAge } from '#view/stage/layout/flight.ts';
 import type { RecentLoss } from '#renderer/run/feed.ts';

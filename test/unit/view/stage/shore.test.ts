@@ -1,4 +1,4 @@
-import * as fc from '../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { looks } from '#view/stage/layout/look.ts';
 import { discRect, plateRect } from '#view/stage/layout/plate.ts';

@@ -1,4 +1,4 @@
-import * as fc from '../../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { crossings, directionsCut, extend, STROKE_MAX } from '#renderer/stage/gestures/knife.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';

@@ -6,7 +6,7 @@ import { layOut, layoutMemoryOf, type StageLayout } from '#view/stage/layout/lay
 import { offerRect } from '#view/stage/layout/offer.ts';
 import { discRect } from '#view/stage/layout/plate.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
-import { sample } from '../../support/breadth.ts';
+import { sample } from '#test/support/breadth.ts';
 
 const SIZES = [
   [1064, 410],

@@ -1,4 +1,4 @@
-import * as fc from '../support/properties.ts';
+import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import {
   defaultLogFilter,
@@ -16,7 +16,7 @@ import { createWorld } from '#engine/cluster/world/world.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#engine/cluster/run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
-import { eventsOf } from './past.ts';
+import { eventsOf } from '#test/support/past.ts';
 
 const sentenceOf = sentenceCache(() => protocolNamed('paxos'));
 const everything: LogFilter = { ...defaultLogFilter, groups: new Set(logGroups) };
