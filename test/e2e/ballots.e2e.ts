@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 import { expectReadable, expectReadableAtAnySize, FRAME } from './readable/index.ts';
 
 for (const nodes of sample([3, 5, 9, 15], 2)) {
-  test(`the ballots of a duel among ${nodes} nodes can be read at any size, and opened`, async ({ person }) => {
+  test(`the ballots of a duel among ${nodes} nodes can be read at any size, and opened @slow`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ seed: 7, nodes, config: { backoff: false } });
     await person.propose(1, 'red');

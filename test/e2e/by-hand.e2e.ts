@@ -4,7 +4,7 @@ import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { clickHere, findPacket } from './gestures.ts';
 
-test('a ballot is played by hand, stepped back, and left to run', async ({ person }) => {
+test('a ballot is played by hand, stepped back, and left to run @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ nodes: 3, seed: 7 });
   await page.getByRole('button', { name: 'By hand' }).click();
@@ -36,7 +36,7 @@ test('a ballot is played by hand, stepped back, and left to run', async ({ perso
   expect((await app.advanceToChosen(1)).value).toBe('pear');
 });
 
-test('an election is played from the inboxes on the stage, which keeps its size', async ({ person }) => {
+test('an election is played from the inboxes on the stage, which keeps its size @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'raft', nodes: 3, seed: 7 });
   await person.waitForStillStage();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 
-test('a challenge is solved by keyboard, saved, graded and reopened', async ({ person }) => {
+test('a challenge is solved by keyboard, saved, graded and reopened @slow', async ({ person }) => {
   const { app, page } = person;
   const card = page.getByRole('region', { name: 'Challenge' });
   const press = (name: string | RegExp) => page.getByRole('button', { name }).press('Enter');

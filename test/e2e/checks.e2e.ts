@@ -20,7 +20,9 @@ async function disagreement(person: Person): Promise<void> {
   await expect(alert(page)).toBeVisible();
 }
 
-test('a violation pauses the run; its card covers no node, and leads to the events behind it', async ({ person }) => {
+test('a violation pauses the run; its card covers no node, and leads to the events behind it @slow', async ({
+  person,
+}) => {
   const { app, page } = person;
   await disagreement(person);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();

@@ -64,7 +64,7 @@ test('a drag previews the links that it would cut, and Escape cancels it', async
   await person.expectLogged('the network is whole again');
 });
 
-test('selected nodes are dragged together, and dropping an island on another heals them', async ({ person }) => {
+test('selected nodes are dragged together, and dropping an island on another heals them @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 13 });
   await person.app.withMotion();

@@ -38,7 +38,7 @@ async function begin(app: SynodApp, seed: number): Promise<void> {
 
 const compared = ['Multi-Paxos', 'Raft'];
 
-test('dragging a node away isolates it in all clusters, or in only one cluster when "On one" is selected', async ({
+test('dragging a node away isolates it in all clusters, or in only one cluster when "On one" is selected @slow', async ({
   person,
 }) => {
   const { app, page } = person;
@@ -64,7 +64,9 @@ test('dragging a node away isolates it in all clusters, or in only one cluster w
   await expect(cluster(app, 'Multi-Paxos').locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
 });
 
-test('dragging the timeline rewinds all clusters, and an action in the past forks them all', async ({ person }) => {
+test('dragging the timeline rewinds all clusters, and an action in the past forks them all @slow', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);

@@ -1,7 +1,9 @@
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
-test('pausing stops the clock and the packets, and each press of One step says something new', async ({ person }) => {
+test('pausing stops the clock and the packets, and each press of One step says something new @slow', async ({
+  person,
+}) => {
   const { page } = person;
   await person.begin({ seed: 31, client: { enabled: true } });
   await person.app.withMotion();
@@ -51,7 +53,7 @@ test('the speed setting changes how fast virtual time passes, up to the maximum 
   await expect.poll(() => person.clock(), 'a minute goes by').toBeGreaterThan(before + 60_000);
 });
 
-test('every action on a node works from the keyboard', async ({ person }) => {
+test('every action on a node works from the keyboard @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 36, client: { enabled: true } });
   const focused = () => page.evaluate(() => Number((document.activeElement as HTMLElement | null)?.dataset.node ?? 0));

@@ -42,7 +42,7 @@ async function pick(person: Person, list: string, choice: RegExp): Promise<void>
   await person.page.getByRole('option', { name: choice }).click();
 }
 
-test('a database run can be started from "Find or do" and used from the keyboard', async ({ person }) => {
+test('a database run can be started from "Find or do" and used from the keyboard @slow', async ({ person }) => {
   await person.begin({ seed: 7 });
   const { page } = person;
   await page.keyboard.press('ControlOrMeta+k');

@@ -37,7 +37,7 @@ const everyFifth = folders.flatMap((folder) =>
 );
 
 for (const story of breadth(['joint-consensus'], everyFifth)) {
-  test(`every export format of ${story} parses completely`, async ({ reader, folder }) => {
+  test(`every export format of ${story} parses completely @slow`, async ({ reader, folder }) => {
     const { as, events, seconds } = saved(folder, stories.get(story)!);
     const names = [...new Set(events.filter((event) => 'node' in event).map(({ node }) => nameOf(node)))].sort();
     const arrows = events.filter(({ type }) => type === 'deliver' || type === 'lost').length;
@@ -85,7 +85,7 @@ for (const story of breadth(['joint-consensus'], everyFifth)) {
   });
 }
 
-test('the handout of a trace shows the cluster after each step', async ({ reader, folder }) => {
+test('the handout of a trace shows the cluster after each step @slow', async ({ reader, folder }) => {
   const trace = ['n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1, n2'];
   const { as } = saved(folder, scenario(folder, { title: 'Steps', protocol: 'paxos', nodes: 3, trace }));
   await reader.open(printed(...as('handout')));
@@ -105,7 +105,11 @@ const moments = {
 };
 
 for (const [story, seconds] of Object.entries(moments).slice(0, breadth(1, Infinity))) {
-  test(`the window's export of ${story} shows what its stage shows`, async ({ reader, person: { app }, folder }) => {
+  test(`the window's export of ${story} shows what its stage shows @slow`, async ({
+    reader,
+    person: { app },
+    folder,
+  }) => {
     await app.openStory(story);
     await app.advance(seconds);
     const file = join(folder, 'handout.html');

@@ -5,7 +5,7 @@ import { rank } from './numbers.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
-test('dragging the Loss slider to 100 % stops decisions until it is reset', async ({ person }) => {
+test('dragging the Loss slider to 100 % stops decisions until it is reset @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 22 });
   await person.openSettings();
@@ -27,7 +27,7 @@ test('dragging the Loss slider to 100 % stops decisions until it is reset', asyn
   expect((await app.advanceToChosen(1)).value).toBe('shout');
 });
 
-test('a promise saved just before a crash survives the restart', async ({ person }) => {
+test('a promise saved just before a crash survives the restart @slow', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 23 });
   await person.propose(1, 'first');
@@ -147,7 +147,7 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await app.advanceToChosen(2, [1, 2, 3, 4, 5]);
 });
 
-test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once', async ({
+test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once @slow', async ({
   person,
 }) => {
   const { page } = person;
@@ -193,7 +193,7 @@ test('a frozen node misses a decision, and learns it after thawing @long', async
   expect((await app.log()).at(-1)).toContain('n3 learned');
 });
 
-test('clicking a link sets loss in one direction, and the link matrix shows it', async ({ person }) => {
+test('clicking a link sets loss in one direction, and the link matrix shows it @slow', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 31 });
   await person.waitForStillStage();

@@ -10,7 +10,7 @@ for (const [name, title] of sample(
   ] as const,
   0,
 )) {
-  test(`"Find or do" focuses settings of ${name} without scrolling the window`, async ({ person }) => {
+  test(`"Find or do" focuses settings of ${name} without scrolling the window @slow`, async ({ person }) => {
     const { page } = person;
     await person.begin({ protocol: name, nodes: 3, seed: 1, client: {} });
     await expect(page.getByRole('button', { name: `${title}, 3 nodes` })).toBeVisible();

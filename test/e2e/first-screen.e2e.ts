@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 import { Person } from './person.ts';
 import { expectReadable, FRAME } from './readable/index.ts';
 
-test('the first screen shows stage, ballots and story, takes a value, loss and latency, and explains an election', async ({
+test('the first screen shows stage, ballots and story, takes a value, loss and latency, and explains an election @slow', async ({
   person,
 }) => {
   const { app, page } = person;

@@ -4,7 +4,7 @@ import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { expectReadable, FRAME } from './readable/index.ts';
 
-test('the lower part is resized, folded and restored, and a presentation keeps the stage and the rows', async ({
+test('the lower part is resized, folded and restored, and a presentation keeps the stage and the rows @slow', async ({
   person,
 }) => {
   const { app, page } = person;
@@ -65,7 +65,7 @@ const MENUS: [button: string | RegExp, items: string[]][] = [
   [/^Speed/, ['Slower', 'Faster', 'Previous mark', 'Next mark', 'Fork here']],
 ];
 
-test('every control of the menus is two clicks away, and in “Find or do”', async ({ person }) => {
+test('every control of the menus is two clicks away, and in “Find or do” @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'multipaxos', seed: 7 });
   await app.advance(10);
@@ -97,7 +97,7 @@ const PREFERENCES = [
 ] as const;
 
 for (const [saved, view] of sample(PREFERENCES, 0)) {
-  test(`preferences of engine 6 still show ${view} and the panel “${saved.tab}”`, async ({ person }) => {
+  test(`preferences of engine 6 still show ${view} and the panel “${saved.tab}” @slow`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ protocol: 'raft', nodes: 3, seed: 7 });
     await page.evaluate((entries) => {

@@ -1,6 +1,6 @@
 import { expect, test } from './fixtures.ts';
 
-test('the "Start from a given state" dialog refuses impossible logs, and starts a run from possible ones', async ({
+test('the "Start from a given state" dialog refuses impossible logs, and starts a run from possible ones @slow', async ({
   person,
 }) => {
   const { app } = person;

@@ -6,7 +6,7 @@ import type { Person } from './person.ts';
 
 const panel = ({ page }: Person): Locator => page.getByRole('region', { name: 'History', exact: true });
 
-test('a stale read is reported as not linearizable, and Enter seeks to it', async ({ person }) => {
+test('a stale read is reported as not linearizable, and Enter seeks to it @slow', async ({ person }) => {
   const { app, page } = person;
   await app.openStory('stale-read');
   await app.advance(60);
@@ -45,7 +45,10 @@ test('a Jepsen history opens with its verdict, and a truncated one is refused @l
   await expect(page.getByText('line 2: the file ends inside this entry').first()).toBeVisible();
 });
 
-test('the window says which command never ran, and which operation was not judged', async ({ person, folder }) => {
+test('the window says which command never ran, and which operation was not judged @slow', async ({
+  person,
+  folder,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
   const open = async (name: string, fields: object): Promise<void> => {

@@ -48,7 +48,7 @@ test('Space pauses and End goes live, whatever was clicked @long', async ({ pers
   }
 });
 
-test('every listed shortcut works after a click', async ({ person }) => {
+test('every listed shortcut works after a click @slow', async ({ person }) => {
   const { app, page } = person;
   await app.chooseFile(null);
   await person.begin({ seed: 42 });

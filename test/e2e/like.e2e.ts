@@ -1,7 +1,7 @@
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 
-test('real systems are started, compared and swept, with their own flags', async ({ person }) => {
+test('real systems are started, compared and swept, with their own flags @slow', async ({ person }) => {
   const { app, page } = person;
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const flags = (system: string) => page.getByRole('dialog').getByRole('group', { name: `Configuration of ${system}` });

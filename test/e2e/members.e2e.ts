@@ -7,7 +7,7 @@ const C1 = 16;
 /** The number of pointer moves that make up one drag. */
 const MOVES = 12;
 
-test('the spare server is dragged onto the island, learns, and becomes a member', async ({ person }) => {
+test('the spare server is dragged onto the island, learns, and becomes a member @slow', async ({ person }) => {
   const { app, page } = person;
   await begin(person, 61);
   await person.app.withMotion();

@@ -62,7 +62,7 @@ for (const name of sample(protocolFolders(), 2)) {
     ...(modes.includes('compare') ? ['comparison reopened'] : []),
   ];
 
-  test(`the monkey walks through ${name}`, async ({ launch, folder }) => {
+  test(`the monkey walks through ${name} @slow`, async ({ launch, folder }) => {
     test.setTimeout(TEST_MS * Math.ceil(moves / 10));
     expect(protocolFolders()).toEqual(registry().protocols.toSorted());
     const driver = new Driver(await launch({ args: ['--seed', '1'] }));

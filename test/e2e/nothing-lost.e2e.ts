@@ -56,7 +56,7 @@ test('a comparison survives a kill and a quit, with its notes and single-cluster
   expect(await saved(third, 'quit.synod')).toBe(before);
 });
 
-test('a save during a switch of runs does not overwrite the old file, and the old run keeps its note', async ({
+test('a save during a switch of runs does not overwrite the old file, and the old run keeps its note @slow', async ({
   synod,
   folder,
 }) => {

@@ -12,7 +12,7 @@ const PROTOCOLS = [
 ] as const;
 
 for (const [protocol, title, mistake, belief] of sample(PROTOCOLS, 0)) {
-  test(`a ${title} practice set in the window is the one that the command writes`, async ({ person }) => {
+  test(`a ${title} practice set in the window is the one that the command writes @slow`, async ({ person }) => {
     const args = ['out/cli/cli.cjs', 'practice', protocol, '--seed', '7'];
     const questions = writtenQuestions(execFileSync(process.execPath, args, { encoding: 'utf8' }));
     const { app } = person;

@@ -22,7 +22,10 @@ const stderrOf = ({ page }: Person) => page.getByRole('log', { name: 'Standard e
 // Starting another run stops the processes before their folder is removed.
 test.afterEach(({ person }) => person.app.request('session:new', { nodes: 1, seed: 1, paused: true }));
 
-test('a lock-step program shows its leader and logs, and F6 reruns it after an edit', async ({ person, folder }) => {
+test('a lock-step program shows its leader and logs, and F6 reruns it after an edit @slow', async ({
+  person,
+  folder,
+}) => {
   const { app, page } = person;
   const file = copyRaft(folder);
   await begin(person, file);
@@ -46,7 +49,7 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
   await app.expectIslands(APART);
 });
 
-test('a wall-clock program takes a drag and a crash, and its recording opens without the program', async ({
+test('a wall-clock program takes a drag and a crash, and its recording opens without the program @slow', async ({
   person,
   folder,
 }) => {

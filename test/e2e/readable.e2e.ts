@@ -7,7 +7,7 @@ import { expect, test } from './fixtures.ts';
 import { protocolFolders } from './monkey/registry.ts';
 import { expectReadable, expectReadableAtAnySize, faultsOf, FRAME } from './readable/index.ts';
 
-test('the check of a screen finds a planted fault of each kind', async ({ person }) => {
+test('the check of a screen finds a planted fault of each kind @slow', async ({ person }) => {
   await person.begin({ protocol: 'raft', nodes: 3, seed: 7 });
   await person.app.advanceToChosen(1);
   expect(await faultsOf(person, FRAME)).toEqual([]);
@@ -38,7 +38,7 @@ test('the check of a screen finds a planted fault of each kind', async ({ person
 const CLUSTERS = protocolFolders().flatMap((protocol) => [3, 5, 9, 15].map((nodes) => ({ protocol, nodes })));
 
 for (const { protocol, nodes } of sample(CLUSTERS, 7)) {
-  test(`${nodes} servers of ${protocol} can be read, whole and partitioned`, async ({ person }) => {
+  test(`${nodes} servers of ${protocol} can be read, whole and partitioned @slow`, async ({ person }) => {
     const { app } = person;
     await person.begin({ protocol, nodes, seed: 41, client: {} });
     await app.advance(13);
@@ -52,7 +52,7 @@ for (const { protocol, nodes } of sample(CLUSTERS, 7)) {
   });
 }
 
-test('terms and indexes of three digits can be read', async ({ person }) => {
+test('terms and indexes of three digits can be read @slow', async ({ person }) => {
   const { app } = person;
   const given = Object.fromEntries([1, 2, 3, 4, 5].map((node) => [`n${node}`, { term: 120, log: [120] }]));
   await person.begin({ protocol: 'raft', seed: 7, given, config: { load: { sessions: 8, pause: 0 } } });
@@ -63,7 +63,7 @@ test('terms and indexes of three digits can be read', async ({ person }) => {
   await expectReadableAtAnySize(person, 'three digits');
 });
 
-test('a program’s finding stays in sight, and no verdict beside it says that all is well', async ({ person }) => {
+test('a program’s finding stays in sight, and no verdict beside it says that all is well @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ nodes: 1, seed: 1 });
   await app.chooseFile(resolve(import.meta.dirname, '../released/engine-6/finding/program-leadercompleteness-1.synod'));
@@ -77,7 +77,7 @@ test('a program’s finding stays in sight, and no verdict beside it says that a
 const LESSONS = Array.from({ length: 14 }, (_, i) => `lesson-${i + 1}`);
 
 for (const name of sample(LESSONS, 11)) {
-  test(`the steps of ${name} can be read, with their question in sight`, async ({ person }) => {
+  test(`the steps of ${name} can be read, with their question in sight @slow`, async ({ person }) => {
     const { app, page } = person;
     const card = page.getByRole('region', { name: 'Lesson', exact: true });
     const parts = ['#stage', '#lower', '.lesson-panel .say', '.lesson-panel .buttons'];

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 
-test('a region fails, is cut off and returns in one gesture each', async ({ person, folder }) => {
+test('a region fails, is cut off and returns in one gesture each @slow', async ({ person, folder }) => {
   const { app, page } = person;
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const region = (name: string) => page.getByRole('group', { name, exact: true });

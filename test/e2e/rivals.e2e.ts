@@ -1,7 +1,9 @@
 import { expect, test } from './fixtures.ts';
 import { expectReadable, FRAME } from './readable/index.ts';
 
-test('a value on each side of a partition has one winner, and a click proposes the loser again', async ({ person }) => {
+test('a value on each side of a partition has one winner, and a click proposes the loser again @slow', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 7 });
   await person.dragOffIsland(2);

@@ -133,7 +133,7 @@ test('an invalid run file is refused with its line, and the current run stays @l
   expect((await session(synod)).run).toBe(run);
 });
 
-test('after SIGKILL, the app restores the session with all its branches', async ({ launch, folder }) => {
+test('after SIGKILL, the app restores the session with all its branches @slow', async ({ launch, folder }) => {
   const userData = join(folder, 'data');
   const first = await launch({ userData, args: ['--seed', '7'] });
   await first.waitForChosen(1);

@@ -1,6 +1,6 @@
 import { expect, test } from './fixtures.ts';
 
-test('the Service view shows the failover after a crash of the leader', async ({ person }) => {
+test('the Service view shows the failover after a crash of the leader @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'raft', seed: 1 });
   await person.show('Service');

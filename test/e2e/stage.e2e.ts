@@ -79,7 +79,7 @@ function packetsOn({ page }: Person): Promise<{ gliding: number; places: number[
   });
 }
 
-test('packets move during playback, and stop when it is paused', async ({ person }) => {
+test('packets move during playback, and stop when it is paused @slow', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
   await person.app.withMotion();

@@ -13,7 +13,7 @@ until: 6 s
 sweep: { vary: { loss: [0 %, 10 %] }, seeds: 5, measure: failover }
 `;
 
-test('a sweep opens the runs behind its points, and can be cancelled and saved', async ({ person }, info) => {
+test('a sweep opens the runs behind its points, and can be cancelled and saved @slow', async ({ person }, info) => {
   const { app, page } = person;
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   await person.begin({ seed: 1 });

@@ -1,6 +1,6 @@
 import { expect, test } from './fixtures.ts';
 
-test('over TCP, packets wait at a cut and are resent after the heal', async ({ person }) => {
+test('over TCP, packets wait at a cut and are resent after the heal @slow', async ({ person }) => {
   const { app, page } = person;
   const expectCounts = async (counts: RegExp): Promise<void> => {
     await page.getByRole('button', { name: 'Legend' }).click();

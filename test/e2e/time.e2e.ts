@@ -26,7 +26,9 @@ async function dragTo(person: Person, share: number): Promise<void> {
   await mouse.up();
 }
 
-test('dragging the timeline shows the past in the stage, log and panels, and Escape goes live', async ({ person }) => {
+test('dragging the timeline shows the past in the stage, log and panels, and Escape goes live @slow', async ({
+  person,
+}) => {
   await eventful(person);
   const { page } = person;
   const total = await moment(person);

@@ -23,7 +23,7 @@ async function propose(page: Page, value: string): Promise<void> {
   await expect(field).toHaveValue('');
 }
 
-test("the tutorial's steps for a value, rival values, a crash, packet loss and time travel work", async ({
+test("the tutorial's steps for a value, rival values, a crash, packet loss and time travel work @slow", async ({
   person,
 }) => {
   const { app, page } = person;
@@ -101,7 +101,7 @@ async function promiseOf(person: Person) {
   return [...(await person.inspectorRows())].find(([path]) => path.endsWith('.promised'))?.[1];
 }
 
-test("the tutorial's steps for two leaders, a stale entry, an unsafe story and the lessons work", async ({
+test("the tutorial's steps for two leaders, a stale entry, an unsafe story and the lessons work @slow", async ({
   person,
 }) => {
   const { app, page } = person;

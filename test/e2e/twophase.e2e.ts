@@ -26,7 +26,7 @@ test('the New run dialog starts two-phase commit without offering settings of ot
   await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', /^commit /);
 });
 
-test('two-phase commit blocks without its coordinator, and says so', async ({ person }) => {
+test('two-phase commit blocks without its coordinator, and says so @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'twophase', nodes: 3, seed: 3 });
   await person.propose(1, 'red');

@@ -12,7 +12,7 @@ async function duel(person: Person): Promise<void> {
   await app.request('session:command', { type: 'propose', node: 3, value: 'blue', slot: 1 });
 }
 
-test('Why explains a chosen value, and the diagram traces its causes', async ({ person }) => {
+test('Why explains a chosen value, and the diagram traces its causes @slow', async ({ person }) => {
   const { page } = person;
   await duel(person);
   await person.app.advance(20);
@@ -54,7 +54,7 @@ test('two competing values are both reported as possible, and a run that chooses
   await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'blue');
 });
 
-test("a question appears on the timeline, and digit keys count the audience's answers", async ({ person }) => {
+test("a question appears on the timeline, and digit keys count the audience's answers @slow", async ({ person }) => {
   const { app, page } = person;
   await duel(person);
   await page.keyboard.press('n');
