@@ -1,16 +1,16 @@
-import { judgeHistory, saveHistorySvg } from '#cli/check/check.ts';
-import { checkCommand } from '#cli/check/options.ts';
-import { checkSummary } from '#cli/check/report.ts';
+import { judgeHistory, saveHistorySvg } from '#cli/check/judge.ts';
+import { checkSummary } from '#cli/check/summary.ts';
 import { historyInStore } from '#cli/check/store.ts';
 import { readRun } from '#cli/clusters.ts';
 import { guardOutputs } from '#cli/output-guard.ts';
 import { Refusal } from '#util/refusal.ts';
-import { argumentsOf, optionsOf, signalOf } from './options.ts';
+import { checkDefinition } from '#cli/check/definition.ts';
+import { optionsOf, signalOf, requestOf, typedOptions } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { pathOf, textOf } from './source.ts';
 import type { HistoryOptions, HistoryResult, Source } from './types.ts';
 
-const OPTIONS = [...optionsOf(checkCommand), 'signal'];
+const OPTIONS = [...optionsOf(checkDefinition), 'signal'];
 const NAME = 'history';
 
 /**
@@ -20,7 +20,7 @@ const NAME = 'history';
 export async function checkHistory(history: Source, options: HistoryOptions = {}): Promise<HistoryResult> {
   const path = pathOf(history);
   try {
-    const request = checkCommand.read([...argumentsOf(options, OPTIONS), NAME]);
+    const request = requestOf(checkDefinition, typedOptions(options, OPTIONS), [NAME]);
     const signal = signalOf(options);
     if (path === null && request.cluster !== null) throw new Refusal('cluster needs the path of a saved comparison');
     const file = path === null ? NAME : historyInStore(path);

@@ -1,8 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { driveResultOf, liveEventForwarder, TURN_US } from '#cli/inline.ts';
-import { runCommand, type RunOptions } from '#cli/run/options.ts';
-import { withNetwork } from '#cli/run/play.ts';
-import { SEED_COUNT } from '#cli/run/run.ts';
+import { withNetwork, SEED_COUNT } from '#cli/run/plan.ts';
 import type { Command as EngineCommand } from '#engine/cluster/commands/commands.ts';
 import { runningVoters } from '#engine/cluster/commands/stop.ts';
 import { readEvents, type PackedEvents } from '#engine/cluster/events/packed-events.ts';
@@ -18,7 +16,8 @@ import { scenarioRun } from '#scenario/start.ts';
 import { unmatchedRemark } from '#scenario/unmatched.ts';
 import { isPlain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';
-import { argumentsOf, refuseValue, timeOf } from './options.ts';
+import { runDefinition, type RunOptions } from '#cli/run/definition.ts';
+import { refuseValue, timeOf, requestOf, typedOptions } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { readScenario, textOf } from './source.ts';
@@ -32,7 +31,7 @@ const OPTIONS = ['seed', 'loss', 'latency', 'transport', 'only', 'strict', 'onEv
  */
 export async function startCluster(scenario: Source, options: ClusterOptions = {}): Promise<Cluster> {
   try {
-    const request = runCommand.read(argumentsOf(options, OPTIONS));
+    const request = requestOf(runDefinition, typedOptions(options, OPTIONS));
     const read = await readScenario(scenario, request);
     if (read.program !== undefined)
       throw new Refusal('only a built-in protocol can be stepped. Run a program with runScenario');

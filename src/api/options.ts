@@ -2,7 +2,13 @@
 import { resolve } from 'node:path';
 import { inspect } from 'node:util';
 import { STDIO } from '#cli/argument-values.ts';
-import { flagOf, type CommandDeclaration } from '#cli/declare.ts';
+import {
+  flagOf,
+  isSwitchedOn,
+  type CommandDeclaration,
+  type CommandDefinition,
+  type GivenOption,
+} from '#cli/declare.ts';
 import { pathKind } from '#host/path-kind.ts';
 import { TIME_MAX_US, timeUs } from '#scenario/quantity.ts';
 import { isPlain } from '#scenario/units.ts';
@@ -27,10 +33,27 @@ export function optionsOf({ options }: CommandDeclaration, ...without: string[])
   return Object.keys(options).filter((name) => name !== 'json' && !without.includes(name));
 }
 
-/** Returns the options as command-line arguments. @throws Refusal for an option that is not in `known` */
-export function argumentsOf(options: object, known: readonly string[]): string[] {
+/** An option's value as it would be typed on the command line. */
+type TypedOption = readonly [key: string, typed: string];
+
+/** @throws UsageError */
+export function requestOf<Request>(
+  command: CommandDefinition<Request>,
+  options: readonly TypedOption[],
+  operands: readonly string[] = [],
+): Request {
+  const given = options.flatMap(([key, typed]): GivenOption[] => {
+    const { value } = command.options[key]!;
+    if (value !== null) return [[key, value.parse(typed, flagOf(key))]];
+    return isSwitchedOn(typed, flagOf(key)) ? [[key, true]] : [];
+  });
+  return command.request(given, operands);
+}
+
+/** @throws Refusal for an option that is not in `known` */
+export function typedOptions(options: object, known: readonly string[]): TypedOption[] {
   if (!isPlain(options)) refuseValue('options', 'an object', options);
-  return Object.entries(options).flatMap(([key, value]: [string, unknown]) => {
+  return Object.entries(options).flatMap(([key, value]: [string, unknown]): TypedOption[] => {
     if (!known.includes(key))
       throw new Refusal(`there is no option ${key}${didYouMean(key, known) || `; there are ${known.join(', ')}`}`);
     if (value === undefined) return [];
@@ -41,7 +64,7 @@ export function argumentsOf(options: object, known: readonly string[]): string[]
       refuseValue(key, 'a path, as the library prints nothing', value);
     if (value === null) refuseValue(key, 'a value or undefined', value);
     if (key === 'until') timeOf(key, value);
-    return Array.isArray(value) && value.length === 0 ? [] : `${flagOf(key)}=${String(value)}`;
+    return Array.isArray(value) && value.length === 0 ? [] : [[key, String(value)]];
   });
 }
 

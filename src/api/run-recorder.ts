@@ -1,8 +1,8 @@
-import { conclude } from '#cli/command.ts';
+import { conclude, endingOf } from '#cli/conclude.ts';
 import type { DriveListener, DriveResult } from '#cli/drive.ts';
 import { RunReport } from '#cli/report.ts';
-import type { RunOptions } from '#cli/run/options.ts';
-import { endingOf, savedRunText } from '#cli/run/play.ts';
+import type { RunOptions } from '#cli/run/definition.ts';
+import { savedRunText } from '#cli/run/save.ts';
 import type { PackedEvents } from '#engine/cluster/events/packed-events.ts';
 import { saveText } from '#host/write-file.ts';
 import { EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';

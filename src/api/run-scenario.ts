@@ -4,25 +4,24 @@ import type { DriveRequest, DriveResult } from '#cli/drive.ts';
 import { driveInline } from '#cli/inline.ts';
 import { guardOutputs } from '#cli/output-guard.ts';
 import { saveStderr } from '#cli/program-stderr.ts';
-import { consentedLaunch, withProgram, type ProgramLaunch } from '#cli/program.ts';
+import { withProgram, typedLaunch, type ProgramLaunch } from '#cli/program.ts';
 import { driveProgram, failedStart } from '#cli/run/drive-program.ts';
-import { runCommand, type RunOptions as RunRequest } from '#cli/run/options.ts';
-import { withNetwork } from '#cli/run/play.ts';
-import { programPlan } from '#cli/run/program.ts';
-import { builtInRun, checkWritable, SEED_COUNT } from '#cli/run/run.ts';
+import { withNetwork, builtInRun, SEED_COUNT, programPlan } from '#cli/run/plan.ts';
+import { checkWritable } from '#cli/run/save.ts';
 import { driveThreads } from '#cli/threads.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { StartFailure } from '#host/program/probe.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { withUntil } from '#scenario/trace.ts';
 import { Refusal } from '#util/refusal.ts';
-import { argumentsOf, optionsOf, signalOf } from './options.ts';
+import { runDefinition, type RunOptions as RunRequest } from '#cli/run/definition.ts';
+import { optionsOf, signalOf, requestOf, typedOptions } from './options.ts';
 import { publicError } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { pathOf, readScenario } from './source.ts';
 import type { RunOptions, RunResult, Source } from './types.ts';
 
-const OPTIONS = [...optionsOf(runCommand), 'cwd', 'onEvent', 'signal'];
+const OPTIONS = [...optionsOf(runDefinition), 'cwd', 'onEvent', 'signal'];
 
 /**
  * Runs a scenario to its end and judges it, as `synod run` does.
@@ -40,13 +39,13 @@ export async function runScenario(scenario: Source | null, options: RunOptions =
 async function run(source: Source | null, options: RunOptions): Promise<RunResult> {
   const operands = source === null ? [] : ['scenario'];
   const file = source === null ? null : pathOf(source);
-  const request = { ...runCommand.read([...argumentsOf(options, OPTIONS), ...operands]), file };
+  const request = { ...requestOf(runDefinition, typedOptions(options, OPTIONS), operands), file };
   const signal = signalOf(options);
   const read = source === null ? null : withUntil(await readScenario(source, request), request.until);
   const { out, stderr } = request;
   const until = request.until ?? read?.until ?? null;
   if (until === null) throw new Refusal('the run has no end: set until in the scenario or the options, such as "30 s"');
-  const launch = await launchOf(request, read?.program, options.cwd);
+  const launch = launchOf(request, read?.program, options.cwd);
   guardOutputs(request, launch ?? undefined);
   if (out !== null) await checkWritable(out);
   const seed = request.seed ?? randomInt(SEED_COUNT);
@@ -62,8 +61,10 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
     const driven = await drive({ header: scenario.header, until, speed: speed ?? 'max', signal, listener });
     signal.throwIfAborted();
     if (out !== null) await listener.save(out, driven);
-    if (stderr !== null) await saveStderr(stderr, driven.run);
-    return listener.result(driven, remarks);
+    const result = listener.result(driven, remarks);
+    const warnings = [...result.warnings];
+    if (stderr !== null) await saveStderr(stderr, driven.run, (warning) => warnings.push(warning));
+    return { ...result, warnings };
   };
 
   if (launch === null) {
@@ -92,13 +93,13 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
 }
 
 /** @param written the scenario's own program, which is never started unasked */
-async function launchOf(
+function launchOf(
   { program, file }: RunRequest,
   written: string | undefined,
   cwd: string | undefined,
-): Promise<ProgramLaunch | null> {
+): ProgramLaunch | null {
   if (program !== null)
-    return cwd === undefined ? consentedLaunch(program, written, file) : { command: program, cwd: resolve(cwd) };
+    return cwd === undefined ? typedLaunch(program, written, file) : { command: program, cwd: resolve(cwd) };
   if (written !== undefined)
     throw new Refusal(
       `the scenario wants to run ${JSON.stringify(written)}. If you trust it, pass it as the option program`,

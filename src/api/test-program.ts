@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
-import { testCommand } from '#cli/test/options.ts';
-import { findingSummary } from '#cli/test/report.ts';
-import { runTest, type TestListener } from '#cli/test/test.ts';
-import { argumentsOf, optionsOf, refuseValue, signalOf } from './options.ts';
+import { findingSummary } from '#cli/fuzz/follow-up.ts';
+import { runTest, type TestListener } from '#cli/test/stages.ts';
+import { testDefinition } from '#cli/test/definition.ts';
+import { optionsOf, refuseValue, signalOf, requestOf, typedOptions } from './options.ts';
 import { publicError } from './refusals.ts';
 import type { TestOptions, TestResult } from './types.ts';
 
-const OPTIONS = [...optionsOf(testCommand, 'program', 'goLab'), 'cwd', 'signal'];
+const OPTIONS = [...optionsOf(testDefinition, 'program', 'goLab'), 'cwd', 'signal'];
 
 /**
  * Tests a program with partitions, loss and crashes, as `synod test` does.
@@ -16,7 +16,7 @@ const OPTIONS = [...optionsOf(testCommand, 'program', 'goLab'), 'cwd', 'signal']
 export async function testProgram(program: string, options: TestOptions = {}): Promise<TestResult> {
   try {
     if (typeof program !== 'string') refuseValue('program', 'a command, such as "python3 node.py"', program);
-    const request = testCommand.read([`--program=${program}`, ...argumentsOf(options, OPTIONS)]);
+    const request = requestOf(testDefinition, [['program', program], ...typedOptions(options, OPTIONS)]);
     const signal = signalOf(options);
     const warnings: string[] = [];
     let result!: Omit<TestResult, 'exitCode'>;

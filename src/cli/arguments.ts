@@ -1,7 +1,7 @@
 import { didYouMean, matchName } from '#util/spelling.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
-import { flag, helpOf, type CommandDeclaration, type RequestOf } from './declare.ts';
+import { flag, type CommandDeclaration, type RequestOf } from './declare.ts';
 import { allStoryNames } from '#launch/stories.ts';
 import { appCommand } from './app/options.ts';
 import { atlasCommand } from './atlas/options.ts';
@@ -22,6 +22,7 @@ import { specCommand } from './spec/options.ts';
 import { sweepCommand } from './sweep/options.ts';
 import { whyCommand } from './why/options.ts';
 import { testCommand } from './test/options.ts';
+import { helpOf } from './parser.ts';
 
 export const commands = [
   appCommand,

@@ -3,7 +3,7 @@ import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { parseComparisonFile } from '#experiments/compare/run/file.ts';
 import { matchName } from '#util/spelling.ts';
 import { UsageError } from './argument-values.ts';
-import { inputName, readInput } from './files.ts';
+import { inputName, readInput } from './input.ts';
 
 /**
  * Reads a file; a saved comparison yields one run file per cluster.

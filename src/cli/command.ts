@@ -1,15 +1,6 @@
 import { readFileSync } from 'node:fs';
-import {
-  EXIT_BROKEN,
-  EXIT_DIVERGED,
-  EXIT_INTERRUPTED,
-  EXIT_OK,
-  EXIT_PROGRAM,
-  EXIT_UNKNOWN,
-  EXIT_VIOLATION,
-} from '#launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
 import { onOutputEnd } from './output.ts';
-import type { RunEnding, RunReport } from './report.ts';
 
 /**
  * One Ctrl+C can arrive twice: from the terminal, and forwarded by a parent such as npx. Signals within this interval
@@ -54,23 +45,6 @@ function isHangupIgnored(): boolean {
   } catch {
     return false;
   }
-}
-
-/** Prints the summary, and returns the exit code. @param strict whether a warning fails the run */
-export function conclude(report: RunReport, ending: RunEnding, strict = false): number {
-  report.end(ending);
-  const { verdict, failures = [], exactness } = ending.program ?? {};
-  if ((report.violated || verdict === 'violation') && !report.violationExpected) return EXIT_VIOLATION;
-  if (failures.length > 0) return EXIT_PROGRAM;
-  if (exactness?.state === 'differs') return EXIT_DIVERGED;
-  if (report.broken) return EXIT_BROKEN;
-  if (report.unevaluated || verdict === 'unanswered' || verdict === 'unknown') return EXIT_UNKNOWN;
-  return strict ? strictExitCode(EXIT_OK, report.warnings(ending)) : EXIT_OK;
-}
-
-/** The exit code under `--strict`. A failure keeps its own code. */
-export function strictExitCode(code: number, warnings: readonly string[]): number {
-  return code === EXIT_OK && warnings.length > 0 ? EXIT_UNKNOWN : code;
 }
 
 /**

@@ -1,8 +1,6 @@
 /** A command declares each option once. Its type, parsing, help and completion all follow from the declaration. */
-import { Command, CommanderError, Option } from 'commander';
-import { kebabCase, matchName, parseSwitch } from '#util/spelling.ts';
+import { kebabCase, parseSwitch } from '#util/spelling.ts';
 import { refuse, UsageError, type ValueParser } from './argument-values.ts';
-import { expandWildcards } from './wildcards.ts';
 
 export interface OptionDeclaration<T> {
   readonly help: string;
@@ -24,7 +22,7 @@ export function flag(help: string): OptionDeclaration<boolean> {
 }
 
 /** The key `untilEvent` declares `--until-event`. */
-type OptionDeclarations = Readonly<Record<string, OptionDeclaration<unknown>>>;
+export type OptionDeclarations = Readonly<Record<string, OptionDeclaration<unknown>>>;
 type OptionValues<O extends OptionDeclarations> = {
   readonly [Key in keyof O as O[Key] extends { sets: string } ? never : Key]: O[Key]['fallback'];
 };
@@ -41,42 +39,42 @@ export interface CommandDeclaration<O extends OptionDeclarations = OptionDeclara
   readonly examples: readonly string[];
 }
 
-export type RequestOf<C extends { read(args: readonly string[]): unknown }> = ReturnType<C['read']>;
+/** Validates the combination of options. `isGiven` distinguishes a given option from its default. */
+export type RequestMaker<O extends OptionDeclarations, Request> = (
+  values: OptionValues<O>,
+  operands: readonly string[],
+  isGiven: (key: keyof O & string) => boolean,
+) => Request;
+
+export type GivenOption = readonly [key: string, parsed: unknown];
+
+export interface CommandDefinition<Request> extends CommandDeclaration {
+  /** @throws UsageError if the options do not go together. */
+  request(given: readonly GivenOption[], operands: readonly string[]): Request;
+}
+
+export type RequestOf<C extends CommandDefinition<unknown>> = ReturnType<C['request']>;
 
 export const flagOf = (key: string): string => `--${kebabCase(key)}`;
 
-/** @param request validates the combination of options; `isGiven` distinguishes a typed option from its default */
-export function declareCommand<O extends OptionDeclarations, const Request>(
+/** Parses the value of a flag, as in `--json=yes`. @throws UsageError */
+export function isSwitchedOn(typed: string, name: string): boolean {
+  return parseSwitch(typed) ?? refuse(name, 'yes or no', typed);
+}
+
+export function defineCommand<O extends OptionDeclarations, const Request>(
   declaration: CommandDeclaration<O>,
-  request: (
-    values: OptionValues<O>,
-    operands: readonly string[],
-    isGiven: (key: keyof O & string) => boolean,
-  ) => Request,
-) {
-  const { operand, options } = declaration;
+  request: RequestMaker<O, Request>,
+): CommandDefinition<Request> {
+  const { options } = declaration;
   return {
-    ...(declaration as CommandDeclaration),
-    /** @throws UsageError saying which argument is wrong and what it must be. */
-    read(args: readonly string[]): Request {
-      const command = commanderOf(declaration);
+    ...declaration,
+    request(givenOptions, operands) {
       const values = Object.fromEntries(Object.entries(options).map(([key, { fallback }]) => [key, fallback]));
       const given = new Set<string>();
-      for (const [key, { value }] of Object.entries(options)) {
-        command.on(`option:${kebabCase(key)}`, (typed: string) => {
-          const parsed = value === null ? true : value.parse(typed, flagOf(key));
-          values[key] = value?.repeats && given.has(key) ? [values[key], parsed].flat() : parsed;
-          given.add(key);
-        });
-      }
-      try {
-        command.parse(normalizeArguments(args, options), { from: 'user' });
-      } catch (error) {
-        if (!(error instanceof CommanderError)) throw error;
-        const message = error.message.replace(/^error: /, '').replace(/\n\((.*)\)$/, '. $1');
-        throw new UsageError(
-          error.code === 'commander.excessArguments' ? message.replace(/\.$/, `: ${command.args.join(' ')}`) : message,
-        );
+      for (const [key, parsed] of givenOptions) {
+        values[key] = options[key]!.value?.repeats && given.has(key) ? [values[key], parsed].flat() : parsed;
+        given.add(key);
       }
       for (const [key, { sets }] of Object.entries(options)) {
         if (sets === undefined) continue;
@@ -85,63 +83,7 @@ export function declareCommand<O extends OptionDeclarations, const Request>(
         if (given.has(key)) values[sets] = values[key];
         delete values[key];
       }
-      const operands = command.args.flatMap((typed) => readOperand(typed, operand!));
       return request(values as OptionValues<O>, operands, (key) => given.has(key));
     },
   };
-}
-
-function readOperand(typed: string, { syntax, value }: NonNullable<CommandDeclaration['operand']>): string[] {
-  const parsed = value.parse(typed, syntax.replace(/\W/g, ''));
-  const found = value.label === 'FILE' ? expandWildcards(parsed) : [parsed];
-  if (found.length > 1 && !syntax.includes('...'))
-    throw new UsageError(`${typed} matches ${found.length} files, and this command takes one: ${found.join(' ')}`);
-  return found;
-}
-
-/** Reads `--Until_Event` as `--until-event`, and `--json=yes` as `--json`. */
-function normalizeArguments(args: readonly string[], options: OptionDeclarations): string[] {
-  const end = args.includes('--') ? args.indexOf('--') : args.length;
-  return args.flatMap((argument, index) => {
-    const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(argument) ?? [];
-    const key = index < end ? matchName(name, Object.keys(options)) : undefined;
-    if (key === undefined) return argument;
-    const long = flagOf(key);
-    if (options[key]!.value === null)
-      return inline === undefined || (parseSwitch(inline) ?? refuse(long, 'yes or no', inline)) ? long : [];
-    if (inline !== undefined) return `${long}=${inline}`;
-    // Commander would take `--out --json` for a file called --json.
-    const next = args[index + 1] ?? '';
-    if (/^-./.test(next)) throw new UsageError(`${long} needs a value, and ${next} begins like an option`);
-    return long;
-  });
-}
-
-function commanderOf({ name, summary, details, leading, operand, options }: CommandDeclaration): Command {
-  const command = new Command(name)
-    .summary(summary)
-    .description(details === undefined ? `${summary}.` : `${summary}. ${details}`)
-    .helpOption('-h, --help', 'print this help')
-    .configureHelp({ helpWidth: 80, subcommandTerm: (sub) => sub.name() })
-    .configureOutput({ outputError: () => {} })
-    .exitOverride();
-  if (leading !== undefined) command.argument(leading.syntax, leading.help);
-  if (operand !== undefined) command.argument(operand.syntax, withNotes(operand.help, operand.value, null));
-  for (const [key, { value, help, fallback }] of Object.entries(options))
-    command.addOption(
-      new Option(value === null ? flagOf(key) : `${flagOf(key)} <${value.label}>`, withNotes(help, value, fallback)),
-    );
-  return command;
-}
-
-function withNotes(help: string, value: ValueParser<unknown> | null, fallback: unknown): string {
-  const hasDefault = typeof fallback === 'string' || typeof fallback === 'number';
-  const notes = [value?.hint, hasDefault && `default: ${fallback}`].filter(Boolean);
-  return notes.length === 0 ? help : `${help} (${notes.join('; ')})`;
-}
-
-export function helpOf(declaration: CommandDeclaration, subcommands: readonly CommandDeclaration[] = []): string {
-  const command = commanderOf(declaration).name(`synod ${declaration.name}`.trim()).helpCommand(false);
-  for (const sub of subcommands) command.addCommand(commanderOf(sub));
-  return `${command.helpInformation()}\nExamples:\n${declaration.examples.map((line) => `  ${line}\n`).join('')}`;
 }

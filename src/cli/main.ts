@@ -2,11 +2,11 @@ import { commands, readArguments, type CliRequest } from './arguments.ts';
 import { EXIT_OK } from '#launch/exit-codes.ts';
 import { failureOf } from './failure.ts';
 import { write } from './output.ts';
-import { guardOutputs } from './output-guard.ts';
 import { extensionWarnings } from './output-names.ts';
 import { printable } from '#util/printable.ts';
 import { app } from './app/app.ts';
 import { scripts } from './completion/completion.ts';
+import { guardCommand } from './command-outputs.ts';
 
 export { windowArguments } from './app/app.ts';
 
@@ -14,7 +14,7 @@ export { windowArguments } from './app/app.ts';
 export async function main(args: readonly string[]): Promise<number> {
   try {
     const request = readArguments(args);
-    guardOutputs(request);
+    guardCommand(request);
     const code = await executeCommand(request);
     // Print warnings last, so that the run's events do not scroll them away.
     for (const warning of extensionWarnings(request)) process.stderr.write(`synod: warning: ${printable(warning)}\n`);

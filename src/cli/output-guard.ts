@@ -3,37 +3,24 @@ import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { filesNamedBy } from '#host/program/shell-command.ts';
 import { STDIO, UsageError } from './argument-values.ts';
-import type { CliRequest } from './arguments.ts';
-import { JOURNAL_NAME } from './jobs/resume.ts';
 import { LOG_NAME } from './program-stderr.ts';
+import type { ProgramLaunch } from './program.ts';
 
-interface FolderUse {
+export interface FolderUse {
   /** Names of the files that the command may create. */
   readonly writes: RegExp;
   /** Matches the names of existing files that the command may change. */
   readonly replaces?: RegExp;
 }
 
-const RESULTS = { writes: /\.(?:synod|yaml)$/i };
-const ATLAS = { writes: /^atlas(?:\.json|(?:-directed)?\.svg)$/i, replaces: /^atlas(?:-directed)?\.svg$/i };
+interface Outputs {
+  /** The options that name a folder, besides `stderr`. `out` is a file unless it is listed here. */
+  readonly folders?: Readonly<Record<string, FolderUse>>;
+  /** True if nothing is written to standard output. */
+  readonly isSilent?: boolean;
+}
 
-/** The commands whose `--out` is a folder. Elsewhere it is a file. */
-const OUT_FOLDERS: Partial<Record<CliRequest['type'], FolderUse>> = {
-  compare: RESULTS,
-  sweep: RESULTS,
-  fuzz: RESULTS,
-  test: RESULTS,
-  explore: RESULTS,
-  atlas: ATLAS,
-  // atlas.json in the output folder may also be one of the inputs, because merging only adds cells to that file.
-  'atlas-merge': ATLAS,
-};
-const OTHER_FOLDERS: Record<string, FolderUse> = {
-  resume: { writes: JOURNAL_NAME, replaces: JOURNAL_NAME },
-  stderr: { writes: LOG_NAME, replaces: LOG_NAME },
-};
-/** These commands print nothing when they have an `--out`. */
-const SILENT_WITH_OUT: readonly CliRequest['type'][] = ['export', 'grade', 'library', 'practice'];
+const LOGS = { writes: LOG_NAME, replaces: LOG_NAME };
 const INPUT_FIELDS = ['file', 'files', 'from', 'challenge'];
 const [STDIN, STDOUT] = [0, 1];
 
@@ -41,15 +28,14 @@ const [STDIN, STDOUT] = [0, 1];
  * @param launch the program that the command will start, if its scenario names it
  * @throws UsageError
  */
-export function guardOutputs(request: CliRequest, launch?: { readonly command: string; readonly cwd: string }): void {
+export function guardOutputs(request: object, launch?: ProgramLaunch, outputs: Outputs = {}): void {
   const inputs = inputsOf(request, launch);
-  const outFolder = OUT_FOLDERS[request.type];
   const outputsIn = (field: string) =>
     stringsIn(request, field)
       .filter((path) => path !== STDIO)
       .map((path) => ({ flag: `--${field}`, path }));
-  const files = ['svg', ...(outFolder === undefined ? ['out'] : [])].flatMap(outputsIn);
-  const folders = Object.entries({ ...(outFolder && { out: outFolder }), ...OTHER_FOLDERS }).flatMap(([field, use]) =>
+  const files = ['svg', ...(outputs.folders?.out === undefined ? ['out'] : [])].flatMap(outputsIn);
+  const folders = Object.entries({ ...outputs.folders, stderr: LOGS }).flatMap(([field, use]) =>
     outputsIn(field).map((output) => ({ ...output, ...use })),
   );
   const replaced = folders.flatMap(({ flag, path, replaces }) =>
@@ -57,7 +43,7 @@ export function guardOutputs(request: CliRequest, launch?: { readonly command: s
       .filter((name) => replaces?.test(name))
       .map((name) => ({ flag, path: join(path, name) })),
   );
-  const printedTo = SILENT_WITH_OUT.includes(request.type) ? null : fileIdentity(STDOUT);
+  const printedTo = outputs.isSilent ? null : fileIdentity(STDOUT);
   for (const { flag, path } of [...files, ...replaced]) {
     const identity = fileIdentity(path);
     if (identity === null) continue;
@@ -74,10 +60,7 @@ export function guardOutputs(request: CliRequest, launch?: { readonly command: s
     }
 }
 
-function inputsOf(
-  request: CliRequest,
-  launch?: { readonly command: string; readonly cwd: string },
-): Set<string | null> {
+function inputsOf(request: object, launch?: ProgramLaunch): Set<string | null> {
   const paths = [
     ...INPUT_FIELDS.flatMap((field) => stringsIn(request, field)),
     ...(launch === undefined ? [] : filesNamedBy(launch.command, launch.cwd)),
@@ -85,7 +68,7 @@ function inputsOf(
   return new Set(paths.map((path) => fileIdentity(path === STDIO ? STDIN : path)));
 }
 
-function stringsIn(request: CliRequest, field: string): string[] {
+function stringsIn(request: object, field: string): string[] {
   return [(request as Record<string, unknown>)[field]].flat().filter((value) => typeof value === 'string');
 }
 

@@ -5,7 +5,6 @@ import type { Run } from '#engine/cluster/run.ts';
 import { saveText } from '#host/write-file.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { clockText } from '#util/format.ts';
-import { warn } from './output.ts';
 import { printableLine } from '#util/printable.ts';
 
 const LAST_LINES = 6;
@@ -21,9 +20,10 @@ function lineText({ at, node, text }: ReturnType<typeof linesOf>[number]): strin
   return `${clockText(at)}  ${nameOf(node)} | ${printableLine(text)}`;
 }
 
-export function printStderr(entries: readonly JournalEntry[]): void {
-  const lines = linesOf(entries).map((line) => `${lineText(line)}\n`);
-  if (lines.length > 0) process.stderr.write(lines.join(''));
+export function stderrText(entries: readonly JournalEntry[]): string {
+  return linesOf(entries)
+    .map((line) => `${lineText(line)}\n`)
+    .join('');
 }
 
 export function lastStderr({ header, journal }: Run): string[] {
@@ -32,7 +32,11 @@ export function lastStderr({ header, journal }: Run): string[] {
 }
 
 /** Writes `n1.log`, `n2.log`, … into an existing folder. @throws WriteError */
-export async function saveStderr(folder: string, { header, journal }: Run): Promise<void> {
+export async function saveStderr(
+  folder: string,
+  { header, journal }: Run,
+  warn: (text: string) => void,
+): Promise<void> {
   const lines = linesOf(journal);
   for (const server of header.nodes) {
     const own = lines.filter(({ node }) => node === server);

@@ -5,7 +5,6 @@ import { withFolderLock } from '#host/folder-lock.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { systemCode } from '#host/system-errors.ts';
 import { saveText } from '#host/write-file.ts';
-import { warn } from './output.ts';
 
 export interface ResultFile {
   /** The name without its extension. */
@@ -24,7 +23,11 @@ export function runResult(stem: string, run: RunFile): ResultFile {
  * @returns their paths, in order
  * @throws WriteError
  */
-export async function saveResults(folder: string, files: readonly ResultFile[], onRenamed = warn): Promise<string[]> {
+export async function saveResults(
+  folder: string,
+  files: readonly ResultFile[],
+  onRenamed: (warning: string) => void,
+): Promise<string[]> {
   await makeFolder(folder);
   return withFolderLock(folder, async () => {
     let taken: string | undefined;
@@ -53,7 +56,7 @@ export async function saveFinding(
   stem: string,
   run: RunFile,
   scenario: string | null,
-  onRenamed = warn,
+  onRenamed: (warning: string) => void,
 ): Promise<{ readonly run: string; readonly scenario: string | null }> {
   const files = [runResult(stem, run), ...(scenario === null ? [] : [{ stem, extension: 'yaml', text: scenario }])];
   const paths = await saveResults(folder, files, onRenamed);

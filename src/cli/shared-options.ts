@@ -6,24 +6,11 @@ import { matchProtocol, mutants, mutantsOf, protocols } from '#protocols/kits.ts
 import { storyNames } from '#scenario/library.ts';
 import { validNamesText } from '#util/listed.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
-import {
-  choice,
-  count,
-  folder,
-  list,
-  path,
-  refuse,
-  seconds,
-  text,
-  UsageError,
-  type ValueParser,
-} from './argument-values.ts';
+import { choice, count, list, path, seconds, text, UsageError, type ValueParser } from './argument-values.ts';
 import { flag, option } from './declare.ts';
 import { systemNames } from '#protocols/systems.ts';
 import { transports } from '#engine/cluster/deployment.ts';
 
-const SEED_MAX = launchOptions.seed.range[1];
-const SHARDS_MAX = 10_000;
 const THREADS_MAX = 256;
 
 export const seedValue = count(...launchOptions.seed.range);
@@ -127,64 +114,3 @@ export const searchOptions = {
 
 export const threads = option(count(1, THREADS_MAX), 'number of threads; by default one per core');
 export const threadsOf = (given: number | null): number => given ?? Math.min(availableParallelism(), THREADS_MAX);
-
-/** The i-th of n parts of the work; i counts from 1. */
-export interface Shard {
-  readonly index: number;
-  readonly of: number;
-}
-
-const shardValue: ValueParser<Shard> = {
-  label: 'I/N',
-  parse(given, name) {
-    const [, index = 0, of = 0] = (/^(\d+)\s*(?:\/|of)\s*(\d+)$/.exec(given.trim()) ?? []).map(Number);
-    return index >= 1 && index <= of && of <= SHARDS_MAX
-      ? { index, of }
-      : refuse(name, 'I/N, the I-th of N parts from 1/N to N/N', given);
-  },
-};
-
-export const shardFiles = {
-  syntax: '[FILE...]',
-  value: path,
-  help: 'with --merge: results of shards, or - for standard input',
-};
-export const jobOptions = {
-  threads,
-  shard: option(shardValue, 'do only the I-th of N parts of the work'),
-  merge: flag('merge the --json output of all shards'),
-  resume: option(folder, 'record finished work in DIR, and skip what is already there'),
-};
-export const batchOptions = {
-  seed: option(seedValue, 'seed of the first run; the others count up', 1),
-  ...jobOptions,
-};
-
-export function checkOperands<Key extends string>(
-  merge: boolean,
-  files: readonly string[],
-  fixedByShards: readonly Key[],
-  isGiven: (key: Key) => boolean,
-): void {
-  if (!merge && files.length > 1)
-    throw new UsageError(`too many arguments: ${files.join(' ')}. Only --merge takes several files`);
-  const other = merge ? fixedByShards.find(isGiven) : undefined;
-  if (other !== undefined) throw new UsageError(`--${other} does not go with --merge: the shards already set it`);
-}
-
-export function checkMerge(command: string, merge: boolean, files: readonly string[]): void {
-  if (merge && files.length === 0)
-    throw new UsageError(`--merge needs the results of the shards: synod ${command} --merge a.json b.json`);
-  if (!merge && files.length > 0)
-    throw new UsageError(`synod ${command} takes no file, not ${files.join(' and ')}; --merge does`);
-}
-
-export function checkSeeds(name: string, first: number, total: number): void {
-  if (first + total - 1 > SEED_MAX)
-    throw new UsageError(`${name}: there are no ${total} seeds from ${first}; the highest is ${SEED_MAX}`);
-}
-
-export function checkShard(shard: Shard | null, total: number, unit: string): void {
-  if (shard !== null && shard.of > total)
-    throw new UsageError(`--shard: ${total} ${unit} cannot be split into ${shard.of} parts`);
-}

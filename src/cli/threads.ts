@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { removeFolder } from '#host/busy-files.ts';
@@ -8,6 +7,7 @@ import type { RunMark } from '#host/thread/messages.ts';
 import { ThreadCluster } from '#host/thread/thread-cluster.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
 import { TURN_MS, type DriveRequest, type DriveResult, type DriveListener } from './drive.ts';
+import { workerFile } from './worker-file.ts';
 
 /** Virtual time of the first step, µs. Later steps adapt to the event rate. */
 const TURN_US = 100_000;
@@ -17,8 +17,8 @@ const TURN_MAX_US = 10_000_000;
 const TURN_EVENTS = 2000;
 
 const workers = {
-  router: join(__dirname, '..', 'main', 'router-worker.cjs'),
-  node: join(__dirname, '..', 'main', 'node-worker.cjs'),
+  router: workerFile('router'),
+  node: workerFile('node'),
 };
 
 class WatchedCluster {

@@ -4,8 +4,10 @@ import { allRows, rowsNamed } from '#experiments/atlas/rows.ts';
 import { ENGINE_VERSION } from '#engine/cluster/run.ts';
 import { matchProtocol } from '#protocols/kits.ts';
 import { asOption, choice, count, folder, list, text, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
-import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles, threadsOf } from '../shared-options.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
+import { threadsOf } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
+import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 
 const rowNames = [...new Set(allRows.flatMap(({ protocol, name }) => [protocol, name]))];
 

@@ -15,7 +15,7 @@ import { sameJson } from '#util/json.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
 import type { ShardFormat, ShardOutput } from '../jobs/shards.ts';
-import type { Shard } from '../shared-options.ts';
+import type { Shard } from '../job-options.ts';
 
 const name = z.string().max(100);
 const timeouts = z.number().min(0).nullable();

@@ -1,42 +1,12 @@
-import { setImmediate } from 'node:timers/promises';
-import { Trail } from '#check/incident/trail.ts';
-import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
-import { countAnswers, programVerdict } from '#check/linearizability/answered.ts';
-import {
-  checkHistorySteps,
-  type HistoryCheckOptions as HistoryLimits,
-  type LinearizabilityVerdict,
-} from '#check/linearizability/check.ts';
-import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '#check/linearizability/faults.ts';
-import { HistoryRecorder, type ClientHistory } from '#check/linearizability/history.ts';
-import { withInitial } from '#check/linearizability/initial.ts';
-import { historySvg } from '#check/linearizability/picture/history-svg.ts';
-import { readHistory } from '#check/linearizability/read-file.ts';
-import { readEvents } from '#engine/cluster/events/packed-events.ts';
-import { isJepsenHistory } from '#engine/cluster/run-file/kind.ts';
-import { isRunFile } from '#engine/cluster/run-file/run-file.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
-import { tickText } from '#util/format.ts';
-import { WriteError } from '#host/write-file.ts';
-import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from '../argument-values.ts';
-import { selectBranch } from '../branch.ts';
+import { EXIT_INTERRUPTED } from '#launch/exit-codes.ts';
 import { readRun } from '../clusters.ts';
-import type { CheckCommandOptions } from './options.ts';
-import { checkSummary, checkText, NOTHING_SUCCEEDED, type CheckedHistory } from './report.ts';
+import type { CheckCommandOptions } from './definition.ts';
+import { checkText } from './report.ts';
 import { historyInStore } from './store.ts';
-import { interruptSignal, strictExitCode } from '../command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import { replayInline } from '../inline.ts';
-import { assertFileKind } from '../file-kind.ts';
-import { inputName, reportWriterFor, saveOutput } from '../files.ts';
-
-const MEGABYTE = 1_000_000;
-
-interface JudgedHistory extends CheckedHistory {
-  readonly faults: readonly FaultSpan[];
-  readonly exitCode: number;
-}
+import { interruptSignal } from '../command.ts';
+import { reportWriterFor, saveOutput } from '../files.ts';
+import { judgeHistory, saveHistorySvg } from './judge.ts';
+import { checkSummary } from './summary.ts';
 
 /** @throws Refusal if the file cannot be read or checked, or the picture cannot be written. */
 export async function check(options: CheckCommandOptions): Promise<number> {
@@ -44,126 +14,8 @@ export async function check(options: CheckCommandOptions): Promise<number> {
   const file = historyInStore(options.file);
   const checked = await judgeHistory(await readRun(file, cluster), { ...options, file }, interruptSignal());
   if (checked === null) return EXIT_INTERRUPTED;
-  const unsaved = await saveHistorySvg(svg, checked);
+  const unsaved = await saveHistorySvg(svg, checked, saveOutput);
   reportWriterFor(svg)(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
   for (const warning of unsaved) process.stderr.write(`synod: ${warning}\n`);
   return checked.exitCode;
-}
-
-/** Checks the text of a history or saved run. Returns null if interrupted. */
-export async function judgeHistory(
-  text: string,
-  { file, branch, model, initial, seconds, megabytes, states, requireComplete, strict }: CheckCommandOptions,
-  signal: AbortSignal,
-): Promise<JudgedHistory | null> {
-  const name = inputName(file);
-  assertFileKind(['run', 'history'], file, text);
-  const isRun = isRunFile(text);
-  if (!isRun && branch !== null) throw new UsageError(`--branch: ${file} is a history, and only runs have branches`);
-  const seen = isRun
-    ? await replayForHistory(selectBranch(openRunFile(text, name), branch), name, signal)
-    : readHistory(text, name);
-  if (seen === null) return null;
-  const [history, faults] = [withInitial(seen, initial), seen.faults ?? []];
-  const against = model ?? history.model;
-  const begun = performance.now();
-  const elapsed = (): number => (performance.now() - begun) / 1000;
-  const limits = { statesMax: states ?? Infinity, bytesMax: megabytes * MEGABYTE, late: () => elapsed() >= seconds };
-  const empty = history.calls.length === 0;
-  const verdict = empty ? null : await verdictOn({ ...history, model: against }, limits, signal);
-  if (verdict === null && !empty) return null;
-  const isProgram = 'protocol' in seen && seen.protocol === PROGRAM;
-  const answered = isProgram || requireComplete || (!isRun && isJepsenHistory(text)) ? countAnswers(seen.calls) : null;
-  const program = isProgram && verdict !== null ? programVerdict(verdict.type, answered!) : null;
-  // Initial values are operations without events, which a run's explanation cannot tell.
-  const trail = isProgram && history.calls.length === seen.calls.length ? (seen as RunHistory).trail : null;
-  const incident = trail && verdict?.type === 'violation' ? wrongReplyIn(seen.calls, verdict.failure, trail) : null;
-  const isVacuous = program?.state === 'unanswered' || (requireComplete && answered!.answered === 0);
-  const hasPassed = verdict?.type === 'linearizable' && !isVacuous;
-  const code = verdict?.type === 'violation' ? EXIT_VIOLATION : hasPassed ? EXIT_OK : EXIT_UNKNOWN;
-  const isUnanswered = !empty && countAnswers(seen.calls).answered === 0;
-  const warnings = [...(('warnings' in seen && seen.warnings) || []), ...(isUnanswered ? [NOTHING_SUCCEEDED] : [])];
-  const exitCode = strict ? strictExitCode(code, warnings) : code;
-  return {
-    incident,
-    history,
-    model: against,
-    verdict,
-    seconds: elapsed(),
-    answered,
-    program,
-    faults,
-    warnings,
-    exitCode,
-  };
-}
-
-interface RunHistory extends ClientHistory {
-  readonly protocol: string;
-  readonly trail: Trail;
-  readonly faults: readonly FaultSpan[];
-}
-
-/** The result is null if the replay was interrupted. */
-async function replayForHistory(
-  { run, end, digest, readOnly }: OpenedRun,
-  name: string,
-  signal: AbortSignal,
-): Promise<RunHistory | null> {
-  if (readOnly !== '') throw new UsageError(`${name} cannot be checked. ${readOnly}`);
-  const recorder = new HistoryRecorder();
-  const trail = new Trail();
-  const faults: FaultEvent[] = [];
-  const replayed = await replayInline({
-    run,
-    end,
-    enough: () => signal.aborted,
-    listener: {
-      events: (packed) => {
-        for (const event of readEvents(packed)) {
-          recorder.take(event);
-          trail.take(event);
-          if (isFaultEvent(event)) faults.push(event);
-        }
-      },
-      problem: () => {},
-    },
-  });
-  if (!replayed.complete) return null;
-  const isSame = replayed.divergence === null && (digest === null || digest === replayed.digest);
-  if (isSame) return { ...recorder.history(), protocol: run.header.protocol, faults: faultsOf(faults), trail };
-  throw new UsageError(
-    `${name} cannot be checked: it does not replay exactly; synod replay ${name} says where it differs`,
-  );
-}
-
-/** Returns null if interrupted. */
-async function verdictOn(
-  history: ClientHistory,
-  limits: HistoryLimits,
-  signal: AbortSignal,
-): Promise<LinearizabilityVerdict | null> {
-  const steps = checkHistorySteps(history, limits);
-  while (!signal.aborted) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-    // Yield so that Ctrl+C is handled.
-    await setImmediate();
-  }
-  return null;
-}
-
-/** Saves the picture, if a path is given. Returns a warning if there is nothing to draw. */
-export async function saveHistorySvg(
-  path: string | null,
-  { history, faults, verdict }: JudgedHistory,
-): Promise<string[]> {
-  if (path === null) return [];
-  if (verdict === null) return [`${path} was not written: there is nothing to draw`];
-  try {
-    await saveOutput(path, historySvg(history, faults, verdict, tickText));
-    return [];
-  } catch (error) {
-    throw error instanceof WriteError ? new UsageError(`--svg: ${error.message}`) : error;
-  }
 }

@@ -1,68 +1,11 @@
-import { incidentLines, type Incident } from '#check/incident/incident.ts';
-import type { AnswerCounts, ProgramVerdict } from '#check/linearizability/answered.ts';
+import { incidentLines } from '#check/incident/incident.ts';
 import type { LinearizabilityVerdict } from '#check/linearizability/check.ts';
-import type { Call, ClientHistory, ModelName } from '#check/linearizability/history.ts';
+import type { Call } from '#check/linearizability/history.ts';
 import { callText, countOf, failureText, objectsText } from '#check/linearizability/sentences.ts';
+import { optionOf, megabytes, type CheckedHistory } from './summary.ts';
 
 /** Only this many operations at the end of a linearization are printed. */
 const ORDER_SHOWN = 40;
-const MEGABYTE = 1_000_000;
-
-export const NOTHING_SUCCEEDED = 'No operation succeeded, so this verdict says nothing about the system';
-
-export interface CheckedHistory {
-  readonly history: ClientHistory;
-  readonly model: ModelName;
-  /** Null if the history is empty. */
-  readonly verdict: LinearizabilityVerdict | null;
-  readonly seconds: number;
-  /** Set for a program's run and for Jepsen histories, where many operations can fail. */
-  readonly answered: AnswerCounts | null;
-  readonly program: ProgramVerdict | null;
-  /** The first wrong reply in a program's run. */
-  readonly incident: Incident | null;
-  readonly warnings: readonly string[];
-}
-
-/** The option that raises each limit. */
-const optionOf = { states: '--states', memory: '--memory', time: '--seconds' } as const;
-
-/** The JSON summary. Operations are given by their zero-based index in the history. */
-export function checkSummary({
-  history: { calls },
-  model,
-  verdict,
-  seconds,
-  answered,
-  program,
-  incident,
-  warnings,
-}: CheckedHistory) {
-  const type = program?.state === 'unanswered' ? program.state : (verdict?.type ?? ('none' as const));
-  return {
-    type: 'summary' as const,
-    verdict: type,
-    model,
-    operations: calls.length,
-    ...(answered && { answered }),
-    ...(incident && { explanation: incidentLines(incident) }),
-    states: verdict?.states ?? 0,
-    order: verdict?.type === 'linearizable' ? verdict.order : null,
-    violation:
-      verdict?.type === 'violation'
-        ? { property: 'Linearizability', text: failureText(calls, verdict.failure.longest[0]!), ...verdict.failure }
-        : null,
-    ...(verdict?.type === 'unknown' && {
-      limit: {
-        reached: verdict.limit,
-        option: optionOf[verdict.limit],
-        seconds: Number(seconds.toFixed(3)),
-        megabytes: megabytes(verdict.bytes),
-      },
-    }),
-    warnings,
-  };
-}
 
 export function checkText({
   history: { calls },
@@ -117,8 +60,4 @@ function orderLines(calls: readonly Call[], order: readonly number[]): string[] 
     ...left,
     ...order.slice(from).map((index, i) => `${String(from + i + 1).padStart(6)}  ${callText(calls[index]!)}`),
   ];
-}
-
-function megabytes(bytes: number): number {
-  return Number((bytes / MEGABYTE).toFixed(1));
 }

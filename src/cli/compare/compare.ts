@@ -14,7 +14,7 @@ import { writtenExpectations } from '#scenario/run-file.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import { refusalText } from '#engine/cluster/script/script.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { interruptSignal, strictExitCode } from '../command.ts';
+import { interruptSignal } from '../command.ts';
 import type { CompareOptions } from './options.ts';
 import { runsCsv, runsJson, runsText, subjectText, type FinishedComparedRun } from './report.ts';
 import { mergeRepeats, repeat } from './repeat.ts';
@@ -22,9 +22,12 @@ import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/
 import { assertFileKind } from '../file-kind.ts';
 import { printable } from '#util/printable.ts';
 import { runResult, saveResults, type ResultFile } from '../result-files.ts';
-import { inputName, readInput, reportWriterFor, saveOutput, printWarnings } from '../files.ts';
+import { reportWriterFor, saveOutput, printWarnings } from '../files.ts';
 import { singleRunNotes, runRealityNotes } from '#experiments/compare/summary.ts';
 import { chosenClusters } from '#experiments/compare/clusters.ts';
+import { inputName, readInput } from '../input.ts';
+import { strictExitCode } from '../conclude.ts';
+import { warn } from '../output.ts';
 
 const SEED_COUNT = 2 ** 32;
 /** Default end time, µs. */
@@ -86,7 +89,7 @@ async function once(
       warnings: warningsOf(run),
     });
   }
-  const paths = out === null ? [] : await saveResults(out, files);
+  const paths = out === null ? [] : await saveResults(out, files, warn);
   if (played.length < comparison.starts.length) return EXIT_INTERRUPTED;
   const runs = played.map((run, index) => ({ ...run, file: paths[index] ?? null }));
   const about = subjectText(comparison, until);

@@ -1,6 +1,6 @@
 import { scripts, type Shell } from './completion.ts';
 import { choice } from '../argument-values.ts';
-import { declareCommand } from '../declare.ts';
+import { declareCommand } from '../parser.ts';
 
 export const completionCommand = declareCommand(
   {

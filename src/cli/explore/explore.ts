@@ -14,9 +14,9 @@ import { interruptSignal, searchExitCode } from '../command.ts';
 import { EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import type { ExploreOptions } from './options.ts';
 import { describeProgress, exploreHeadline, exploreSummary, exploreText, type SavedFindingPaths } from './report.ts';
-import { write } from '../output.ts';
+import { write, warn } from '../output.ts';
 import { saveFinding } from '../result-files.ts';
-import { inputName } from '../files.ts';
+import { inputName } from '../input.ts';
 
 /** Wall time between checks for Ctrl+C. */
 const PIECE_MS = 30;
@@ -84,5 +84,5 @@ function save(folder: string, { violation, run, end, scenario }: Finding): Promi
   const name = [protocol, ...(mutant === undefined ? [] : [mutant]), violation.check].join('-');
   const title = `${violation.check} violated`;
   const file = { title, app: manifest.version, run, end, digest: null, marks: [], expect: null };
-  return saveFinding(folder, name, file, scenario);
+  return saveFinding(folder, name, file, scenario, warn);
 }

@@ -6,8 +6,9 @@ import { explorable, searchedChecks, searchOf } from '#protocols/proofs.ts';
 import { configFromUnits } from '#scenario/units.ts';
 import { matchName } from '#util/spelling.ts';
 import { choice, count, folder, scenarioField, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
 import { branch, cluster, fileOrStory, mutant, mutantOf, savedRun, searchOptions } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 /**
  * The name of the option for the highest round number. Every protocol uses this name, because it has already been

@@ -10,7 +10,7 @@ import { InexactReplay, writeRun } from '#exports/write-run.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { drained, write } from '../output.ts';
 import { printable } from '#util/printable.ts';
-import { inputName } from '../files.ts';
+import { inputName } from '../input.ts';
 
 /** Maximum output length in characters, just below V8's string limit. */
 const TEXT_MAX = 500_000_000;

@@ -9,9 +9,6 @@ import { anchorPaths } from '#host/program/shell-command.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { systemCode, systemFault } from '#host/system-errors.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
-import { printable } from '#util/printable.ts';
-import { clearProgress } from '../jobs/run.ts';
-import { isOutputClosed, onOutputEnd } from '../output.ts';
 import { saveFinding } from '../result-files.ts';
 
 export const TEMPORARY = Symbol('a new temporary folder');
@@ -24,11 +21,20 @@ export interface SavedFinding {
   readonly problem: string | null;
 }
 
+/** How the command line tells its user where a finding is. */
+export interface FindingNotices {
+  drafted(file: string | null): void;
+  saved(file: string): void;
+  /** True if a finding can no longer be printed. */
+  isOutputClosed(): boolean;
+}
+
 export class FindingFiles {
   /** The smallest version so far of a finding that has not been passed to `save`. */
   latest: Finding | null = null;
   readonly #out: string | typeof TEMPORARY | null;
   readonly #cwd: string;
+  readonly #notices: FindingNotices | undefined;
   #temporary: Promise<string> | undefined;
   #draft: Promise<SavedFinding> | undefined;
 
@@ -36,7 +42,8 @@ export class FindingFiles {
    * @param out null saves only what can no longer be printed
    * @param cwd the folder that the program's command refers to
    */
-  constructor(out: string | typeof TEMPORARY | null, cwd = process.cwd()) {
+  constructor(out: string | typeof TEMPORARY | null, cwd: string, notices?: FindingNotices) {
+    this.#notices = notices;
     this.#cwd = cwd;
     this.#out = out;
   }
@@ -45,9 +52,7 @@ export class FindingFiles {
   keepDraft(finding: Finding): void {
     this.latest = finding;
     this.#draft ??= this.#write(finding, '-unshrunk').then((saved) => {
-      const where = saved.file === null ? '' : ` and saved it as ${saved.file}`;
-      clearProgress();
-      process.stderr.write(printable(`Found a failure${where}. Shrinking it; Ctrl+C keeps the smallest so far.\n`));
+      this.#notices?.drafted(saved.file);
       return saved;
     });
   }
@@ -59,14 +64,15 @@ export class FindingFiles {
     const saved = await this.#write(finding, '');
     if (saved.file !== null)
       for (const path of [draft?.file, draft?.scenario]) if (path) await rm(path, { force: true }).catch(() => {});
-    const { file } = saved;
-    if (file !== null) onOutputEnd(() => process.stderr.write(printable(`The finding is in ${file}.\n`)));
+    if (saved.file !== null) this.#notices?.saved(saved.file);
     return saved;
   }
 
   async #write(finding: Finding, suffix: string): Promise<SavedFinding> {
     let problem: string | null = null;
-    for (const place of this.#out === null && !isOutputClosed() ? [] : new Set([this.#out ?? TEMPORARY, TEMPORARY])) {
+    for (const place of this.#out === null && !this.#notices?.isOutputClosed()
+      ? []
+      : new Set([this.#out ?? TEMPORARY, TEMPORARY])) {
       try {
         const folder = typeof place === 'string' ? place : await (this.#temporary ??= makeWorkFolder());
         const { run: file, scenario } = await writeFinding(

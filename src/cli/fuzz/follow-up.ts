@@ -1,7 +1,6 @@
 import { LIVENESS, RECOVERY } from '#explore/fuzz/checks.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { shellWord } from '#util/shell-word.ts';
-import { invocation } from '../invocation.ts';
 import type { SavedFinding } from './finding-files.ts';
 
 /** The commands that open a program's finding in the window, and that repeat its faults; null without the file. */
@@ -21,7 +20,8 @@ export function followUpOf(
   };
 }
 
-export function followUpText(saved: SavedFinding): string {
-  const { watch, repeat } = followUpOf(saved, invocation());
-  return (watch ? `Watch it:      ${watch}\n` : '') + (repeat ? `After an edit: ${repeat}\n` : '');
+export function findingSummary(saved: SavedFinding) {
+  const { finding, file, scenario } = saved;
+  const { check, text } = finding.violation;
+  return { check, text, at: finding.end.at, file, scenario, ...followUpOf(saved) };
 }

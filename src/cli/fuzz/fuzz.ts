@@ -20,11 +20,13 @@ import {
 } from './report.ts';
 import { fuzzShards, mergedSummary, optionsForResume, requestOf } from './shard.ts';
 import { warn, write } from '../output.ts';
-import { consentedLaunch, withProgram } from '../program.ts';
+import { withProgram } from '../program.ts';
 import { loadResume, type Resume } from '../jobs/resume.ts';
 import { readShards } from '../jobs/shards.ts';
 import { clearProgress, runBatch, showProgress } from '../jobs/run.ts';
 import { FindingFiles } from './finding-files.ts';
+import { findingNotices } from './finding-notices.ts';
+import { printedNotices } from '../program-notices.ts';
 
 export async function fuzz(given: FuzzOptions): Promise<number> {
   const resume = await loadResume(given.resume);
@@ -32,12 +34,17 @@ export async function fuzz(given: FuzzOptions): Promise<number> {
   const [request, signal] = [{ ...requestOf(options), engine: resume.engine }, interruptSignal()];
   const { program, protocol, nodes = PROGRAM_NODES_DEFAULT } = request;
   if (program === undefined) return runAll(options, request, resume, signal);
-  const launch = await consentedLaunch(program.command, undefined, null);
-  return withProgram(launch!, { nodes, firstName: program.firstName, signal }, ({ mode, start }) => {
-    const why = whyUnavailable({ protocol, config: { mode } }, 'fuzz');
-    if (why !== null) throw new Refusal(`${program.command}: ${why}. synod test gives it timed random faults`);
-    return runAll(options, { ...request, launch: start }, resume, signal);
-  });
+  const launch = { command: program.command, cwd: process.cwd() };
+  return withProgram(
+    launch,
+    { nodes, firstName: program.firstName, signal },
+    ({ mode, start }) => {
+      const why = whyUnavailable({ protocol, config: { mode } }, 'fuzz');
+      if (why !== null) throw new Refusal(`${program.command}: ${why}. synod test gives it timed random faults`);
+      return runAll(options, { ...request, launch: start }, resume, signal);
+    },
+    printedNotices,
+  );
 }
 
 async function runAll(
@@ -56,7 +63,7 @@ async function runAll(
   const lines: FuzzFinding[] = [];
   /** Serialises the saving of findings. */
   let saved = Promise.resolve();
-  const files = new FindingFiles(out);
+  const files = new FindingFiles(out, process.cwd(), findingNotices);
   const report = async (finding: Finding): Promise<void> => {
     const kept = await files.save(finding);
     const line = findingLine(options, finding, kept.file, kept.scenario);

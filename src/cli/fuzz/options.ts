@@ -9,21 +9,11 @@ import { PROGRAM } from '#protocols/program/config.ts';
 import { checkNames, fuzzProfileOf } from '#protocols/proofs.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { asOption, choice, count, folder, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, flagOf, option, type RequestOf } from '../declare.ts';
-import {
-  batchOptions,
-  checkMerge,
-  checks,
-  checkSeeds,
-  checkShard,
-  clusterOptions,
-  mutant,
-  mutantOf,
-  programOptions,
-  shardFiles,
-  threadsOf,
-} from '../shared-options.ts';
+import { flag, flagOf, option, type RequestOf } from '../declare.ts';
+import { checks, clusterOptions, mutant, mutantOf, programOptions, threadsOf } from '../shared-options.ts';
 import { faultOptions, faultsOf } from './faults.ts';
+import { declareCommand } from '../parser.ts';
+import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 
 const FOR_PROGRAMS = ['firstName', 'with', 'without'] as const;
 /** Options that `--program` excludes. `--resume` is one because it cannot detect edits to the program. */

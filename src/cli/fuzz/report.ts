@@ -18,7 +18,7 @@ import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#expl
 import { plural } from '#util/plural.ts';
 import { invocation } from '../invocation.ts';
 import type { SavedFinding } from './finding-files.ts';
-import { followUpText } from './follow-up.ts';
+import { followUpText } from './finding-notices.ts';
 import type { FuzzOptions } from './options.ts';
 
 const size = z.object({ nodes: z.int(), commands: z.int(), packets: z.int(), events: z.int() });

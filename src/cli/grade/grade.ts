@@ -10,14 +10,16 @@ import { isRunFile, parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { checkTarget } from '#host/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
-import { interruptSignal, strictExitCode } from '../command.ts';
+import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from '#launch/exit-codes.ts';
-import { inputName, printOrSave, printWarnings, readInput } from '../files.ts';
+import { printOrSave, printWarnings } from '../files.ts';
 import { assertFileKind } from '../file-kind.ts';
-import { guardOutputs } from '../output-guard.ts';
 import { printableLine } from '#util/printable.ts';
 import type { GradeOptions } from './options.ts';
 import { reports, type GradedFile } from './report.ts';
+import { inputName, readInput } from '../input.ts';
+import { strictExitCode } from '../conclude.ts';
+import { guardCommand } from '../command-outputs.ts';
 
 interface Submission {
   readonly file: string;
@@ -43,7 +45,7 @@ export async function grade(options: GradeOptions): Promise<number> {
     throw new Refusal('no submission was found, so nothing was graded. Name .synod files, or a folder that holds them');
   const runs = submissions.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
-    guardOutputs({ ...options, files: runs });
+    guardCommand({ ...options, files: runs });
     await checkTarget(out);
   }
   const signal = interruptSignal();

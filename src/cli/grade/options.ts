@@ -1,7 +1,8 @@
 import { challenges } from '#protocols/challenges.ts';
 import { path, STDIO, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, type RequestOf } from '../declare.ts';
+import { flag, type RequestOf } from '../declare.ts';
 import { outFile, strict } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 export const gradeCommand = declareCommand(
   {

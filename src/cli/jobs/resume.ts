@@ -13,7 +13,7 @@ import { ENGINE_EXACT_CONDITIONS, ENGINE_VERSION, ENGINE_PRESETS } from '#kit/en
 import type { Expected } from '#scenario/expect.ts';
 import { Refusal } from '#util/refusal.ts';
 import { warn } from '../output.ts';
-import type { Shard } from '../shared-options.ts';
+import type { Shard } from '../job-options.ts';
 import { hasSettingsAfter } from '#kit/config/engines.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 

@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { hashOf, JobJournal } from '#host/jobs/job-journal.ts';
 import { runJob, type JobPlan } from '#host/jobs/run-job.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { plural } from '#util/plural.ts';
 import { printable } from '#util/printable.ts';
-import type { Shard } from '../shared-options.ts';
+import type { Shard } from '../job-options.ts';
 import { journalPath, type Resume } from './resume.ts';
+import { workerFile } from '../worker-file.ts';
 
-const worker = join(__dirname, '..', 'main', 'job-worker.cjs');
+const worker = workerFile('job');
 const PROGRESS_MS = 250;
 
 interface BatchOptions {

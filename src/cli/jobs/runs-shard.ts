@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { hashOf } from '#host/jobs/job-journal.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '../argument-values.ts';
-import type { Shard } from '../shared-options.ts';
+import type { Shard } from '../job-options.ts';
 import type { ShardFormat } from './shards.ts';
 
 const PROGRAM = /^Synod \S+ with engine (\d+)$/;

@@ -4,9 +4,9 @@ import type { IndexRange } from '#util/list-plan.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { sameJson } from '#util/json.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
-import { inputName, readInput } from '../files.ts';
+import { inputName, readInput } from '../input.ts';
 import { warn } from '../output.ts';
-import type { Shard } from '../shared-options.ts';
+import type { Shard } from '../job-options.ts';
 
 const NAMED_MAX = 50;
 /** The first engine whose shards record their engine. Earlier engines only had fuzz shards. */

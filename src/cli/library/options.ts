@@ -2,8 +2,9 @@ import { allStoryNames, storyText } from '#launch/stories.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { listStories } from './library.ts';
 import { text, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, option } from '../declare.ts';
+import { flag, option } from '../declare.ts';
 import { outFile, protocolValue } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 export const libraryCommand = declareCommand(
   {

@@ -1,6 +1,7 @@
 import { choice, folder } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
 import { EXAMPLES, languages } from '#protocols/program/examples/templates.ts';
+import { declareCommand } from '../parser.ts';
 
 const ALIASES = new Map([
   ['py', 'python'],

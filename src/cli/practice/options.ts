@@ -3,8 +3,9 @@ import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '#teaching/practice/set.ts';
 import { sheetParts } from '#teaching/practice/sheet.ts';
 import { choice, count, path, UsageError } from '../argument-values.ts';
-import { declareCommand, option, type RequestOf } from '../declare.ts';
+import { option, type RequestOf } from '../declare.ts';
 import { seedValue } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 const names = Object.keys(practiceKits);
 

@@ -1,5 +1,6 @@
-import { declareCommand, type RequestOf } from '../declare.ts';
+import type { RequestOf } from '../declare.ts';
 import { branch, cluster, playOptions, savedRun, stderr, strict, untilEvent } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 export const replayCommand = declareCommand(
   {

@@ -8,20 +8,22 @@ import { unmatchedRemark } from '#scenario/unmatched.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
 import { hasStarted } from '../program-outcome.ts';
-import { printStderr, saveStderr } from '../program-stderr.ts';
+import { saveStderr } from '../program-stderr.ts';
 import { selectBranch } from '../branch.ts';
 import { readRuns } from '../clusters.ts';
-import { conclude, interruptSignal } from '../command.ts';
+import { interruptSignal } from '../command.ts';
 import { watchOf, type DigestDifference, type DigestWatch } from '#scenario/digest-watch.ts';
 import type { CliReplayResult } from '../drive.ts';
 import { EXIT_DIVERGED, EXIT_INTERRUPTED } from '#launch/exit-codes.ts';
 import { replayInline } from '../inline.ts';
 import { assertFileKind } from '../file-kind.ts';
-import { drained, write } from '../output.ts';
+import { drained, write, warn } from '../output.ts';
 import type { ReplayOptions } from './options.ts';
 import { replayThreads } from './threads.ts';
 import { RunReport, type Divergence } from '../report.ts';
-import { inputName } from '../files.ts';
+import { inputName } from '../input.ts';
+import { conclude } from '../conclude.ts';
+import { printStderr } from '../program-notices.ts';
 
 /** @throws UsageError or RunFileError if the file cannot be replayed. */
 export async function replay(options: ReplayOptions): Promise<number> {
@@ -75,7 +77,7 @@ async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortS
   for (const entry of shown.journal.filter(({ refused }) => refused))
     report.problem('Please check', refusalText({ ...entry, error: 'it was impossible then' }));
   if (stderr === STDIO) printStderr(shown.journal);
-  else if (stderr !== null) await saveStderr(stderr, shown);
+  else if (stderr !== null) await saveStderr(stderr, shown, warn);
   const program = report.judgeProgram(shown, replayed.warnings, replayed.checked);
   const digest = stopped ? watch.digest : replayed.digest;
   const code = conclude(report, { at, digest, exact, divergence, unrun, program }, options.strict);

@@ -4,7 +4,7 @@ import { ScenarioError } from '#scenario/parse.ts';
 import type { LessonStep } from '#scenario/steps.ts';
 import { UsageError } from '../argument-values.ts';
 import { EXIT_BROKEN, EXIT_OK } from '#launch/exit-codes.ts';
-import { strictExitCode } from '../command.ts';
+import { strictExitCode } from '../conclude.ts';
 import { printWarnings } from '../files.ts';
 import { write } from '../output.ts';
 import { printableLine } from '#util/printable.ts';

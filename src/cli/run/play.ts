@@ -1,29 +1,19 @@
 import { join } from 'node:path';
 import { solvesItself } from '#teaching/challenge/grade.ts';
-import { runFileText } from '#engine/cluster/run-file/run-file.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { writtenExpectations } from '#scenario/run-file.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
-import { expandFaultShorthands } from '#scenario/units.ts';
-import { unrunCommands } from '#scenario/waiting.ts';
-import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
-import { conclude } from '../command.ts';
+import { conclude, endingOf } from '../conclude.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
 import type { DriveRequest, DriveResult } from '../drive.ts';
 import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
-import { drained, isOutputClosed } from '../output.ts';
+import { drained, isOutputClosed, warn } from '../output.ts';
 import { saveStderr } from '../program-stderr.ts';
-import { RunReport, type RunEnding } from '../report.ts';
-import type { RunOptions } from './options.ts';
-import { refitted } from '#engine/cluster/presets.ts';
-
-export function plainRun(header: RunHeader): ScenarioRun {
-  return { title: '', header, until: null, expected: null, remarks: [], notes: [] };
-}
+import { RunReport } from '../report.ts';
+import type { RunOptions } from './definition.ts';
+import { withNetwork } from './plan.ts';
+import { savedRunText } from './save.ts';
 
 export interface PlayOptions extends RunOptions {
   /** The warnings that went to standard error before the run began. */
@@ -80,36 +70,7 @@ export async function play(
     return EXIT_FAILED;
   }
   const code = conclude(report, file === null ? ending : { ...ending, file }, options.strict);
-  if (stderr !== null && stderr !== STDIO) await saveStderr(stderr, driven.run);
+  if (stderr !== null && stderr !== STDIO) await saveStderr(stderr, driven.run, warn);
   // Closing the output is a normal way to end an endless run, however little it has shown.
   return code === EXIT_UNKNOWN && until === Infinity && !options.strict && isOutputClosed() ? EXIT_OK : code;
-}
-
-export function endingOf(
-  report: RunReport,
-  driven: DriveResult,
-  required: Partial<Pick<RunOptions, 'requireService' | 'requireRecovery'>>,
-): RunEnding {
-  const unrun = unrunCommands(driven.run, driven.script, driven.end.at);
-  const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked);
-  const served = judged && required.requireService ? report.requiringService(judged, driven.end.at) : judged;
-  const program = served && required.requireRecovery ? report.requiringRecovery(served) : served;
-  return { at: driven.end.at, digest: driven.digest, unrun, program };
-}
-
-export function withNetwork(scenario: ScenarioRun, { loss, latency }: RunOptions): ScenarioRun {
-  const changes = expandFaultShorthands({ ...(loss !== null && { loss }), ...(latency !== null && { latency }) });
-  const { header } = scenario;
-  return { ...scenario, header: refitted(header, { ...header, network: completeNetwork(changes, header.network) }) };
-}
-
-export function savedRunText(
-  { run: done, end, digest }: DriveResult,
-  scenario: ScenarioRun,
-  watch: DigestWatch,
-): string {
-  const { title, expected, notes } = scenario;
-  const { marks } = watch;
-  const expect = writtenExpectations(expected);
-  return runFileText({ title, app: manifest.version, run: done, end, digest, marks, expect, notes });
 }

@@ -1,45 +1,16 @@
-import { programHeader } from '#engine/cluster/program.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { StartFailure } from '#host/program/probe.ts';
-import { whyUnavailable } from '#protocols/program/availability.ts';
-import type { ProgramMode } from '#protocols/program/config.ts';
 import type { ReadScenario } from '#scenario/parse.ts';
-import { firstNameOf } from '#scenario/program.ts';
-import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
 import { Refusal } from '#util/refusal.ts';
-import { STDIO, UsageError } from '../argument-values.ts';
+import { STDIO } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_PROGRAM } from '#launch/exit-codes.ts';
 import { printable } from '#util/printable.ts';
-import { printStderr } from '../program-stderr.ts';
 import { noticesInto, withProgram, type ProgramLaunch } from '../program.ts';
 import { driveProgram, failedStart } from './drive-program.ts';
-import type { RunOptions } from './options.ts';
-import { plainRun, play, type PlayOptions } from './play.ts';
-
-const NODES_DEFAULT = 3;
-
-/** How a program is run, before a probe has shown its mode. */
-export function programPlan({ command }: ProgramLaunch, read: ReadScenario | null, seed: number, options: RunOptions) {
-  const { clients } = options;
-  const nodes = read?.nodes ?? options.nodes ?? NODES_DEFAULT;
-  const firstName = options.firstName ?? (read === null ? 1 : firstNameOf(read));
-  const runOf = (scenario: ReadScenario | null, mode: ProgramMode): ScenarioRun =>
-    scenario === null
-      ? plainRun(programHeader({ command, mode, firstName, nodes, seed, ...(clients !== null && { clients }) }))
-      : scenarioRun({ ...scenario, config: { ...scenario.config, firstName } }, seed, { command, mode });
-  return {
-    cluster: { nodes, firstName },
-    /** @throws UsageError if the program cannot run at the speed of `options` */
-    started(mode: ProgramMode): { readonly scenario: ScenarioRun; readonly speed: RunOptions['speed'] } {
-      const scenario = runOf(read, mode);
-      const whyFixed = whyUnavailable(scenario.header, 'speed');
-      if (whyFixed !== null && (options.speed ?? 1) !== 1) throw new UsageError(`--speed: ${whyFixed}`);
-      return { scenario, speed: whyFixed === null ? options.speed : 1 };
-    },
-    unstarted: (): ScenarioRun => runOf(read && { ...read, commands: [] }, 'wall-clock'),
-  };
-}
+import { play, type PlayOptions } from './play.ts';
+import { printedNotices, printStderr } from '../program-notices.ts';
+import { programPlan } from './plan.ts';
 
 export async function runProgram(
   launch: ProgramLaunch,
@@ -62,7 +33,7 @@ export async function runProgram(
           driveProgram(drive, start, stderr === STDIO ? printStderr : undefined),
         );
       },
-      noticesInto(warned),
+      noticesInto(warned, printedNotices),
     );
   } catch (error) {
     if (signal.aborted && error instanceof Refusal) return EXIT_INTERRUPTED;

@@ -1,25 +1,21 @@
 import { randomInt } from 'node:crypto';
-import { checkTarget, WriteError } from '#host/write-file.ts';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
-import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
 import { withUntil } from '#scenario/trace.ts';
-import { challengeWarnings } from '#teaching/challenge/slips.ts';
-import { STDIO, UsageError } from '../argument-values.ts';
+import { STDIO } from '../argument-values.ts';
 import { interruptSignal, UNSEEN_MS } from '../command.ts';
-import { flagOf } from '../declare.ts';
-import { inputName, printWarnings, readInput, warnAboutYaml } from '../files.ts';
+import { printWarnings, warnAboutYaml } from '../files.ts';
 import { driveInline } from '../inline.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { guardOutputs } from '../output-guard.ts';
-import { consentedLaunch } from '../program.ts';
+import { consentedLaunch } from '../consent.ts';
 import { driveThreads } from '../threads.ts';
 import { runLesson } from './lesson.ts';
-import type { RunOptions } from './options.ts';
-import { plainRun, play } from './play.ts';
+import type { RunOptions } from './definition.ts';
+import { play } from './play.ts';
 import { runProgram } from './program.ts';
-import { defaultRun } from '#scenario/default-run.ts';
-
-export const SEED_COUNT = 2 ** 32;
+import { inputName, readInput } from '../input.ts';
+import { SEED_COUNT, builtInRun, otherPartWarnings } from './plan.ts';
+import { checkWritable } from './save.ts';
 
 /** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
 export async function run(given: RunOptions): Promise<number> {
@@ -45,22 +41,6 @@ export async function run(given: RunOptions): Promise<number> {
   return play(scenario, options, signal, options.host === 'inline' ? driveInline : driveThreads);
 }
 
-/** @throws UsageError if an option is for programs */
-export function builtInRun(read: ReadScenario | null, seed: number, options: RunOptions): ScenarioRun {
-  const unfit = (['firstName', 'stderr', 'requireService', 'requireRecovery'] as const).find(
-    (key) => options[key] !== null && options[key] !== false,
-  );
-  if (unfit !== undefined) throw new UsageError(`${flagOf(unfit)} needs --program`);
-  return read === null ? plainRun(defaultRun(options, seed).header) : scenarioRun(read, seed);
-}
-
-/** Warns of the parts of a file that are for other commands than `run`. */
-export function otherPartWarnings(scenario: ReadScenario, text: string, name: string): string[] {
-  const sweep = scenario.sweep === undefined ? [] : [`${name}: its sweep was not run. Use synod sweep`];
-  // The report itself says if the file's commands reach the goal.
-  return [...challengeWarnings(scenario, text, name, true), ...sweep];
-}
-
 /** `warned` is what has gone to standard error. */
 async function readScenario(
   file: string,
@@ -74,13 +54,4 @@ async function readScenario(
   printWarnings(others);
   const warned = [...scenario.remarks.filter((remark) => !remarks.includes(remark)), ...others];
   return { ...scenario, remarks, warned, ...(seed !== null && { seed }) };
-}
-
-/** This check makes a long run fail before it starts if its output cannot be saved. */
-export async function checkWritable(path: string): Promise<void> {
-  try {
-    await checkTarget(path);
-  } catch (error) {
-    throw error instanceof WriteError ? new UsageError(`--out: ${error.message}`) : error;
-  }
 }

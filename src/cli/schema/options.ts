@@ -1,5 +1,5 @@
 import { schemaText } from '#scenario/json-schema.ts';
-import { declareCommand } from '../declare.ts';
+import { declareCommand } from '../parser.ts';
 
 export const schemaCommand = declareCommand(
   {

@@ -7,8 +7,9 @@ import { matchProtocol } from '#protocols/kits.ts';
 import { mutantsOf, specKitOf, specNames, specOf, type SpecName } from '#protocols/specifications.ts';
 import { nodesOf } from '#scenario/schema.ts';
 import { asOption, choice, count, scenarioField, text, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
 import { mutantOf, searchOptions } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 const sizesOf = (name: SpecName): readonly SizeOption[] => Object.values(specKitOf(name).sizes);
 const takes = (name: SpecName, size: SizeOption): boolean => sizesOf(name).some((own) => own.name === size.name);

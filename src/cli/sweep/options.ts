@@ -14,16 +14,10 @@ import {
   UsageError,
   type ValueParser,
 } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
-import {
-  checkOperands,
-  jobOptions,
-  protocolValue,
-  seedValue,
-  threadsOf,
-  comparedOptions,
-  systemValue,
-} from '../shared-options.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
+import { protocolValue, seedValue, threadsOf, comparedOptions, systemValue } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
+import { checkOperands, jobOptions } from '../job-options.ts';
 
 const axisValue: ValueParser<readonly (readonly [string, string[]])[]> = {
   label: 'NAME=LIST',

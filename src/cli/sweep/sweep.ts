@@ -12,7 +12,7 @@ import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import { inputName, readInput, reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '../files.ts';
+import { reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '../files.ts';
 import { loadResume, startForResume } from '../jobs/resume.ts';
 import { runBatch, showCount } from '../jobs/run.ts';
 import { runsShardFormat, runsShardJson } from '../jobs/runs-shard.ts';
@@ -21,9 +21,11 @@ import { assertFileKind } from '../file-kind.ts';
 import { printable } from '#util/printable.ts';
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { runResult, saveResults } from '../result-files.ts';
-import { checkShard } from '../shared-options.ts';
+import { checkShard } from '../job-options.ts';
 import type { SweepOptions } from './options.ts';
 import { sweepJson, sweepText } from './report.ts';
+import { inputName, readInput } from '../input.ts';
+import { warn } from '../output.ts';
 
 /** The measures to print if the user names none. The chart shows the first of them that has a value. */
 const DEFAULT_MEASURES = ['latency', 'decisions', 'outage'];
@@ -143,6 +145,7 @@ async function saveRuns(
   await saveResults(
     out,
     recorded.map((run, i) => runResult(wanted[i]!.stem, { ...run, app: manifest.version })),
+    warn,
   );
   return outcome;
 }

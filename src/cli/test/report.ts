@@ -3,16 +3,21 @@ import { coverageText } from '#explore/test/coverage.ts';
 import type { StageReport, TestReport } from '#explore/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import type { SavedFinding } from '../fuzz/finding-files.ts';
-import { followUpOf, followUpText } from '../fuzz/follow-up.ts';
+import { findingSummary } from '../fuzz/follow-up.ts';
 import { rounded } from '../fuzz/report.ts';
 import { clearProgress, showProgress } from '../jobs/run.ts';
 import { warn, write } from '../output.ts';
-import type { TestOptions } from './options.ts';
+import type { TestOptions } from './definition.ts';
+import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
+import { printedNotices } from '../program-notices.ts';
+import type { TestListener } from './stages.ts';
 
 const indented = (lines: readonly string[]): string => lines.join('\n').replaceAll(/^/gm, '  ');
 
 /** Prints each stage of a test as soon as it has ended, and then the verdict. */
-export class TestPrinter {
+export class TestPrinter implements TestListener {
+  readonly notices = printedNotices;
+  readonly findingNotices = findingNotices;
   readonly #options: TestOptions;
   readonly #begun = performance.now();
   #mode: ProgramMode | null = null;
@@ -39,6 +44,7 @@ export class TestPrinter {
 
   end(report: TestReport, saved: SavedFinding | null): void {
     const { stages, text, unchecked, warnings } = report;
+    clearProgress();
     this.#printEnded(stages);
     if (this.#options.json) write(`${JSON.stringify(this.#summary(report, saved))}\n`);
     else {
@@ -74,12 +80,6 @@ export class TestPrinter {
     const seconds = rounded((performance.now() - this.#begun) / 1000);
     return { type: 'summary', ...report, finding, program: { ...program, mode: this.#mode }, seed, seconds };
   }
-}
-
-export function findingSummary(saved: SavedFinding) {
-  const { finding, file, scenario } = saved;
-  const { check, text } = finding.violation;
-  return { check, text, at: finding.end.at, file, scenario, ...followUpOf(saved) };
 }
 
 function stageText({ state, name, text }: StageReport): string {

@@ -1,6 +1,7 @@
 import { count, moment, UsageError } from '../argument-values.ts';
-import { declareCommand, flag, option, type RequestOf } from '../declare.ts';
+import { flag, option, type RequestOf } from '../declare.ts';
 import { branch, cluster, savedRun } from '../shared-options.ts';
+import { declareCommand } from '../parser.ts';
 
 export const whyCommand = declareCommand(
   {

@@ -13,7 +13,7 @@ import { replayInline } from '../inline.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { write } from '../output.ts';
 import type { WhyOptions } from './options.ts';
-import { inputName } from '../files.ts';
+import { inputName } from '../input.ts';
 import { electionsReport } from './elections.ts';
 
 /** @throws Refusal if the file cannot be read or replayed, or ends before `--at`. */

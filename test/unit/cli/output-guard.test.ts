@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readArguments } from '#cli/arguments.ts';
 import { guardOutputs } from '#cli/output-guard.ts';
+import { guardCommand } from '#cli/command-outputs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-guard-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,7 +32,7 @@ test.each([
   'sweep @dir/sweep.progress --out @dir',
   'atlas --merge @old @dir/atlas.svg --out @dir',
 ])('%s is refused: an output is an input', (line) => {
-  expect(() => guardOutputs(request(line))).toThrow('would overwrite the input');
+  expect(() => guardCommand(request(line))).toThrow('would overwrite the input');
 });
 
 test.each([
@@ -43,7 +44,7 @@ test.each([
   'sweep @in --svg @new --out @new',
   'sweep @in --svg @dir/sweep.progress --out @dir',
 ])('%s is refused: two outputs are one file', (line) => {
-  expect(() => guardOutputs(request(line))).toThrow('could both write');
+  expect(() => guardCommand(request(line))).toThrow('could both write');
 });
 
 test.each([
@@ -59,7 +60,7 @@ test.each([
   'explore --from @in --out @.',
   'atlas --merge @dir/atlas.json @in --out @dir',
 ])('the output files of %s are allowed', (line) => {
-  expect(() => guardOutputs(request(line))).not.toThrow();
+  expect(() => guardCommand(request(line))).not.toThrow();
 });
 
 test("a run is not saved over its program's script", () => {

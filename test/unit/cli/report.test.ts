@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { conclude } from '#cli/command.ts';
+import { conclude, endingOf } from '#cli/conclude.ts';
 import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { driveInline } from '#cli/inline.ts';
 import { RunReport } from '#cli/report.ts';
-import { endingOf } from '#cli/run/play.ts';
 import { logGroups, type LogGroup } from '#contract/log.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { challenges } from '#protocols/challenges.ts';

@@ -1,0 +1,42 @@
+import { basename } from 'node:path';
+import { runFileText } from '#engine/cluster/run-file/run-file.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { readRunText, readStreamText } from '#host/run-file.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import manifest from '#package.json' with { type: 'json' };
+import { findStory } from '#launch/file-or-story.ts';
+import { storyText } from '#launch/stories.ts';
+import { STDIO } from './argument-values.ts';
+
+export function inputName(file: string): string {
+  return file === STDIO ? 'standard input' : basename(file);
+}
+
+/** @param storyAs whether a story's name yields its scenario or its finished run */
+export async function readInput(file: string, storyAs?: 'scenario' | 'run'): Promise<string> {
+  if (file === STDIO) return readStreamText(process.stdin, inputName(file));
+  const story = storyAs === undefined ? null : findStory(file);
+  if (story === null) return readRunText(file);
+  return storyAs === 'run' ? playStory(story) : storyText(story);
+}
+
+function playStory(name: string): string {
+  const { title, header, until, expected, notes } = scenarioRun(parseScenario(storyText(name), name), 1);
+  const cluster = new InlineCluster(header);
+  // Every story has expectations, and so an end.
+  cluster.runUntil(until!);
+  const { seq, digest } = cluster.scheduler.log;
+  const expect = writtenExpectations(expected);
+  return runFileText({
+    title,
+    app: manifest.version,
+    run: cluster.run(),
+    end: { at: cluster.now, seq },
+    digest,
+    marks: [],
+    expect,
+    notes,
+  });
+}
