@@ -1,10 +1,10 @@
-import { judgeHistory, saveHistorySvg } from '#cli/check/judge.ts';
-import { checkSummary } from '#cli/check/summary.ts';
-import { historyInStore } from '#cli/check/store.ts';
-import { readRun } from '#cli/clusters.ts';
-import { guardOutputs } from '#cli/output-guard.ts';
+import { judgeHistory, saveHistorySvg } from '#headless/check/judge.ts';
+import { checkSummary } from '#headless/check/summary.ts';
+import { historyInStore } from '#headless/check/store.ts';
+import { readRun } from '#headless/files/clusters.ts';
+import { guardOutputs } from '#headless/files/output-guard.ts';
 import { Refusal } from '#util/refusal.ts';
-import { checkDefinition } from '#cli/check/definition.ts';
+import { checkDefinition } from '#headless/check/definition.ts';
 import { optionsOf, signalOf, requestOf, typedOptions } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { pathOf, textOf } from './source.ts';

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
-import { driveResultOf, liveEventForwarder, TURN_US } from '#cli/inline.ts';
-import { withNetwork, SEED_COUNT } from '#cli/run/plan.ts';
+import { driveResultOf, liveEventForwarder, TURN_US } from '#headless/drive/inline.ts';
+import { withNetwork, SEED_COUNT } from '#headless/run/plan.ts';
 import type { Command as EngineCommand } from '#engine/cluster/commands/commands.ts';
 import { runningVoters } from '#engine/cluster/commands/stop.ts';
 import { readEvents, type PackedEvents } from '#engine/cluster/events/packed-events.ts';
@@ -16,7 +16,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { unmatchedRemark } from '#scenario/unmatched.ts';
 import { isPlain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';
-import { runDefinition, type RunOptions } from '#cli/run/definition.ts';
+import { runDefinition, type RunOptions } from '#headless/run/definition.ts';
 import { refuseValue, timeOf, requestOf, typedOptions } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';

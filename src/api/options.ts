@@ -1,14 +1,14 @@
 /** Validates the options of a call with the command line's parsers, so that both have the same defaults and limits. */
 import { resolve } from 'node:path';
 import { inspect } from 'node:util';
-import { STDIO } from '#cli/argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import {
   flagOf,
   isSwitchedOn,
   type CommandDeclaration,
   type CommandDefinition,
   type GivenOption,
-} from '#cli/declare.ts';
+} from '#headless/options/declare.ts';
 import { pathKind } from '#host/path-kind.ts';
 import { TIME_MAX_US, timeUs } from '#scenario/quantity.ts';
 import { isPlain } from '#scenario/units.ts';

@@ -1,5 +1,5 @@
 import { HistoryFileError } from '#check/linearizability/read-file.ts';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { problemsText, RunFileError } from '#engine/cluster/run-file/error.ts';
 import { WriteError } from '#host/write-file.ts';
 import { ScenarioError } from '#scenario/parse.ts';

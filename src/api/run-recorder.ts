@@ -1,8 +1,8 @@
-import { conclude, endingOf } from '#cli/conclude.ts';
-import type { DriveListener, DriveResult } from '#cli/drive.ts';
-import { RunReport } from '#cli/report.ts';
-import type { RunOptions } from '#cli/run/definition.ts';
-import { savedRunText } from '#cli/run/save.ts';
+import { conclude, endingOf } from '#headless/run/conclude.ts';
+import type { DriveListener, DriveResult } from '#headless/drive/drive.ts';
+import { RunReport } from '#headless/run/report.ts';
+import type { RunOptions } from '#headless/run/definition.ts';
+import { savedRunText } from '#headless/run/save.ts';
 import type { PackedEvents } from '#engine/cluster/events/packed-events.ts';
 import { saveText } from '#host/write-file.ts';
 import { EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
-import { STDIO } from '#cli/argument-values.ts';
-import { assertFileKind } from '#cli/file-kind.ts';
-import { inputName, readInput } from '#cli/input.ts';
-import type { RunOptions } from '#cli/run/definition.ts';
-import { otherPartWarnings } from '#cli/run/plan.ts';
+import { STDIO } from '#headless/options/values.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
+import type { RunOptions } from '#headless/run/definition.ts';
+import { otherPartWarnings } from '#headless/run/plan.ts';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
 import { isPlain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';

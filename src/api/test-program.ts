@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { findingSummary } from '#cli/fuzz/follow-up.ts';
-import { runTest, type TestListener } from '#cli/test/stages.ts';
-import { testDefinition } from '#cli/test/definition.ts';
+import { findingSummary } from '#headless/program/follow-up.ts';
+import { runTest, type TestListener } from '#headless/test/stages.ts';
+import { testDefinition } from '#headless/test/definition.ts';
 import { optionsOf, refuseValue, signalOf, requestOf, typedOptions } from './options.ts';
 import { publicError } from './refusals.ts';
 import type { TestOptions, TestResult } from './types.ts';

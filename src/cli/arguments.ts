@@ -1,7 +1,7 @@
 import { didYouMean, matchName } from '#util/spelling.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { UsageError } from './argument-values.ts';
-import { flag, type CommandDeclaration, type RequestOf } from './declare.ts';
+import { UsageError } from '#headless/options/values.ts';
+import { flag, type CommandDeclaration, type RequestOf } from '#headless/options/declare.ts';
 import { allStoryNames } from '#launch/stories.ts';
 import { appCommand } from './app/options.ts';
 import { atlasCommand } from './atlas/options.ts';

@@ -1,6 +1,6 @@
 /** What each command writes, for the guard that protects its inputs. */
 import type { CliRequest } from './arguments.ts';
-import { guardOutputs, type FolderUse } from './output-guard.ts';
+import { guardOutputs, type FolderUse } from '#headless/files/output-guard.ts';
 import { JOURNAL_NAME } from './jobs/resume.ts';
 
 const RESULTS = { writes: /\.(?:synod|yaml)$/i };

@@ -3,9 +3,9 @@ import { anchorPaths } from '#host/program/shell-command.ts';
 import { Refusal } from '#util/refusal.ts';
 import { shellWord } from '#util/shell-word.ts';
 import { printableLine } from '#util/printable.ts';
-import { STDIO } from './argument-values.ts';
-import { inputName } from './input.ts';
-import { typedLaunch, folderOf, type ProgramLaunch } from './program.ts';
+import { STDIO } from '#headless/options/values.ts';
+import { inputName } from '#headless/files/input.ts';
+import { typedLaunch, folderOf, type ProgramLaunch } from '#headless/program/launch.ts';
 
 /**
  * Returns the command to launch, or null if there is none. A scenario's command needs confirmation on a terminal.

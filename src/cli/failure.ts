@@ -3,7 +3,7 @@ import { systemCode, systemFault } from '#host/system-errors.ts';
 import { WriteError } from '#host/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { UsageError } from './argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { EXIT_DIVERGED, EXIT_FAILED, EXIT_USAGE } from '#launch/exit-codes.ts';
 import { findCommand } from './arguments.ts';
 

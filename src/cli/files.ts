@@ -1,9 +1,9 @@
 import { saveText } from '#host/write-file.ts';
 import { readScenarioSource } from '#scenario/parse.ts';
-import { STDIO } from './argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import { write } from './output.ts';
 import { printable } from '#util/printable.ts';
-import { inputName } from './input.ts';
+import { inputName } from '#headless/files/input.ts';
 
 /** Prints YAML warnings on standard error, and returns the other `remarks`. */
 export function warnAboutYaml(text: string, file: string, remarks: readonly string[] = []): string[] {

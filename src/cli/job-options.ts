@@ -1,8 +1,8 @@
 /** The options of jobs that can be sharded, merged and resumed. */
 import { launchOptions } from '#launch/options.mjs';
-import { folder, path, refuse, UsageError, type ValueParser } from './argument-values.ts';
-import { flag, option } from './declare.ts';
-import { seedValue, threads } from './shared-options.ts';
+import { folder, path, refuse, UsageError, type ValueParser } from '#headless/options/values.ts';
+import { flag, option } from '#headless/options/declare.ts';
+import { seedValue, threads } from '#headless/options/shared.ts';
 
 const SEED_MAX = launchOptions.seed.range[1];
 const SHARDS_MAX = 10_000;

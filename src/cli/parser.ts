@@ -1,7 +1,7 @@
 /** Reads a command line, and writes its help, as a declaration says. */
 import { Command, CommanderError, Option } from 'commander';
 import { kebabCase, matchName } from '#util/spelling.ts';
-import { UsageError, type ValueParser } from './argument-values.ts';
+import { UsageError, type ValueParser } from '#headless/options/values.ts';
 import { expandWildcards } from './wildcards.ts';
 import {
   flagOf,
@@ -12,7 +12,7 @@ import {
   type CommandDefinition,
   type GivenOption,
   type RequestMaker,
-} from './declare.ts';
+} from '#headless/options/declare.ts';
 
 /** Defines a command that only the command line has. */
 export function declareCommand<O extends OptionDeclarations, const Request>(

@@ -1,8 +1,8 @@
 import { printableLine } from '#util/printable.ts';
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { clearProgress, showProgress } from './jobs/run.ts';
-import type { ProgramNotices } from './program.ts';
-import { stderrText } from './program-stderr.ts';
+import type { ProgramNotices } from '#headless/program/launch.ts';
+import { stderrText } from '#headless/program/stderr.ts';
 
 export const printedNotices: ProgramNotices = { warn, onBuild };
 

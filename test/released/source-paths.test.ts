@@ -7,7 +7,7 @@ import { readOptions as readWindow } from '#electron/main/launch/options.ts';
 import { app, windowArguments } from '#cli/app/app.ts';
 import { appCommand } from '#cli/app/options.ts';
 import { compareCommand } from '#cli/compare/options.ts';
-import { readInput } from '#cli/input.ts';
+import { readInput } from '#headless/files/input.ts';
 import { gradeCommand } from '#cli/grade/options.ts';
 import { runCommand } from '#cli/run/options.ts';
 import { sweepCommand } from '#cli/sweep/options.ts';

@@ -1,8 +1,8 @@
 /** This command checks the arguments before Electron is fetched; build/app.mjs then opens the window. */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { UsageError } from '../argument-values.ts';
-import { flagOf } from '../declare.ts';
+import { UsageError } from '#headless/options/values.ts';
+import { flagOf } from '#headless/options/declare.ts';
 import { EXIT_OK } from '#launch/exit-codes.ts';
 import { fileOrStory } from '#launch/file-or-story.ts';
 import type { AppOptions } from './options.ts';

@@ -1,9 +1,9 @@
 import { WINDOW_COMMAND } from '#launch/command-names.ts';
 import { FILE_HELP, FILE_NOTE, launchConflict, launchOptions } from '#launch/options.mjs';
 import { allStoryNames } from '#launch/stories.ts';
-import { path, text } from '../argument-values.ts';
-import { option, type RequestOf } from '../declare.ts';
-import { clusterOptions, programOptions, refuseProblem } from '../shared-options.ts';
+import { path, text } from '#headless/options/values.ts';
+import { option, type RequestOf } from '#headless/options/declare.ts';
+import { clusterOptions, programOptions, refuseProblem } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 const { userDataDir } = launchOptions;

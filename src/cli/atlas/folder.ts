@@ -7,7 +7,7 @@ import { withFolderLock } from '#host/folder-lock.ts';
 import { makeFolder } from '#host/make-folder.ts';
 import { readRunText } from '#host/run-file.ts';
 import { saveText } from '#host/write-file.ts';
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { jobDifference, parseShard, type ShardOutput } from '../jobs/shards.ts';
 import { atlasShards, atlasSummary, conflictIn, identityOf, atlasParametersOf, type AtlasSummary } from './report.ts';
 

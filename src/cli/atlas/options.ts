@@ -3,9 +3,9 @@ import { allGraphs } from '#experiments/atlas/graphs.ts';
 import { allRows, rowsNamed } from '#experiments/atlas/rows.ts';
 import { ENGINE_VERSION } from '#engine/cluster/run.ts';
 import { matchProtocol } from '#protocols/kits.ts';
-import { asOption, choice, count, folder, list, text, UsageError } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { threadsOf } from '../shared-options.ts';
+import { asOption, choice, count, folder, list, text, UsageError } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { threadsOf } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 

@@ -13,7 +13,7 @@ import { outcomeClasses } from '#experiments/atlas/classes.ts';
 import { ENGINE_VERSION, seedSchema } from '#engine/cluster/run.ts';
 import { sameJson } from '#util/json.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import type { ShardFormat, ShardOutput } from '../jobs/shards.ts';
 import type { Shard } from '../job-options.ts';
 

@@ -1,12 +1,12 @@
 import { EXIT_INTERRUPTED } from '#launch/exit-codes.ts';
-import { readRun } from '../clusters.ts';
-import type { CheckCommandOptions } from './definition.ts';
+import { readRun } from '#headless/files/clusters.ts';
+import type { CheckCommandOptions } from '#headless/check/definition.ts';
 import { checkText } from './report.ts';
-import { historyInStore } from './store.ts';
+import { historyInStore } from '#headless/check/store.ts';
 import { interruptSignal } from '../command.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
-import { judgeHistory, saveHistorySvg } from './judge.ts';
-import { checkSummary } from './summary.ts';
+import { judgeHistory, saveHistorySvg } from '#headless/check/judge.ts';
+import { checkSummary } from '#headless/check/summary.ts';
 
 /** @throws Refusal if the file cannot be read or checked, or the picture cannot be written. */
 export async function check(options: CheckCommandOptions): Promise<number> {

@@ -2,7 +2,7 @@ import { incidentLines } from '#check/incident/incident.ts';
 import type { LinearizabilityVerdict } from '#check/linearizability/check.ts';
 import type { Call } from '#check/linearizability/history.ts';
 import { callText, countOf, failureText, objectsText } from '#check/linearizability/sentences.ts';
-import { optionOf, megabytes, type CheckedHistory } from './summary.ts';
+import { optionOf, megabytes, type CheckedHistory } from '#headless/check/summary.ts';
 
 /** Only this many operations at the end of a linearization are printed. */
 const ORDER_SHOWN = 40;

@@ -19,14 +19,14 @@ import type { CompareOptions } from './options.ts';
 import { runsCsv, runsJson, runsText, subjectText, type FinishedComparedRun } from './report.ts';
 import { mergeRepeats, repeat } from './repeat.ts';
 import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import { assertFileKind } from '../file-kind.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
 import { printable } from '#util/printable.ts';
-import { runResult, saveResults, type ResultFile } from '../result-files.ts';
+import { runResult, saveResults, type ResultFile } from '#headless/files/result-files.ts';
 import { reportWriterFor, saveOutput, printWarnings } from '../files.ts';
 import { singleRunNotes, runRealityNotes } from '#experiments/compare/summary.ts';
 import { chosenClusters } from '#experiments/compare/clusters.ts';
-import { inputName, readInput } from '../input.ts';
-import { strictExitCode } from '../conclude.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
+import { strictExitCode } from '#headless/run/conclude.ts';
 import { warn } from '../output.ts';
 
 const SEED_COUNT = 2 ** 32;

@@ -1,9 +1,9 @@
 import { comparisonStories } from '#experiments/atlas/stories.ts';
 import { columnNamed, fileColumns } from '#experiments/compare/columns.ts';
 import { SEEDS_MAX } from '#scenario/sweep.ts';
-import { choice, count, duration, folder, path, UsageError } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { seedValue, strict, threadsOf, comparedOptions } from '../shared-options.ts';
+import { choice, count, duration, folder, path, UsageError } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { seedValue, strict, threadsOf, comparedOptions } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 import { checkOperands, checkShard, jobOptions } from '../job-options.ts';
 

@@ -1,6 +1,6 @@
 /** Shell completion scripts. All words are embedded, so pressing Tab does not have to start Synod. */
-import type { ValueParser } from '../argument-values.ts';
-import { flag, flagOf, type CommandDeclaration } from '../declare.ts';
+import type { ValueParser } from '#headless/options/values.ts';
+import { flag, flagOf, type CommandDeclaration } from '#headless/options/declare.ts';
 
 export const scripts = { bash, zsh, fish };
 export type Shell = keyof typeof scripts;

@@ -1,5 +1,5 @@
 import { scripts, type Shell } from './completion.ts';
-import { choice } from '../argument-values.ts';
+import { choice } from '#headless/options/values.ts';
 import { declareCommand } from '../parser.ts';
 
 export const completionCommand = declareCommand(

@@ -7,16 +7,16 @@ import { Refusal } from '#util/refusal.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { UsageError } from '../argument-values.ts';
-import { selectBranch } from '../branch.ts';
-import { readRun } from '../clusters.ts';
+import { UsageError } from '#headless/options/values.ts';
+import { selectBranch } from '#headless/files/branch.ts';
+import { readRun } from '#headless/files/clusters.ts';
 import { interruptSignal, searchExitCode } from '../command.ts';
 import { EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import type { ExploreOptions } from './options.ts';
 import { describeProgress, exploreHeadline, exploreSummary, exploreText, type SavedFindingPaths } from './report.ts';
 import { write, warn } from '../output.ts';
-import { saveFinding } from '../result-files.ts';
-import { inputName } from '../input.ts';
+import { saveFinding } from '#headless/files/result-files.ts';
+import { inputName } from '#headless/files/input.ts';
 
 /** Wall time between checks for Ctrl+C. */
 const PIECE_MS = 30;

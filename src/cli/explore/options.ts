@@ -5,9 +5,9 @@ import { matchProtocol, protocolNamed } from '#protocols/kits.ts';
 import { explorable, searchedChecks, searchOf } from '#protocols/proofs.ts';
 import { configFromUnits } from '#scenario/units.ts';
 import { matchName } from '#util/spelling.ts';
-import { choice, count, folder, scenarioField, UsageError } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { branch, cluster, fileOrStory, mutant, mutantOf, savedRun, searchOptions } from '../shared-options.ts';
+import { choice, count, folder, scenarioField, UsageError } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { branch, cluster, fileOrStory, mutant, mutantOf, savedRun, searchOptions } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 /**

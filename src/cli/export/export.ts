@@ -1,16 +1,16 @@
 import { checkTarget, saveText } from '#host/write-file.ts';
 import { openRunFile } from '#scenario/run-file.ts';
-import { UsageError } from '../argument-values.ts';
-import { selectBranch } from '../branch.ts';
-import { readRun } from '../clusters.ts';
+import { UsageError } from '#headless/options/values.ts';
+import { selectBranch } from '#headless/files/branch.ts';
+import { readRun } from '#headless/files/clusters.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from '#launch/exit-codes.ts';
 import type { ExportOptions } from './options.ts';
 import { InexactReplay, writeRun } from '#exports/write-run.ts';
-import { assertFileKind } from '../file-kind.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
 import { drained, write } from '../output.ts';
 import { printable } from '#util/printable.ts';
-import { inputName } from '../input.ts';
+import { inputName } from '#headless/files/input.ts';
 
 /** Maximum output length in characters, just below V8's string limit. */
 const TEXT_MAX = 500_000_000;

@@ -1,8 +1,8 @@
 import { extname } from 'node:path';
 import { formatNames, formats, type FormatName } from '#exports/formats.ts';
-import { choice, duration, moment, path, STDIO, UsageError } from '../argument-values.ts';
-import { option, type RequestOf } from '../declare.ts';
-import { branch, cluster, groupsValue, savedRun, untilEvent } from '../shared-options.ts';
+import { choice, duration, moment, path, STDIO, UsageError } from '#headless/options/values.ts';
+import { option, type RequestOf } from '#headless/options/declare.ts';
+import { branch, cluster, groupsValue, savedRun, untilEvent } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 /** If formats share an extension, the first wins: `.svg` means the static diagram. */

@@ -1,7 +1,7 @@
 import { printable } from '#util/printable.ts';
 import { invocation } from '../invocation.ts';
-import type { SavedFinding, FindingNotices } from './finding-files.ts';
-import { followUpOf } from './follow-up.ts';
+import type { SavedFinding, FindingNotices } from '#headless/files/finding-files.ts';
+import { followUpOf } from '#headless/program/follow-up.ts';
 import { clearProgress } from '../jobs/run.ts';
 import { isOutputClosed, onOutputEnd } from '../output.ts';
 

@@ -20,11 +20,11 @@ import {
 } from './report.ts';
 import { fuzzShards, mergedSummary, optionsForResume, requestOf } from './shard.ts';
 import { warn, write } from '../output.ts';
-import { withProgram } from '../program.ts';
+import { withProgram } from '#headless/program/launch.ts';
 import { loadResume, type Resume } from '../jobs/resume.ts';
 import { readShards } from '../jobs/shards.ts';
 import { clearProgress, runBatch, showProgress } from '../jobs/run.ts';
-import { FindingFiles } from './finding-files.ts';
+import { FindingFiles } from '#headless/files/finding-files.ts';
 import { findingNotices } from './finding-notices.ts';
 import { printedNotices } from '../program-notices.ts';
 

@@ -8,10 +8,10 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
 import { checkNames, fuzzProfileOf } from '#protocols/proofs.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
-import { asOption, choice, count, folder, UsageError } from '../argument-values.ts';
-import { flag, flagOf, option, type RequestOf } from '../declare.ts';
-import { checks, clusterOptions, mutant, mutantOf, programOptions, threadsOf } from '../shared-options.ts';
-import { faultOptions, faultsOf } from './faults.ts';
+import { asOption, choice, count, folder, UsageError } from '#headless/options/values.ts';
+import { flag, flagOf, option, type RequestOf } from '#headless/options/declare.ts';
+import { checks, clusterOptions, mutant, mutantOf, programOptions, threadsOf } from '#headless/options/shared.ts';
+import { faultOptions, faultsOf } from '#headless/options/faults.ts';
 import { declareCommand } from '../parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 

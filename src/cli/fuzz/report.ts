@@ -17,7 +17,7 @@ import { commandLineOf } from '#contract/fuzz-command.ts';
 import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#explore/job.ts';
 import { plural } from '#util/plural.ts';
 import { invocation } from '../invocation.ts';
-import type { SavedFinding } from './finding-files.ts';
+import type { SavedFinding } from '#headless/files/finding-files.ts';
 import { followUpText } from './finding-notices.ts';
 import type { FuzzOptions } from './options.ts';
 

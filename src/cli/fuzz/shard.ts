@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { FuzzRequest } from '#explore/job.ts';
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import type { Resume } from '../jobs/resume.ts';
 import { rangeOf, type ShardFormat } from '../jobs/shards.ts';
 import { checksOf, type FuzzOptions } from './options.ts';

@@ -9,16 +9,16 @@ import { parseScenario } from '#scenario/parse.ts';
 import { isRunFile, parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { checkTarget } from '#host/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
-import { STDIO, UsageError } from '../argument-values.ts';
+import { STDIO, UsageError } from '#headless/options/values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from '#launch/exit-codes.ts';
 import { printOrSave, printWarnings } from '../files.ts';
-import { assertFileKind } from '../file-kind.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
 import { printableLine } from '#util/printable.ts';
 import type { GradeOptions } from './options.ts';
 import { reports, type GradedFile } from './report.ts';
-import { inputName, readInput } from '../input.ts';
-import { strictExitCode } from '../conclude.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
+import { strictExitCode } from '#headless/run/conclude.ts';
 import { guardCommand } from '../command-outputs.ts';
 
 interface Submission {

@@ -1,7 +1,7 @@
 import { challenges } from '#protocols/challenges.ts';
-import { path, STDIO, UsageError } from '../argument-values.ts';
-import { flag, type RequestOf } from '../declare.ts';
-import { outFile, strict } from '../shared-options.ts';
+import { path, STDIO, UsageError } from '#headless/options/values.ts';
+import { flag, type RequestOf } from '#headless/options/declare.ts';
+import { outFile, strict } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 export const gradeCommand = declareCommand(

@@ -6,7 +6,7 @@ import { plural } from '#util/plural.ts';
 import { printable } from '#util/printable.ts';
 import type { Shard } from '../job-options.ts';
 import { journalPath, type Resume } from './resume.ts';
-import { workerFile } from '../worker-file.ts';
+import { workerFile } from '#headless/worker-file.ts';
 
 const worker = workerFile('job');
 const PROGRESS_MS = 250;

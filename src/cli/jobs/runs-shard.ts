@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { hashOf } from '#host/jobs/job-journal.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import type { Shard } from '../job-options.ts';
 import type { ShardFormat } from './shards.ts';
 

@@ -3,8 +3,8 @@ import { EXACT_ENGINES } from '#engine/cluster/run.ts';
 import type { IndexRange } from '#util/list-plan.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { sameJson } from '#util/json.ts';
-import { STDIO, UsageError } from '../argument-values.ts';
-import { inputName, readInput } from '../input.ts';
+import { STDIO, UsageError } from '#headless/options/values.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
 import { warn } from '../output.ts';
 import type { Shard } from '../job-options.ts';
 

@@ -1,9 +1,9 @@
 import { allStoryNames, storyText } from '#launch/stories.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { listStories } from './library.ts';
-import { text, UsageError } from '../argument-values.ts';
-import { flag, option } from '../declare.ts';
-import { outFile, protocolValue } from '../shared-options.ts';
+import { text, UsageError } from '#headless/options/values.ts';
+import { flag, option } from '#headless/options/declare.ts';
+import { outFile, protocolValue } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 export const libraryCommand = declareCommand(

@@ -1,5 +1,5 @@
-import { choice, folder } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
+import { choice, folder } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
 import { EXAMPLES, languages } from '#protocols/program/examples/templates.ts';
 import { declareCommand } from '../parser.ts';
 

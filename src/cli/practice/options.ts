@@ -2,9 +2,9 @@ import { matchProtocol } from '#protocols/kits.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '#teaching/practice/set.ts';
 import { sheetParts } from '#teaching/practice/sheet.ts';
-import { choice, count, path, UsageError } from '../argument-values.ts';
-import { option, type RequestOf } from '../declare.ts';
-import { seedValue } from '../shared-options.ts';
+import { choice, count, path, UsageError } from '#headless/options/values.ts';
+import { option, type RequestOf } from '#headless/options/declare.ts';
+import { seedValue } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 const names = Object.keys(practiceKits);

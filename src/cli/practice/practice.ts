@@ -3,7 +3,7 @@ import { finish } from '#simulator/replay.ts';
 import { EXIT_OK } from '#launch/exit-codes.ts';
 import { preparePractice } from '#teaching/practice/prepare.ts';
 import { sheetOf } from '#teaching/practice/sheet.ts';
-import { STDIO } from '../argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import { saveOutput } from '../files.ts';
 import { isSheet, type PracticeRequest } from './options.ts';
 

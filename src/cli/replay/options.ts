@@ -1,5 +1,5 @@
-import type { RequestOf } from '../declare.ts';
-import { branch, cluster, playOptions, savedRun, stderr, strict, untilEvent } from '../shared-options.ts';
+import type { RequestOf } from '#headless/options/declare.ts';
+import { branch, cluster, playOptions, savedRun, stderr, strict, untilEvent } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 export const replayCommand = declareCommand(

@@ -1,5 +1,5 @@
-import type { ReplayRequest, CliReplayResult } from '../drive.ts';
-import { withThreadCluster } from '../threads.ts';
+import type { ReplayRequest, CliReplayResult } from '#headless/drive/drive.ts';
+import { withThreadCluster } from '#headless/drive/threads.ts';
 
 /** @throws Error if the threads cannot start or the router thread exits unexpectedly. */
 export async function replayThreads({ run, end, enough, listener }: ReplayRequest): Promise<CliReplayResult> {

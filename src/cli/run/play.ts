@@ -2,18 +2,18 @@ import { join } from 'node:path';
 import { solvesItself } from '#teaching/challenge/grade.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
-import { STDIO } from '../argument-values.ts';
-import { conclude, endingOf } from '../conclude.ts';
+import { STDIO } from '#headless/options/values.ts';
+import { conclude, endingOf } from '#headless/run/conclude.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
-import type { DriveRequest, DriveResult } from '../drive.ts';
+import type { DriveRequest, DriveResult } from '#headless/drive/drive.ts';
 import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
 import { drained, isOutputClosed, warn } from '../output.ts';
-import { saveStderr } from '../program-stderr.ts';
-import { RunReport } from '../report.ts';
-import type { RunOptions } from './definition.ts';
-import { withNetwork } from './plan.ts';
-import { savedRunText } from './save.ts';
+import { saveStderr } from '#headless/program/stderr.ts';
+import { RunReport } from '#headless/run/report.ts';
+import type { RunOptions } from '#headless/run/definition.ts';
+import { withNetwork } from '#headless/run/plan.ts';
+import { savedRunText } from '#headless/run/save.ts';
 
 export interface PlayOptions extends RunOptions {
   /** The warnings that went to standard error before the run began. */

@@ -2,15 +2,15 @@ import { makeFolder } from '#host/make-folder.ts';
 import { StartFailure } from '#host/program/probe.ts';
 import type { ReadScenario } from '#scenario/parse.ts';
 import { Refusal } from '#util/refusal.ts';
-import { STDIO } from '../argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_PROGRAM } from '#launch/exit-codes.ts';
 import { printable } from '#util/printable.ts';
-import { noticesInto, withProgram, type ProgramLaunch } from '../program.ts';
-import { driveProgram, failedStart } from './drive-program.ts';
+import { noticesInto, withProgram, type ProgramLaunch } from '#headless/program/launch.ts';
+import { driveProgram, failedStart } from '#headless/drive/program.ts';
 import { play, type PlayOptions } from './play.ts';
 import { printedNotices, printStderr } from '../program-notices.ts';
-import { programPlan } from './plan.ts';
+import { programPlan } from '#headless/run/plan.ts';
 
 export async function runProgram(
   launch: ProgramLaunch,

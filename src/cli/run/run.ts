@@ -1,21 +1,21 @@
 import { randomInt } from 'node:crypto';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
 import { withUntil } from '#scenario/trace.ts';
-import { STDIO } from '../argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import { interruptSignal, UNSEEN_MS } from '../command.ts';
 import { printWarnings, warnAboutYaml } from '../files.ts';
-import { driveInline } from '../inline.ts';
-import { assertFileKind } from '../file-kind.ts';
-import { guardOutputs } from '../output-guard.ts';
+import { driveInline } from '#headless/drive/inline.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
+import { guardOutputs } from '#headless/files/output-guard.ts';
 import { consentedLaunch } from '../consent.ts';
-import { driveThreads } from '../threads.ts';
+import { driveThreads } from '#headless/drive/threads.ts';
 import { runLesson } from './lesson.ts';
-import type { RunOptions } from './definition.ts';
+import type { RunOptions } from '#headless/run/definition.ts';
 import { play } from './play.ts';
 import { runProgram } from './program.ts';
-import { inputName, readInput } from '../input.ts';
-import { SEED_COUNT, builtInRun, otherPartWarnings } from './plan.ts';
-import { checkWritable } from './save.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
+import { SEED_COUNT, builtInRun, otherPartWarnings } from '#headless/run/plan.ts';
+import { checkWritable } from '#headless/run/save.ts';
 
 /** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
 export async function run(given: RunOptions): Promise<number> {

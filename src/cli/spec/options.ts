@@ -6,9 +6,9 @@ import { ScopeError, type Specification } from '#kit/spec/specification.ts';
 import { matchProtocol } from '#protocols/kits.ts';
 import { mutantsOf, specKitOf, specNames, specOf, type SpecName } from '#protocols/specifications.ts';
 import { nodesOf } from '#scenario/schema.ts';
-import { asOption, choice, count, scenarioField, text, UsageError } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { mutantOf, searchOptions } from '../shared-options.ts';
+import { asOption, choice, count, scenarioField, text, UsageError } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { mutantOf, searchOptions } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 const sizesOf = (name: SpecName): readonly SizeOption[] => Object.values(specKitOf(name).sizes);

@@ -13,9 +13,9 @@ import {
   refuse,
   UsageError,
   type ValueParser,
-} from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { protocolValue, seedValue, threadsOf, comparedOptions, systemValue } from '../shared-options.ts';
+} from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { protocolValue, seedValue, threadsOf, comparedOptions, systemValue } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 import { checkOperands, jobOptions } from '../job-options.ts';
 

@@ -9,7 +9,7 @@ import { sweepIn, type FileSweep } from '#experiments/sweep/read.ts';
 import { recordPiece, runCount, sweepPlan, SweepResults, type SweepRow } from '#experiments/sweep/results.ts';
 import type { Sweep, SweepReport } from '#experiments/sweep/sweep.ts';
 import manifest from '#package.json' with { type: 'json' };
-import { STDIO } from '../argument-values.ts';
+import { STDIO } from '#headless/options/values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '../files.ts';
@@ -17,14 +17,14 @@ import { loadResume, startForResume } from '../jobs/resume.ts';
 import { runBatch, showCount } from '../jobs/run.ts';
 import { runsShardFormat, runsShardJson } from '../jobs/runs-shard.ts';
 import { rangeOf, readShards } from '../jobs/shards.ts';
-import { assertFileKind } from '../file-kind.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
 import { printable } from '#util/printable.ts';
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
-import { runResult, saveResults } from '../result-files.ts';
+import { runResult, saveResults } from '#headless/files/result-files.ts';
 import { checkShard } from '../job-options.ts';
 import type { SweepOptions } from './options.ts';
 import { sweepJson, sweepText } from './report.ts';
-import { inputName, readInput } from '../input.ts';
+import { inputName, readInput } from '#headless/files/input.ts';
 import { warn } from '../output.ts';
 
 /** The measures to print if the user names none. The chart shows the first of them that has a value. */

@@ -1,4 +1,4 @@
 import { withParser } from '../parser.ts';
-import { testDefinition } from './definition.ts';
+import { testDefinition } from '#headless/test/definition.ts';
 
 export const testCommand = withParser(testDefinition);

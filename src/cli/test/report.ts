@@ -2,15 +2,15 @@ import type { JobProgress } from '#explore/job.ts';
 import { coverageText } from '#explore/test/coverage.ts';
 import type { StageReport, TestReport } from '#explore/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import type { SavedFinding } from '../fuzz/finding-files.ts';
-import { findingSummary } from '../fuzz/follow-up.ts';
+import type { SavedFinding } from '#headless/files/finding-files.ts';
+import { findingSummary } from '#headless/program/follow-up.ts';
 import { rounded } from '../fuzz/report.ts';
 import { clearProgress, showProgress } from '../jobs/run.ts';
 import { warn, write } from '../output.ts';
-import type { TestOptions } from './definition.ts';
+import type { TestOptions } from '#headless/test/definition.ts';
 import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
 import { printedNotices } from '../program-notices.ts';
-import type { TestListener } from './stages.ts';
+import type { TestListener } from '#headless/test/stages.ts';
 
 const indented = (lines: readonly string[]): string => lines.join('\n').replaceAll(/^/gm, '  ');
 

@@ -1,7 +1,7 @@
 import { interruptSignal } from '../command.ts';
-import type { TestOptions } from './definition.ts';
+import type { TestOptions } from '#headless/test/definition.ts';
 import { TestPrinter } from './report.ts';
-import { runTest } from './stages.ts';
+import { runTest } from '#headless/test/stages.ts';
 import { clearProgress } from '../jobs/run.ts';
 
 export function test(options: TestOptions): Promise<number> {

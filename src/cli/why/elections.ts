@@ -10,7 +10,7 @@ import type { WhyContext } from '#view/model/why/waiting.ts';
 import { Trace } from '#picture/diagram/trace.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import type { WhyOptions } from './options.ts';
 import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
 

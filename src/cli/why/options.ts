@@ -1,6 +1,6 @@
-import { count, moment, UsageError } from '../argument-values.ts';
-import { flag, option, type RequestOf } from '../declare.ts';
-import { branch, cluster, savedRun } from '../shared-options.ts';
+import { count, moment, UsageError } from '#headless/options/values.ts';
+import { flag, option, type RequestOf } from '#headless/options/declare.ts';
+import { branch, cluster, savedRun } from '#headless/options/shared.ts';
 import { declareCommand } from '../parser.ts';
 
 export const whyCommand = declareCommand(

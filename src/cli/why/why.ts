@@ -4,16 +4,16 @@ import { finish } from '#simulator/replay.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from '../argument-values.ts';
-import { selectBranch } from '../branch.ts';
-import { readRun } from '../clusters.ts';
+import { UsageError } from '#headless/options/values.ts';
+import { selectBranch } from '#headless/files/branch.ts';
+import { readRun } from '#headless/files/clusters.ts';
 import { watchOf } from '#scenario/digest-watch.ts';
 import { EXIT_OK } from '#launch/exit-codes.ts';
-import { replayInline } from '../inline.ts';
-import { assertFileKind } from '../file-kind.ts';
+import { replayInline } from '#headless/drive/inline.ts';
+import { assertFileKind } from '#headless/files/file-kind.ts';
 import { write } from '../output.ts';
 import type { WhyOptions } from './options.ts';
-import { inputName } from '../input.ts';
+import { inputName } from '#headless/files/input.ts';
 import { electionsReport } from './elections.ts';
 
 /** @throws Refusal if the file cannot be read or replayed, or ends before `--at`. */

@@ -1,4 +1,4 @@
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { summaryLines } from '#view/model/summary.ts';
 import { LOG_START } from '../../support/events.ts';
 import { checkCredited } from './panels.ts';

@@ -1,6 +1,6 @@
 /** Plays a run, and holds the summary and its expectations against the references. */
 import { isDeepStrictEqual } from 'node:util';
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { expectedOf } from '#scenario/expect.ts';
 import { readExpectation } from '#scenario/expectations.ts';
 import { createRandom } from '#util/random.ts';

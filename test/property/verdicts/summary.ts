@@ -1,6 +1,6 @@
 /** The reference for the terminal's summary: each field of its JSON, and each line of its text. */
 import { HistoryRecorder } from '#check/linearizability/history.ts';
-import type { RunReport } from '#cli/report.ts';
+import type { RunReport } from '#headless/run/report.ts';
 import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import { disasterOf } from '#protocols/proofs.ts';
 import { isLinearizableByBruteForce } from '../../support/brute-force.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { checkCommand } from '#cli/check/options.ts';
-import { flagOf } from '#cli/declare.ts';
+import { flagOf } from '#headless/options/declare.ts';
 import { runCommand } from '#cli/run/options.ts';
 import { testCommand } from '#cli/test/options.ts';
 import { checkHistory, runScenario, startCluster } from '../../../src/index.ts';

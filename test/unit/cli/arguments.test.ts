@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { wordsOf } from '../../manual/pages.ts';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { commands, helpText, readArguments } from '#cli/arguments.ts';
 import * as codes from '#launch/exit-codes.ts';
 import { logGroups } from '#contract/log.ts';

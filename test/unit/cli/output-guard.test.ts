@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readArguments } from '#cli/arguments.ts';
-import { guardOutputs } from '#cli/output-guard.ts';
+import { guardOutputs } from '#headless/files/output-guard.ts';
 import { guardCommand } from '#cli/command-outputs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-guard-'));

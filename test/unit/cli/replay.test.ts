@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DigestWatch, FILE_MARK_EVENTS } from '#scenario/digest-watch.ts';
-import { driveInline, replayInline } from '#cli/inline.ts';
-import type { DriveListener } from '#cli/drive.ts';
+import { driveInline, replayInline } from '#headless/drive/inline.ts';
+import type { DriveListener } from '#headless/drive/drive.ts';
 import { firstEvents, splitEvents } from '#engine/cluster/events/packed-events.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { scriptedRunFile, shortRunFile } from '../../support/run-files.ts';

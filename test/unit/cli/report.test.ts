@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { conclude, endingOf } from '#cli/conclude.ts';
+import { conclude, endingOf } from '#headless/run/conclude.ts';
 import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import { driveInline } from '#cli/inline.ts';
-import { RunReport } from '#cli/report.ts';
+import { driveInline } from '#headless/drive/inline.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { logGroups, type LogGroup } from '#contract/log.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { challenges } from '#protocols/challenges.ts';

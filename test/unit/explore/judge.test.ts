@@ -1,6 +1,6 @@
 /** The judge, the focused runs and the accounts of findings, on a Raft with snapshots. Quick cases use known seeds. */
 import { describe, expect, it } from 'vitest';
-import { RecoveryJudge } from '#cli/required-recovery.ts';
+import { RecoveryJudge } from '#headless/program/required-recovery.ts';
 import { historyOf } from '#check/linearizability/history.ts';
 import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
 import type { ExecutedRun } from '#explore/fuzz/execute.ts';

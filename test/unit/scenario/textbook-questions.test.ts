@@ -1,6 +1,6 @@
 /** Questions from textbooks and exams, staged as scenarios. What Synod prints must agree with the run. */
 import { describe, expect, it } from 'vitest';
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { givenReach } from '#engine/cluster/given.ts';
 import { createHeader } from '#engine/cluster/run.ts';
 import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#kit/engine.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario, startCluster } from '../../../src/index.ts';
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { logGroups } from '#contract/log.ts';
 import { givenReach, givenRecords } from '#engine/cluster/given.ts';
 import { readStep } from '#engine/cluster/hand/read-step.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { printable } from '#util/printable.ts';
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { logGroups } from '#contract/log.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { createHeader } from '#engine/cluster/run.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { realityLines } from '#check/reality/text.ts';
 import { realityOf } from '#check/reality/verdict.ts';
-import { RunReport } from '#cli/report.ts';
+import { RunReport } from '#headless/run/report.ts';
 import { sweepJson, sweepText } from '#cli/sweep/report.ts';
 import { exposedTo } from '#engine/cluster/world/exposure.ts';
 import { leaderOf } from '#engine/cluster/world/leader.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { cellKeysOf, type AtlasCell, type AtlasParameters } from '#experiments/atlas/atlas.ts';
 import { atlasJob, atlasPlan } from '#experiments/atlas/job.ts';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { atlas, mergeAtlas } from '#cli/atlas/atlas.ts';
 import { startInline } from '#experiments/atlas/inline-host.ts';

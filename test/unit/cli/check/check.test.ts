@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { readArguments } from '#cli/arguments.ts';
 import { check } from '#cli/check/check.ts';
 import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { compare } from '#cli/compare/compare.ts';
 import { compareCommand } from '#cli/compare/options.ts';

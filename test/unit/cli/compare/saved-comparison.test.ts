@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { readRun } from '#cli/clusters.ts';
+import { readRun } from '#headless/files/clusters.ts';
 import { compare } from '#cli/compare/compare.ts';
 import { compareCommand } from '#cli/compare/options.ts';
 import { replayCommand } from '#cli/replay/options.ts';

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { readArguments } from '#cli/arguments.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { exploreCommand } from '#cli/explore/options.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { mergeShards } from '#cli/fuzz/fuzz.ts';
 import { fuzzCommand, type FuzzOptions } from '#cli/fuzz/options.ts';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { UsageError } from '#cli/argument-values.ts';
+import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { specCommand } from '#cli/spec/options.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { selectBranch } from '#cli/branch.ts';
+import { selectBranch } from '#headless/files/branch.ts';
 import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
 import { parseRunFile, runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
 import { shortRunFile } from '#test/support/run-files.ts';

@@ -2,9 +2,9 @@
 import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { filesNamedBy } from '#host/program/shell-command.ts';
-import { STDIO, UsageError } from './argument-values.ts';
-import { LOG_NAME } from './program-stderr.ts';
-import type { ProgramLaunch } from './program.ts';
+import { STDIO, UsageError } from '../options/values.ts';
+import { LOG_NAME } from '../program/stderr.ts';
+import type { ProgramLaunch } from '../program/launch.ts';
 
 export interface FolderUse {
   /** Names of the files that the command may create. */

@@ -4,8 +4,8 @@ import { outputSize, RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.
 import { InlineCluster } from '#simulator/inline.ts';
 import { startPrograms, type ProgramOptions } from '#host/program/processes.ts';
 import { programOf } from '#protocols/program/config.ts';
-import { TURN_MS, type DriveRequest, type DriveResult } from '../drive.ts';
-import { driveResultOf, liveEventForwarder } from '../inline.ts';
+import { TURN_MS, type DriveRequest, type DriveResult } from './drive.ts';
+import { driveResultOf, liveEventForwarder } from './inline.ts';
 
 /** Wall time between two reads of the processes' output, ms. */
 const PUMP_MS = 1;

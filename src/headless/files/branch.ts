@@ -1,5 +1,5 @@
 import type { OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from './argument-values.ts';
+import { UsageError } from '../options/values.ts';
 import { matchName } from '#util/spelling.ts';
 
 /** Returns the file with the named branch as its current run. @throws UsageError if there is no such branch. */

@@ -2,8 +2,8 @@ import { SPEED_MAX, SPEED_MIN, type Speed } from '#engine/cluster/events/frames.
 import { LATENCY_MAX_US } from '#engine/network/faults/latency.ts';
 import { share, timeUs } from '#scenario/quantity.ts';
 import { parseDecimal } from '#util/spelling.ts';
-import { duration, path, quantity, UsageError, type ValueParser } from '../argument-values.ts';
-import { flag, option, defineCommand, type RequestOf } from '../declare.ts';
+import { duration, path, quantity, UsageError, type ValueParser } from '../options/values.ts';
+import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
 import {
   checkProgramOptions,
   clusterOptions,
@@ -15,7 +15,7 @@ import {
   refuseClusterOptions,
   stderr,
   strict,
-} from '../shared-options.ts';
+} from '../options/shared.ts';
 import { launchedProtocol } from '#scenario/default-run.ts';
 
 const factor = quantity('X', 'from 1/64 to 64, or max', [SPEED_MIN, SPEED_MAX], (given) => {

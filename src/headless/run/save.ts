@@ -4,8 +4,8 @@ import { writtenExpectations } from '#scenario/run-file.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import manifest from '#package.json' with { type: 'json' };
 import type { DigestWatch } from '#scenario/digest-watch.ts';
-import { UsageError } from '../argument-values.ts';
-import type { DriveResult } from '../drive.ts';
+import { UsageError } from '../options/values.ts';
+import type { DriveResult } from '../drive/drive.ts';
 
 /** This check makes a long run fail before it starts if its output cannot be saved. */
 export async function checkWritable(path: string): Promise<void> {

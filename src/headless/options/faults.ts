@@ -1,6 +1,6 @@
 import { extraFaults, programFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
-import { choice, list, UsageError } from '../argument-values.ts';
-import { option } from '../declare.ts';
+import { choice, list, UsageError } from './values.ts';
+import { option } from './declare.ts';
 
 export const faultOptions = {
   without: option(list(choice(usualFaults)), 'faults that a program is spared'),

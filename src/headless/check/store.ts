@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../argument-values.ts';
+import { UsageError } from '../options/values.ts';
 
 const HISTORY = 'history.edn';
 

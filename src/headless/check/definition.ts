@@ -1,8 +1,8 @@
 import { modelNames } from '#check/linearizability/history.ts';
 import { parseCount, parseDecimal } from '#util/spelling.ts';
-import { choice, count, path, quantity, seconds, text } from '../argument-values.ts';
-import { flag, option, defineCommand, type RequestOf } from '../declare.ts';
-import { branch, cluster, savedRun, strict } from '../shared-options.ts';
+import { choice, count, path, quantity, seconds, text } from '../options/values.ts';
+import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
+import { branch, cluster, savedRun, strict } from '../options/shared.ts';
 
 const megabytes = quantity('MB', 'from 1 to 1000000 megabytes, such as 500 or 2GB', [1, 1_000_000], (given) => {
   const [, digits, prefix] = /^(.+)([mg])b?$/i.exec(given) ?? [];

@@ -23,7 +23,7 @@ import type { ProgramWarning } from '#simulator/program/link.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { HistoryJudge } from './history-verdict.ts';
-import { outcomeLines, ProgramJudge, type ProgramOutcome } from './program-outcome.ts';
+import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { RunWarnings } from './run-warnings.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#check/recheck.ts';

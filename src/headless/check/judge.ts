@@ -19,15 +19,15 @@ import { PROGRAM } from '#protocols/program/config.ts';
 import { tickText } from '#util/format.ts';
 import { WriteError, saveText } from '#host/write-file.ts';
 import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from '../argument-values.ts';
-import { selectBranch } from '../branch.ts';
+import { UsageError } from '../options/values.ts';
+import { selectBranch } from '../files/branch.ts';
 import type { CheckCommandOptions } from './definition.ts';
 import { NOTHING_SUCCEEDED, MEGABYTE, type CheckedHistory } from './summary.ts';
 import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import { replayInline } from '../inline.ts';
-import { assertFileKind } from '../file-kind.ts';
-import { inputName } from '../input.ts';
-import { strictExitCode } from '../conclude.ts';
+import { replayInline } from '../drive/inline.ts';
+import { assertFileKind } from '../files/file-kind.ts';
+import { inputName } from '../files/input.ts';
+import { strictExitCode } from '../run/conclude.ts';
 
 interface JudgedHistory extends CheckedHistory {
   readonly faults: readonly FaultSpan[];

@@ -1,7 +1,7 @@
 import { LIVENESS, RECOVERY } from '#explore/fuzz/checks.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { shellWord } from '#util/shell-word.ts';
-import type { SavedFinding } from './finding-files.ts';
+import type { SavedFinding } from '../files/finding-files.ts';
 
 /** The commands that open a program's finding in the window, and that repeat its faults; null without the file. */
 export function followUpOf(

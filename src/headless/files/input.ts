@@ -8,7 +8,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { findStory } from '#launch/file-or-story.ts';
 import { storyText } from '#launch/stories.ts';
-import { STDIO } from './argument-values.ts';
+import { STDIO } from '../options/values.ts';
 
 export function inputName(file: string): string {
   return file === STDIO ? 'standard input' : basename(file);

@@ -1,5 +1,5 @@
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
-import { STDIO, UsageError } from './argument-values.ts';
+import { STDIO, UsageError } from '../options/values.ts';
 
 const uses = {
   run: (file: string) => `a saved run; to replay it: synod replay ${file}`,

@@ -5,8 +5,8 @@ import { probeProgram } from '#host/program/probe.ts';
 import type { ProgramOptions } from '#host/program/processes.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import { STDIO } from './argument-values.ts';
-import { workerFile } from './worker-file.ts';
+import { STDIO } from '../options/values.ts';
+import { workerFile } from '../worker-file.ts';
 
 export type ProgramLaunch = Pick<ProgramOptions, 'command' | 'cwd'>;
 

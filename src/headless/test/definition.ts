@@ -1,8 +1,8 @@
 import { TEST_SECONDS } from '#explore/test/stages.ts';
-import { folder, seconds, UsageError } from '../argument-values.ts';
-import { flag, option, defineCommand, type RequestOf } from '../declare.ts';
-import { faultOptions, faultsOf } from '../fuzz/faults.ts';
-import { clusterOptions, programOptions, seedValue, strict, threads, threadsOf } from '../shared-options.ts';
+import { folder, seconds, UsageError } from '../options/values.ts';
+import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
+import { faultOptions, faultsOf } from '../options/faults.ts';
+import { clusterOptions, programOptions, seedValue, strict, threads, threadsOf } from '../options/shared.ts';
 
 export const testDefinition = defineCommand(
   {

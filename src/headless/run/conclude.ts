@@ -1,8 +1,8 @@
 import { EXIT_BROKEN, EXIT_DIVERGED, EXIT_OK, EXIT_PROGRAM, EXIT_UNKNOWN, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import type { RunEnding, RunReport } from './report.ts';
-import type { DriveResult } from './drive.ts';
-import type { RunOptions } from './run/definition.ts';
+import type { DriveResult } from '../drive/drive.ts';
+import type { RunOptions } from './definition.ts';
 
 /** Prints the summary, and returns the exit code. @param strict whether a warning fails the run */
 export function conclude(report: RunReport, ending: RunEnding, strict = false): number {

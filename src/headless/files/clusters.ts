@@ -2,7 +2,7 @@ import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { parseComparisonFile } from '#experiments/compare/run/file.ts';
 import { matchName } from '#util/spelling.ts';
-import { UsageError } from './argument-values.ts';
+import { UsageError } from '../options/values.ts';
 import { inputName, readInput } from './input.ts';
 
 /**

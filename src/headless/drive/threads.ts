@@ -7,7 +7,7 @@ import type { RunMark } from '#host/thread/messages.ts';
 import { ThreadCluster } from '#host/thread/thread-cluster.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
 import { TURN_MS, type DriveRequest, type DriveResult, type DriveListener } from './drive.ts';
-import { workerFile } from './worker-file.ts';
+import { workerFile } from '../worker-file.ts';
 
 /** Virtual time of the first step, µs. Later steps adapt to the event rate. */
 const TURN_US = 100_000;

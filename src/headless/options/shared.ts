@@ -6,7 +6,7 @@ import { matchProtocol, mutants, mutantsOf, protocols } from '#protocols/kits.ts
 import { storyNames } from '#scenario/library.ts';
 import { validNamesText } from '#util/listed.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
-import { choice, count, list, path, seconds, text, UsageError, type ValueParser } from './argument-values.ts';
+import { choice, count, list, path, seconds, text, UsageError, type ValueParser } from './values.ts';
 import { flag, option } from './declare.ts';
 import { systemNames } from '#protocols/systems.ts';
 import { transports } from '#engine/cluster/deployment.ts';

@@ -12,9 +12,9 @@ import { whyUnavailable } from '#protocols/program/availability.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { firstNameOf } from '#scenario/program.ts';
 import type { RunOptions } from './definition.ts';
-import { UsageError } from '../argument-values.ts';
-import { flagOf } from '../declare.ts';
-import type { ProgramLaunch } from '../program.ts';
+import { UsageError } from '../options/values.ts';
+import { flagOf } from '../options/declare.ts';
+import type { ProgramLaunch } from '../program/launch.ts';
 
 export function plainRun(header: RunHeader): ScenarioRun {
   return { title: '', header, until: null, expected: null, remarks: [], notes: [] };

@@ -9,7 +9,7 @@ import { anchorPaths } from '#host/program/shell-command.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { systemCode, systemFault } from '#host/system-errors.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
-import { saveFinding } from '../result-files.ts';
+import { saveFinding } from './result-files.ts';
 
 export const TEMPORARY = Symbol('a new temporary folder');
 

@@ -1,6 +1,6 @@
 /** A command declares each option once. Its type, parsing, help and completion all follow from the declaration. */
 import { kebabCase, parseSwitch } from '#util/spelling.ts';
-import { refuse, UsageError, type ValueParser } from './argument-values.ts';
+import { refuse, UsageError, type ValueParser } from './values.ts';
 
 export interface OptionDeclaration<T> {
   readonly help: string;

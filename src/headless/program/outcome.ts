@@ -19,7 +19,7 @@ import type { ProgramWarning } from '#simulator/program/link.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { programOf, type ProgramMode } from '#protocols/program/config.ts';
 import { clockText } from '#util/format.ts';
-import { lastStderr } from './program-stderr.ts';
+import { lastStderr } from './stderr.ts';
 import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
 

@@ -17,11 +17,11 @@ import {
 import { PROGRAM, type ProgramMode } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runJob } from '#host/jobs/run-job.ts';
-import { UsageError } from '../argument-values.ts';
-import { FindingFiles, TEMPORARY, type SavedFinding, type FindingNotices } from '../fuzz/finding-files.ts';
-import { noticesInto, withProgram, type ProgramNotices } from '../program.ts';
+import { UsageError } from '../options/values.ts';
+import { FindingFiles, TEMPORARY, type SavedFinding, type FindingNotices } from '../files/finding-files.ts';
+import { noticesInto, withProgram, type ProgramNotices } from '../program/launch.ts';
 import type { TestOptions } from './definition.ts';
-import { strictExitCode } from '../conclude.ts';
+import { strictExitCode } from '../run/conclude.ts';
 import { workerFile } from '../worker-file.ts';
 
 const exitCodes: Record<TestVerdict, number> = {
