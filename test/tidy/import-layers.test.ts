@@ -101,8 +101,9 @@ const allowedImports: Record<string, readonly string[]> = {
     'src/experiments',
     'node:worker_threads',
   ],
-  'src/cli': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'zod', 'yaml', 'commander', 'tinyglobby'],
-  'src/api': [...BELOW_FRONT_ENDS, 'src/cli', 'node'],
+  'src/headless': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'yaml'],
+  'src/cli': [...BELOW_FRONT_ENDS, 'src/headless', 'package.json', 'node', 'zod', 'yaml', 'commander', 'tinyglobby'],
+  'src/api': [...BELOW_FRONT_ENDS, 'src/headless', 'node'],
   'electron/main': [...BELOW_FRONT_ENDS, 'node', 'electron', 'zod', 'shell-path'],
   'electron/preload': ['src/contract', 'electron'],
   // The window's layers: model, then stores, then components.
@@ -170,6 +171,7 @@ describe('import layers', () => {
     expect(isAllowed({ from: 'src/engine/cluster/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'src/exports/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/cli/files.ts' })).toBe(false);
+    expect(isAllowed({ from: 'src/api/x.ts', to: 'src/cli/files.ts' })).toBe(false);
     expect(isAllowed({ from: 'renderer/App.vue', to: 'src/simulator/inline.ts' })).toBe(false);
   });
 
