@@ -1,5 +1,5 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
 import { useRun } from '../stores/run.ts';
 import { throttledTogether } from '../lib/throttle.ts';
@@ -18,7 +18,7 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>): Readonly<Ref<Sit
   let hold: ReturnType<typeof setTimeout> | undefined;
 
   function isBrisk(): boolean {
-    const roundTripMs = (2 * drawLatency(run.world!.network.latency!, 0.5)) / 1000;
+    const roundTripMs = (2 * latencyQuantile(run.world!.network.latency!, 0.5)) / 1000;
     return isMoving.value && (run.fast || roundTripMs / Number(run.speed) < PHASE_MS_MIN);
   }
 

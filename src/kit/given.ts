@@ -47,7 +47,7 @@ export interface GivenKit<Config = unknown> {
    */
   reach(given: unknown, nodes: readonly NodeId[], config: Config): Reachability;
   /** Draws a state for the fuzzer. Some run of the protocol must reach it, or a violation would be a false alarm. */
-  draw(random: Random, nodes: readonly NodeId[], config: Config): GivenState;
+  sample(random: Random, nodes: readonly NodeId[], config: Config): GivenState;
   /**
    * Returns the state that the voting servers' disks are in, with no field omitted. Commands lose their content.
    * Returns `null` if a given state cannot express the disks: a snapshot, a membership change, a replaced disk, or too

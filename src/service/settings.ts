@@ -14,7 +14,7 @@ export const followers = {
   label: 'Followers',
   tooltip: 'What a follower does with a client’s request.',
   help: 'What a follower does with a client’s request: `forward` it to the leader, or `refuse` it and name the leader.',
-  draw: oneOf('forward', 'refuse'),
+  sample: oneOf('forward', 'refuse'),
 } as const;
 
 export const clientTimeout = {
@@ -37,7 +37,7 @@ export const clockDrift = {
   label: 'Clock drift',
   tooltip: 'The most that two clocks may differ. The leader shortens its lease by this share.',
   when: { field: 'reads', is: ['lease'] },
-  draw: oneOf(0, 0.1, 0.3),
+  sample: oneOf(0, 0.1, 0.3),
 } as const;
 
 /** The read mode. Each protocol lists its own modes. The fuzzer never draws `local`, which is not linearizable. */

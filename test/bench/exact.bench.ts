@@ -1,6 +1,6 @@
 /** Measures *Can it still change?* on undecided slots of fuzzed runs, and holds it against the exhaustive search. */
 import { exactOutcomes } from '#explore/exact/analysis.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { RunMoment } from '#explore/moment.ts';
 import { searchOutcomes } from '#explore/outlook.ts';
 import { InlineCluster } from '#simulator/inline.ts';
@@ -27,7 +27,7 @@ function cpuMs(work: () => void): number {
 
 /** Asks at three random saves of each run. The times include the replay up to that moment. */
 function askAtRandom(protocol: string, seed: number, times: { exact: number[]; search: number[] }): boolean[] {
-  const { header, until } = drawFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
+  const { header, until } = sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
   const whole = new InlineCluster(header);
   while (whole.scheduler.log.seq < EVENTS_MAX && whole.window(until));
   const saves = eventsOf(whole.scheduler.log).filter(({ type }) => type === 'save' || type === 'start');

@@ -1,6 +1,6 @@
 /** Measures fuzz runs per second on one core, with and without the live checks. */
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { finish } from '#simulator/replay.ts';
 import { protocols } from '#protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';
@@ -14,7 +14,7 @@ const bench = 'fuzz';
 function rateOf(protocol: string, checks: boolean): number {
   const begin = process.cpuUsage();
   for (let seed = 1; seed <= RUNS; seed++)
-    finish(executing(drawFuzzRun({ protocol, mutant: null, plan: 'deep' }, seed), { checks }));
+    finish(executing(sampleFuzzRun({ protocol, mutant: null, plan: 'deep' }, seed), { checks }));
   const { user, system } = process.cpuUsage(begin);
   return (RUNS * 1_000_000) / (user + system);
 }

@@ -3,7 +3,7 @@ import { finish } from '#simulator/replay.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { lessonFileOf } from '#teaching/practice/lesson-file.ts';
 import { preparePractice } from '#teaching/practice/prepare.ts';
-import { drawSet } from '#teaching/practice/set.ts';
+import { sampleSet } from '#teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
 import { beliefScores, diagnosedShare } from '../support/students.ts';
@@ -23,7 +23,7 @@ function rowsOf(protocol: string): BenchRow[] {
   const seconds = median(Array.from({ length: TIMED_SETS }, (_, seed) => secondsFor(protocol, seed)));
   const timed = `${protocol}: a set of ten, median of ${TIMED_SETS}`;
   const sets = Array.from({ length: GUESSED_SETS }, (_, at) =>
-    writtenQuestions(lessonFileOf(finish(drawSet({ protocol, seed: 101 + at, questions: 20 })))),
+    writtenQuestions(lessonFileOf(finish(sampleSet({ protocol, seed: 101 + at, questions: 20 })))),
   );
   const leads = practiceLeads(sets);
   const followed = beliefScores(sets.flat()).flatMap(({ kind, follows }) => (kind === 'arise' ? [] : follows));

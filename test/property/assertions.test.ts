@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { breadth } from '../support/breadth.ts';
 
 function errorsIn(protocol: string, mutant: string | null, seed: number): string[] {
-  const { header, until } = drawFuzzRun({ protocol, mutant }, seed);
+  const { header, until } = sampleFuzzRun({ protocol, mutant }, seed);
   const run = new InlineCluster(header);
   const mark = run.scheduler.log.mark();
   while (run.scheduler.log.seq < breadth(3000, Infinity) && run.window(until));

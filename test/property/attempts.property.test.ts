@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { nextRound, whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import { ATTEMPT_SLOTS_MAX, ATTEMPTS_MAX } from '#engine/cluster/world/attempt-log.ts';
 import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
@@ -49,7 +49,7 @@ until: 20 s`;
 
 describe.each(['paxos', 'multipaxos'])('every cell of the ballots of %s is true', (protocol) => {
   it('in fuzzed runs, which make every kind of claim', () => {
-    const runs = seeds(breadth(15, 150)).map((seed) => drawFuzzRun({ protocol, mutant: null }, seed));
+    const runs = seeds(breadth(15, 150)).map((seed) => sampleFuzzRun({ protocol, mutant: null }, seed));
     const lossy = {
       header: headerWith({ protocol, nodes: 5, client: { enabled: protocol === 'paxos' }, network: { loss: 0.3 } }),
       until: 60e6,
@@ -81,7 +81,7 @@ describe.each(['paxos', 'multipaxos'])('every cell of the ballots of %s is true'
   it('with every mutant', () => {
     const refuted = mutantsOf(protocol).flatMap(({ name: mutant }) =>
       seeds(breadth(1, 5)).flatMap((seed) =>
-        [...audited(drawFuzzRun({ protocol, mutant }, seed), breadth(350, 1200)).refuted.values()].map(
+        [...audited(sampleFuzzRun({ protocol, mutant }, seed), breadth(350, 1200)).refuted.values()].map(
           (text) => `${mutant} ${seed}: ${text}`,
         ),
       ),

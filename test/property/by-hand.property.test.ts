@@ -7,8 +7,8 @@ import { readStep } from '#engine/cluster/hand/read-step.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
 import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawStep, withStepsByHand } from '#explore/fuzz/full/by-hand.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleStep, withStepsByHand } from '#explore/fuzz/full/by-hand.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
@@ -43,7 +43,7 @@ function nextStep(random: Random, { cluster: { scheduler }, world }: Played): Tr
   if (draw < 0.12) return { type: 'propose', node, value: 'by hand' };
   const waiting = [...world.packets.values()].filter(({ held }) => held);
   if (draw < 0.4 && waiting.length > 0) return stepForPacket(world, nextItem(random, waiting), 'deliver');
-  return drawStep(random, scheduler.protocol, handViewIn(scheduler));
+  return sampleStep(random, scheduler.protocol, handViewIn(scheduler));
 }
 
 /** Plays random steps, and checks each. @returns how many were possible */
@@ -118,7 +118,7 @@ describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (proto
 it.each(protocols.map(({ name }) => name))('the fuzzer plays steps of %s By hand, and finds no fault', (protocol) => {
   let steps = 0;
   for (let seed = 1; seed <= breadth(2, 25) || (steps === 0 && seed < 20); seed++) {
-    const drawn = drawFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
+    const drawn = sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
     if (drawn.until === Infinity) continue;
     const { violation, run } = finish(executing(withStepsByHand(createRandom(seed), drawn, fuzzProfileOf(protocol))));
     expect(violation, `seed ${seed}`).toBeNull();

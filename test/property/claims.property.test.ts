@@ -7,7 +7,7 @@ import { chosenEntry } from '#view/model/entries.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
 import type { World } from '#engine/cluster/world/world.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { jobOf } from '#explore/plan.ts';
 import { deliverablePackets } from '#explore/search/replay-path.ts';
 import { InlineCluster } from '#simulator/inline.ts';
@@ -167,7 +167,7 @@ describe.each(protocols.map(({ name }) => name))(
   'the predicted outcomes of a fuzzed run of %s are correct',
   (protocol) => {
     it.each(SEEDS)('seed %i', (seed) => {
-      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       checkFutures(header, until);
     });
   },

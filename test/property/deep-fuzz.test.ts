@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { executing } from '#explore/fuzz/execute.ts';
 import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { mutants, protocolNamed } from '#protocols/kits.ts';
@@ -13,7 +13,7 @@ import { plantedBugs } from '../support/planted-bugs.ts';
 import { outcome, played, runOf } from '../support/scenarios.ts';
 
 function* runsOf(protocol: string, count: number, mutant = null, recorded = 1) {
-  for (const seed of searchSeeds(count, recorded)) yield drawFuzzRun({ protocol, mutant, plan: 'deep' }, seed);
+  for (const seed of searchSeeds(count, recorded)) yield sampleFuzzRun({ protocol, mutant, plan: 'deep' }, seed);
 }
 
 function* steadyRunsOf(protocol: string, recorded = 1) {
@@ -124,7 +124,7 @@ test('a violation found with a fault schedule is shrunk, and its scenario shows 
   const { header } = [...runsOf('paxos', 20)].find(({ steering, liveness }) => steering && liveness);
   const request = { type: 'fuzz', plan: 'deep', protocol: 'paxos', mutant: 'quorum-of-one', only: ['Agreement'] };
   const [finding] = runJobInline(fuzzJob({ ...request, runs: 10, seed: header.seed, shrink: true })).findings;
-  expect(drawFuzzRun(request, finding.seed).steering).toBeDefined();
+  expect(sampleFuzzRun(request, finding.seed).steering).toBeDefined();
   expect(finding.size.commands).toBeLessThan(finding.before.commands);
   const run = runOf(finding.scenario, 'finding.yaml');
   expect(outcome(run, played(run)).map(({ state }) => state)).toEqual(['met']);

@@ -4,7 +4,7 @@ import { foundersOf } from '#engine/cluster/deployment.ts';
 import { givenProtocols } from '#engine/cluster/given.ts';
 import { executing } from '#explore/fuzz/execute.ts';
 import { findingOf } from '#explore/fuzz/finding.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { unfinishedIn } from '#explore/fuzz/unfinished.ts';
 import { withoutServerCandidates } from '#explore/shrink/clusters.ts';
 import { cutShort } from '#explore/shrink/commands.ts';
@@ -19,7 +19,7 @@ import { outcome, played, runOf } from '../support/scenarios.ts';
 
 function runsOf(protocol: string, count: number, target = {}) {
   return Array.from({ length: count }, (_, index) =>
-    drawFuzzRun({ protocol, mutant: null, plan: 'full', ...target }, index + 1),
+    sampleFuzzRun({ protocol, mutant: null, plan: 'full', ...target }, index + 1),
   );
 }
 

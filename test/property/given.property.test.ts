@@ -11,7 +11,7 @@ import { checkersOf } from '#protocols/proofs.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
-import { drawGivenHeader, drawHeader, injectFaults, stateOnDisks } from '../support/given.ts';
+import { drawGivenHeader, sampleHeader, injectFaults, stateOnDisks } from '../support/given.ts';
 
 const RUNS = breadth(60, 700);
 
@@ -33,7 +33,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
     const seen = new Map<string, string>();
     for (let seed = 1; seed <= RUNS / 2; seed++) {
       const random = createRandom(seed);
-      const header = drawHeader(protocol, random, nextInteger(random, 2, 5));
+      const header = sampleHeader(protocol, random, nextInteger(random, 2, 5));
       const cluster = new InlineCluster(header, { checks: false });
       // Lets every server make its first save. One that crashed earlier would have to rejoin, but the rules for given
       // states assume fixed members.
@@ -55,14 +55,14 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
   });
 
   it('the fuzzer draws no unreachable state, and its disks convert back to the same state', () => {
-    const { draw, read, fromDisks } = givenKitOf(protocol);
+    const { sample: sampleState, read, fromDisks } = givenKitOf(protocol);
     // Multi-Paxos renames the commands.
     const unnamed = (state: unknown): string => JSON.stringify(state).replaceAll(/"[A-Z]+@/g, '"@');
     for (let seed = 1; seed <= RUNS; seed++) {
       const random = createRandom(seed);
-      const header = drawHeader(protocol, random, nextInteger(random, 1, 5));
+      const header = sampleHeader(protocol, random, nextInteger(random, 1, 5));
       const { nodes, config } = header;
-      const given = draw(random, nodes, config);
+      const given = sampleState(random, nodes, config);
       expect(givenReach({ ...header, given }).type, JSON.stringify(given)).not.toBe('unreachable');
       const { complete, disks } = read(given, nodes, config);
       const back = fromDisks(new Map(nodes.map((node) => [node, disks.get(node) ?? []])), config);

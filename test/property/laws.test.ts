@@ -1,7 +1,7 @@
 /** Laws that every protocol must satisfy. */
 import { describe, expect, it } from 'vitest';
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish } from '#simulator/replay.ts';
 import { CLIENT_FIRST } from '#kit/protocol.ts';
@@ -17,7 +17,7 @@ const BROKEN_RUNS = 400;
 
 describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
   const { name } = protocol;
-  const runs = Array.from({ length: RUNS }, (_, seed) => drawFuzzRun({ protocol: name, mutant: null }, seed + 1));
+  const runs = Array.from({ length: RUNS }, (_, seed) => sampleFuzzRun({ protocol: name, mutant: null }, seed + 1));
 
   it('the protocol has checkers and can be fuzzed', () => {
     expect(checkersOf(name)).not.toEqual([]);
@@ -85,7 +85,7 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
     expect(broken).not.toEqual([]);
     const found = broken.some((mutant) => {
       for (let seed = 1; seed <= BROKEN_RUNS; seed++) {
-        if (finish(executing(drawFuzzRun({ protocol: name, mutant: mutant.name }, seed))).violation !== null)
+        if (finish(executing(sampleFuzzRun({ protocol: name, mutant: mutant.name }, seed))).violation !== null)
           return true;
       }
       return false;

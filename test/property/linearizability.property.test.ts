@@ -20,7 +20,7 @@ const TYPES: { readonly [name in ModelName]: readonly Operation['type'][] } = {
   transactions: ['begin', 'begin', 'write', 'commit', 'abort'],
 };
 
-function drawOperation(random: Random, type: Operation['type']): Operation {
+function sampleOperation(random: Random, type: Operation['type']): Operation {
   const key = nextItem(random, KEYS);
   const value = nextItem(random, VALUES);
   const transaction = nextInteger(random, 1, 3);
@@ -74,7 +74,7 @@ function drawHistory(seed: number, model: ModelName, most: number): ClientHistor
   const random = createRandom(seed);
   const span = nextInteger(random, 2, 12);
   const calls = Array.from({ length: nextInteger(random, 1, most) }, (_, session): Call => {
-    const operation = drawOperation(random, nextItem(random, TYPES[model]));
+    const operation = sampleOperation(random, nextItem(random, TYPES[model]));
     const invoked = nextInteger(random, 0, span);
     const result = nextFloat(random) < 0.25 ? null : drawResult(random, operation);
     const returned = result === null ? Infinity : invoked + nextInteger(random, 0, 5);
@@ -133,7 +133,7 @@ function blurredHistory(seed: number, model: ModelName): ClientHistory {
       : (['begin', 'write', any(), 'commit', any(), any(), 'get'] as const);
   const calls = types.map((type, session): Call => {
     const isAppend = model === 'register' && nextFloat(random) < 0.4;
-    const drawn = drawOperation(random, isAppend ? 'put' : type);
+    const drawn = sampleOperation(random, isAppend ? 'put' : type);
     const operation = {
       ...drawn,
       ...('key' in drawn && { key: 'x' }),

@@ -5,7 +5,7 @@ import { historyOf } from '#check/linearizability/history.ts';
 import { SaveJournal } from '#check/save-journal.ts';
 import { Disk } from '#engine/cluster/disk/disk.ts';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { Reader, Writer } from '#util/codec.ts';
 import { numberedKeyIn, skipText } from '#util/packed.ts';
@@ -124,7 +124,7 @@ describe('a client history recorded live', () => {
     (protocol) => {
       let calls = 0;
       for (let seed = 1; seed <= breadth(8, 25); seed++) {
-        const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+        const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
         const cluster = new InlineCluster(header);
         const { log } = cluster.scheduler;
         const [beginning, recorder] = [log.mark(), watchHistory(log)];

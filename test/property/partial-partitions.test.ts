@@ -19,14 +19,14 @@ function problemsOf(partition: PartialPartition): string[] {
   return wrong.length === 0 ? [] : [`${JSON.stringify(partition)}: ${wrong.join('; ')}`];
 }
 
-function drawReach(random: Random, servers: number): Reach {
+function sampleReach(random: Random, servers: number): Reach {
   const density = nextItem(random, [0.4, 0.6, 0.8]);
   return reachOf(servers, () => nextFloat(random) < density);
 }
 
 function drawUsable(random: Random, quorum: PartialPartition['quorum']): Reach {
   for (;;) {
-    const reach = drawReach(random, 5);
+    const reach = sampleReach(random, 5);
     if (eligible(reach, quorum).length > 0) return reach;
   }
 }
@@ -75,7 +75,7 @@ describe('a server that reaches a quorum becomes a stable leader', () => {
       ]);
       const before =
         nextFloat(random) < 0.5
-          ? { reach: drawReach(random, 5), lasts: nextInteger(random, 1, 30_000_000) }
+          ? { reach: sampleReach(random, 5), lasts: nextInteger(random, 1, 30_000_000) }
           : undefined;
       const config = { reads: nextItem(random, ['log', 'quorum', 'lease']) };
       wrong.push(...problemsOf({ reach: drawUsable(random, quorum), before, quorum, seed, config }));

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { finish } from '#simulator/replay.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { lessonFileOf } from '#teaching/practice/lesson-file.ts';
-import { drawSet, QUESTIONS_MAX } from '#teaching/practice/set.ts';
+import { sampleSet, QUESTIONS_MAX } from '#teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
 import { beliefScores } from '../support/students.ts';
@@ -13,13 +13,13 @@ const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
 it.each(protocols)('the largest %s sets have no two questions that differ only in names', (protocol) => {
   for (const seed of seeds(5)) {
-    const { questions } = finish(drawSet({ protocol, seed, questions: QUESTIONS_MAX }));
+    const { questions } = finish(sampleSet({ protocol, seed, questions: QUESTIONS_MAX }));
     expect(new Set(questions.map(({ key }) => key)).size).toBe(QUESTIONS_MAX);
   }
 });
 
 it.each(protocols)('no blind rule beats chance by 10 points in %s, nor by 15 on one kind of question', (protocol) => {
-  const sets = seeds(80).map((seed) => lessonFileOf(finish(drawSet({ protocol, seed, questions: 10 }))));
+  const sets = seeds(80).map((seed) => lessonFileOf(finish(sampleSet({ protocol, seed, questions: 10 }))));
   const limitOf = (rule: string) => (rule.endsWith('(all)') ? POINTS_MAX : 1.5 * POINTS_MAX);
   expect(practiceLeads(sets.map(writtenQuestions)).filter(({ rule, points }) => points > limitOf(rule))).toEqual([]);
 });
@@ -27,7 +27,7 @@ it.each(protocols)('no blind rule beats chance by 10 points in %s, nor by 15 on 
 it.each(protocols)('in 100 %s questions, neither following nor avoiding a misconception pays', (protocol) => {
   for (const questions of [10, 25]) {
     const sets = seeds(100 / questions).map((seed) =>
-      lessonFileOf(finish(drawSet({ protocol, seed: 100 + seed, questions }))),
+      lessonFileOf(finish(sampleSet({ protocol, seed: 100 + seed, questions }))),
     );
     const scores = beliefScores(sets.flatMap(writtenQuestions));
     expect(scores.filter(({ kind, follows, avoids }) => follows > (kind === 'arise' ? 60 : 50) || avoids > 15)).toEqual(
@@ -38,7 +38,7 @@ it.each(protocols)('in 100 %s questions, neither following nor avoiding a miscon
 
 it.each(protocols)('a %s set can focus on each misconception', (protocol) => {
   for (const focus of misconceptionsOf(protocol)) {
-    const questions = writtenQuestions(lessonFileOf(finish(drawSet({ protocol, seed: 1, questions: 10, focus }))));
+    const questions = writtenQuestions(lessonFileOf(finish(sampleSet({ protocol, seed: 1, questions: 10, focus }))));
     const caught = questions.filter(
       ({ answers, misconceptions }) => answers[misconceptions[focus]! - 1]?.why !== undefined,
     );

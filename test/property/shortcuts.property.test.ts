@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createMonitor } from '#check/monitor.ts';
 import type { Monitor } from '#engine/cluster/scheduler/monitor.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import type { AnyShortcut } from '#kit/proofs/checker.ts';
 import { mutantsOf, protocolOf } from '#protocols/kits.ts';
@@ -87,7 +87,7 @@ describe('the shortcut of Paxos', () => {
 
   it('the fast path reports the same violations as the full checkers under any fault', () => {
     for (let seed = 1; seed <= RUNS; seed++) {
-      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       compare(`fuzz seed ${seed}`, shortcut, header, until, outcome);
       const broken = runWithBrokenDisks(seed, 5, protocol);
       compare(`broken disks, seed ${seed}`, shortcut, broken.header, broken.until, outcome);
@@ -100,7 +100,7 @@ describe('the shortcut of Paxos', () => {
   it('the fast path reports the same violations as the full checkers for every mutant', () => {
     for (const { name: mutant } of mutantsOf(protocol)) {
       for (let seed = 1; seed <= RUNS_OF_MUTANT; seed++) {
-        const { header, until } = drawFuzzRun({ protocol, mutant }, seed);
+        const { header, until } = sampleFuzzRun({ protocol, mutant }, seed);
         compare(`${mutant}, seed ${seed}`, shortcut, header, until, outcome);
       }
     }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import type { AnyChecker } from '#kit/proofs/checker.ts';
 import { Reader } from '#util/codec.ts';
@@ -35,7 +35,7 @@ describe.each(protocols)('the checkers of $name', (protocol) => {
   it('checkers ignore effects that they do not subscribe to', () => {
     const verdicts = new Set<unknown>();
     for (let seed = 1; seed <= RUNS; seed++) {
-      const { header, until } = drawFuzzRun({ protocol: protocol.name, mutant: null }, seed);
+      const { header, until } = sampleFuzzRun({ protocol: protocol.name, mutant: null }, seed);
       const cluster = new InlineCluster(header, { checks: false });
       const beginning = cluster.scheduler.log.mark();
       cluster.runUntil(Math.min(until, UNTIL_MAX));

@@ -6,7 +6,7 @@ import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
 import { isBreakNotice } from '#engine/network/connection.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
 import { waitingPackets } from '#engine/network/transport.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { settleConnections } from '#explore/search/replay-path.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { replay } from '#simulator/replay.ts';
@@ -48,7 +48,7 @@ function randomCommand(random: Random, cluster: InlineCluster): Command {
 
 /** A fuzzed run over TCP that is executed in single steps, with commands by hand and restarts from checkpoints. */
 function handledRun(protocol: string, seed: number, system?: KnownSystem): InlineCluster {
-  const { header } = drawFuzzRun({ protocol, mutant: null }, seed);
+  const { header } = sampleFuzzRun({ protocol, mutant: null }, seed);
   const network = completeNetwork({ disconnect: { share: seed % 3 === 0 ? 0.02 : 0 } }, header.network);
   const random = createRandom(seed);
   const like = system && {

@@ -1,7 +1,7 @@
 /** Runs with ordered connections, and a check that each connection delivers in order without gaps, or breaks. */
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -10,7 +10,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 export const orderedProtocol: AnyProtocol = { ...protocolNamed('raft'), channels: 'ordered' };
 
 export function connectedRun(seed: number): { readonly header: RunHeader; readonly until: number } {
-  const { header, liveness, until } = drawFuzzRun({ protocol: 'raft', mutant: null }, seed);
+  const { header, liveness, until } = sampleFuzzRun({ protocol: 'raft', mutant: null }, seed);
   const network = completeNetwork({ disconnect: { share: seed % 3 === 0 ? 0.02 : 0 } }, header.network);
   return { header: { ...header, network }, until: Math.min(until, (liveness?.at ?? until) + 1_000_000) };
 }

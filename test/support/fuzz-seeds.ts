@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { finish } from '#simulator/replay.ts';
 
 type ReleasedPlan = 'basic' | 'deep';
@@ -13,7 +13,7 @@ export const releasedSeeds: Record<ReleasedPlan, Record<string, { draws: string;
 
 function runsOf(protocol: string, plan: ReleasedPlan, count: number) {
   return Array.from({ length: count }, (_, index) => {
-    const run = drawFuzzRun({ protocol, mutant: null, plan }, index + 1);
+    const run = sampleFuzzRun({ protocol, mutant: null, plan }, index + 1);
     return { ...run, header: { ...run.header, engine: 5 } };
   });
 }

@@ -10,7 +10,7 @@ import { nextFloat, nextInteger, nextItem, nextUint32, type Random } from '#util
 
 const network = completeNetwork({ latency: { distribution: 'uniform', min: 1000, max: 60_000 } });
 
-export function drawHeader(protocol: string, random: Random, nodes: number, given?: GivenState): RunHeader {
+export function sampleHeader(protocol: string, random: Random, nodes: number, given?: GivenState): RunHeader {
   const phase1 = nextInteger(random, 1, nodes);
   const flexible = { quorum: { type: 'counted', phase1, phase2: nodes + 1 - phase1 } };
   const config = {
@@ -44,7 +44,7 @@ export function drawGivenHeader(protocol: string, random: Random): RunHeader {
     };
     try {
       const given = Object.fromEntries(Array.from({ length: nodes }, (_, at) => [`n${at + 1}`, server()]));
-      return drawHeader(protocol, random, nodes, given);
+      return sampleHeader(protocol, random, nodes, given);
     } catch (error) {
       if (!(error instanceof BrokenRule)) throw error;
     }

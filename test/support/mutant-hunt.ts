@@ -1,6 +1,6 @@
 import { executing, type ExecutedRun } from '#explore/fuzz/execute.ts';
 import type { FailingRun } from '#explore/fuzz/finding.ts';
-import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
 import type { Mutant } from '#kit/mutants/mutant.ts';
 
@@ -35,7 +35,7 @@ export function hunt(
   const first = number * SEEDS_APART;
   for (let runs = from; runs <= most; runs++) {
     const seed = first + runs - 1;
-    const fuzzed = drawFuzzRun({ protocol, mutant: name, plan }, seed);
+    const fuzzed = sampleFuzzRun({ protocol, mutant: name, plan }, seed);
     const executed = execute(fuzzed);
     const { violation } = executed;
     if (violation !== null) return { runs, seed, found: { fuzzed, executed, violation } };

@@ -1,7 +1,7 @@
 import { foundersOf } from '#engine/cluster/deployment.ts';
 import { withHeader } from '#explore/fuzz/full/extension.ts';
 import { withSlowSyncs } from '#explore/fuzz/full/slow-syncs.ts';
-import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import type { FuzzPlanName } from '#explore/job.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
@@ -10,7 +10,7 @@ import { runOf } from './scenarios.ts';
 
 /** A fuzzed run of Raft or ZAB in which slow disks share syncs. Steady-load runs have no faults, and stay as drawn. */
 export function drawSharedSyncs(protocol: string, seed: number, plan: FuzzPlanName = 'basic'): FuzzRun {
-  const run = drawFuzzRun({ protocol, mutant: null, plan }, seed);
+  const run = sampleFuzzRun({ protocol, mutant: null, plan }, seed);
   if (run.until === Infinity) return run;
   const own =
     protocol === 'raft'

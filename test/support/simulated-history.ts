@@ -45,7 +45,7 @@ export function simulatedHistory(seed: number, given: SimulatedHistoryOptions): 
   for (let now = 0; calls.length < operations; now++) {
     while (idle.length > 0 && nextFloat(random) < 0.9) {
       const client = idle.splice(nextInteger(random, 0, idle.length - 1), 1)[0]!;
-      const operation = drawOperation(random, client, keys, transactions, `v${now}.${client.name}`);
+      const operation = sampleOperation(random, client, keys, transactions, `v${now}.${client.name}`);
       const effect = now + nextInteger(random, 1, 20);
       const call = { client: client.name, session: client.session, operation, invoked: 2 * now, at: null };
       const one = { client, call, effect, returned: effect + nextInteger(random, 0, 20), result: null };
@@ -76,7 +76,7 @@ export function simulatedHistory(seed: number, given: SimulatedHistoryOptions): 
   return { model: 'database', calls: calls.sort((a, b) => a.invoked - b.invoked) };
 }
 
-function drawOperation(random: Random, client: Client, keys: number, transactions: number, value: string): Operation {
+function sampleOperation(random: Random, client: Client, keys: number, transactions: number, value: string): Operation {
   const key = `x${nextInteger(random, 1, keys)}`;
   const { transaction } = client;
   if (transaction > 0)

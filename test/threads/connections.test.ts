@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { eventsOf } from '../support/events.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
@@ -12,7 +12,7 @@ it('a run of ZAB on threads has the digest of the same run inline', async () => 
   const folder = scratch();
   let breaks = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const { header, until: end, liveness } = drawFuzzRun({ protocol: 'zab', mutant: null }, seed);
+    const { header, until: end, liveness } = sampleFuzzRun({ protocol: 'zab', mutant: null }, seed);
     // `liveness`, the start of the healing phase, is absent in runs with membership changes.
     const until = Math.min(end, (liveness?.at ?? end) + 500_000);
     const inline = new InlineCluster(header);

@@ -1,7 +1,7 @@
 /** Summarises network-wide loss and latency, each as a slider position and a short text. */
 import type { World } from '#engine/cluster/world/world.ts';
 import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { isClient } from '#kit/protocol.ts';
 import type { NumberRange } from '#kit/settings.ts';
 import { latencyText } from '#util/format.ts';
@@ -12,7 +12,7 @@ export const LATENCY_STOPS = [100, 1000, 10_000, 100_000, 1_000_000].flatMap((de
   [1, 1.5, 2, 3, 4, 5.5, 7.5].map((factor) => factor * decade),
 );
 
-const medianOf = (latency: FaultSettings): number => drawLatency(latency, 0.5);
+const medianOf = (latency: FaultSettings): number => latencyQuantile(latency, 0.5);
 
 export function latencyStop(latency: FaultSettings): number {
   const distances = LATENCY_STOPS.map((stop) => Math.abs(stop - medianOf(latency)));

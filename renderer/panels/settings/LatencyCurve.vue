@@ -2,7 +2,7 @@
 /** The density curve of the latency distribution, computed with the function that the network samples from. */
 import { computed } from 'vue';
 import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { latencyText } from '#util/format.ts';
 
 const props = defineProps<{ settings: FaultSettings }>();
@@ -15,7 +15,7 @@ const TAIL = 0.985;
 /** The width of the spike drawn for a constant latency. */
 const SPIKE = 3;
 
-const at = (quantile: number): number => drawLatency(props.settings, quantile);
+const at = (quantile: number): number => latencyQuantile(props.settings, quantile);
 const least = computed(() => at(0));
 const median = computed(() => at(0.5));
 /** The right end of the axis, µs. */

@@ -7,7 +7,7 @@ import type { Disturbance, Exposure } from '#engine/cluster/world/exposure-types
 import { HANDS_OVER, LOSES_POWER } from '#engine/cluster/world/exposure.ts';
 import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import type { Fault, FaultSettings } from '#engine/network/faults/fault.ts';
-import { drawLatency, latency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile, latency } from '#engine/network/faults/latency.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { roundTripsOf } from '#engine/network/regions.ts';
 import type { NetworkSettings } from '#engine/network/settings.ts';
@@ -170,7 +170,7 @@ function networkFeatures(network: NetworkSettings): Feature[] {
     if (settings === undefined) return [];
     if (fault.name !== latency.name)
       return fault.active(settings) ? [fault.label.toLowerCase(), ...faultFeatures(fault, settings)] : [];
-    const [low, value, high] = [0.001, 0.5, 0.999].map((share) => Math.round(drawLatency(settings, share)));
+    const [low, value, high] = [0.001, 0.5, 0.999].map((share) => Math.round(latencyQuantile(settings, share)));
     const varies = settings.distribution === 'trace' || (high! > low! && high! > LOCAL_US);
     return [{ name: 'latency', value: value!, unit: 'µs', covers: 'local' }, ...(varies ? ['varying latency'] : [])];
   });

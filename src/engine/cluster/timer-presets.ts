@@ -1,6 +1,6 @@
 /** Timers that suit a network. docs/guide/regions.md has the rules and their sources. */
 import { timerNames, type Timing, type TimerName } from '#kit/timing.ts';
-import { drawLatency } from '../network/faults/latency.ts';
+import { latencyQuantile } from '../network/faults/latency.ts';
 import type { Region } from '../network/regions.ts';
 import type { NetworkSettings } from '../network/settings.ts';
 import type { Transport } from './deployment.ts';
@@ -16,7 +16,7 @@ const ROUND_TRIP_MAX_US = 60_000 * ms;
 export function longestRoundTrip({ latency, jitter }: NetworkSettings, regions: readonly Region[] = []): number {
   const isUsed = (_: unknown, index: number): boolean => regions[index]!.nodes.length > 0;
   const distance = Math.max(0, ...regions.filter(isUsed).flatMap(({ roundTrips }) => roundTrips.filter(isUsed)));
-  return Number((distance + 2 * (drawLatency(latency!, 0.9) + Number(jitter?.max ?? 0))).toPrecision(2));
+  return Number((distance + 2 * (latencyQuantile(latency!, 0.9) + Number(jitter?.max ?? 0))).toPrecision(2));
 }
 
 /** Returns `null` for `classroom`, which keeps each protocol's defaults. @param longest round trip, µs */

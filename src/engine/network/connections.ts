@@ -124,8 +124,8 @@ export class Connections implements PacketControls {
   deliver(packet: Packet, now: number): void {
     const ahead = this.othersInDirection(packet).filter((one) => one.packet < packet.packet);
     const lost =
-      [...ahead, packet].find(({ drawnLoss }) => drawnLoss?.cause === 'broken') ??
-      ahead.find(({ drawnLoss }) => drawnLoss !== null);
+      [...ahead, packet].find(({ sampledLoss }) => sampledLoss?.cause === 'broken') ??
+      ahead.find(({ sampledLoss }) => sampledLoss !== null);
     if (lost !== undefined)
       throw new PacketError(`packet ${packet.packet} cannot arrive: its connection breaks before`);
     this.single.deliver(packet, now);
@@ -171,30 +171,30 @@ export class Connections implements PacketControls {
     let fails: number | null = null;
     for (const packet of this.inFlight(from, to)) {
       const isCurrent = packet.connection === connection.breaks;
-      const followsLoss = isCurrent && fails !== null && packet.drawnLoss === null;
-      if (followsLoss) packet.drawnLoss = { cause: 'broken', at: Math.max(now, fails!) };
+      const followsLoss = isCurrent && fails !== null && packet.sampledLoss === null;
+      if (followsLoss) packet.sampledLoss = { cause: 'broken', at: Math.max(now, fails!) };
       if (!packet.held && (packet.due < due || followsLoss)) {
         this.network.traffic.take(packet);
         if (isBreakNotice(packet)) this.scheduleNotice(packet, due);
         else {
-          const { drawnLoss } = packet;
+          const { sampledLoss } = packet;
           this.single.resume(packet, now, Math.max(due, packet.due) - now);
-          if (followsLoss) this.rescheduleLoss(packet, drawnLoss!);
+          if (followsLoss) this.rescheduleLoss(packet, sampledLoss!);
           this.moved.push(packet);
         }
       }
       due = Math.max(due, packet.due);
-      const loss: PacketLoss | null = packet.held ? packet.drawnLoss : packet.loss;
+      const loss: PacketLoss | null = packet.held ? packet.sampledLoss : packet.loss;
       if (isCurrent && loss !== null) fails ??= loss.at;
     }
     connection.due[end] = Math.max(connection.due[end], due);
     connection.fails[end] = fails;
   }
 
-  private rescheduleLoss(packet: Packet, drawnLoss: PacketLoss): void {
+  private rescheduleLoss(packet: Packet, sampledLoss: PacketLoss): void {
     this.network.traffic.take(packet);
-    packet.drawnLoss = drawnLoss;
-    this.network.traffic.move(packet, drawnLoss);
+    packet.sampledLoss = sampledLoss;
+    this.network.traffic.move(packet, sampledLoss);
   }
 
   private scheduleNotice(notice: Packet, at: number): void {
@@ -207,8 +207,8 @@ export class Connections implements PacketControls {
     this.network.traffic.take(packet);
     retime(packet, now, timeLeft(packet, now));
     packet.held = false;
-    packet.drawnLoss = { cause: 'broken', at: now };
-    this.network.traffic.move(packet, packet.drawnLoss);
+    packet.sampledLoss = { cause: 'broken', at: now };
+    this.network.traffic.move(packet, packet.sampledLoss);
   }
 
   /** Returns the other packets and break notices in flight in the same direction, in order. Empty for a datagram. */

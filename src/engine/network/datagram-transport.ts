@@ -31,15 +31,15 @@ export class DatagramTransport implements Transport {
     const { from, to, at } = outgoing;
     const { latency } = verdict;
     const due = at + latency;
-    let drawnLoss: PacketLoss | null = null;
-    if (verdict.overflow) drawnLoss = { cause: 'queue', at };
-    else if (!this.network.reach.open(from, to)) drawnLoss = { cause: 'cut', at: at + Math.floor(latency / 2) };
-    else if (verdict.lost) drawnLoss = { cause: 'loss', at: at + Math.floor(latency * verdict.lostAfter) };
-    const packet = this.network.packetOf(outgoing, due, drawnLoss);
+    let sampledLoss: PacketLoss | null = null;
+    if (verdict.overflow) sampledLoss = { cause: 'queue', at };
+    else if (!this.network.reach.open(from, to)) sampledLoss = { cause: 'cut', at: at + Math.floor(latency / 2) };
+    else if (verdict.lost) sampledLoss = { cause: 'loss', at: at + Math.floor(latency * verdict.lostAfter) };
+    const packet = this.network.packetOf(outgoing, due, sampledLoss);
     if (verdict.flip !== null) flipBit(packet, verdict.flip);
     if (verdict.overflow) return packet;
     if (this.network.holding) this.network.traffic.hold(packet, at);
-    else this.network.traffic.move(packet, earliestLoss(drawnLoss, verdict.cutAt, at, due));
+    else this.network.traffic.move(packet, earliestLoss(sampledLoss, verdict.cutAt, at, due));
     return packet;
   }
 }

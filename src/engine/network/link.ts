@@ -107,10 +107,10 @@ export class Link {
     if (verdict.latency < LATENCY_MIN_US) verdict.latency = LATENCY_MIN_US;
     if (copy || verdict.overflow) verdict.duplicated = false;
     // Draw for every packet, so that raising the loss rate does not move the existing losses.
-    const drawn = nextFloat(copy ? this.own.copies : this.own.random);
-    verdict.lostAfter = 0.15 + 0.7 * drawn;
+    const sampled = nextFloat(copy ? this.own.copies : this.own.random);
+    verdict.lostAfter = 0.15 + 0.7 * sampled;
     // Reuse the low 20 bits of the random number to pick the corrupted bit.
-    verdict.flip = verdict.corrupted ? Math.floor(((drawn * 4096) % 1) * (bytes * 8 + CHECKSUM_BITS)) : null;
+    verdict.flip = verdict.corrupted ? Math.floor(((sampled * 4096) % 1) * (bytes * 8 + CHECKSUM_BITS)) : null;
     return verdict;
   }
 

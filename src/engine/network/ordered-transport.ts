@@ -44,17 +44,17 @@ export class OrderedTransport implements Transport {
     if (heard < connection.breaks) {
       const packet = this.network.packetOf(outgoing, at + this.network.latencyMin, { cause: 'broken', at });
       packet.connection = heard;
-      this.network.traffic.move(packet, packet.drawnLoss);
+      this.network.traffic.move(packet, packet.sampledLoss);
       return { packet, copy: null };
     }
     connection.used = true;
-    const { latency, drawnLoss: linkLoss } = this.transmit(outgoing);
+    const { latency, sampledLoss: linkLoss } = this.transmit(outgoing);
     const due = Math.max(at + latency, connection.due[end]);
     connection.due[end] = due;
     const packet = this.network.packetOf(
       outgoing,
       due,
-      linkLoss?.cause === 'queue' ? linkLoss : this.drawnLossOf(connection, outgoing, due, linkLoss),
+      linkLoss?.cause === 'queue' ? linkLoss : this.sampledLossOf(connection, outgoing, due, linkLoss),
     );
     packet.connection = heard;
     if (linkLoss?.cause === 'queue') {
@@ -65,9 +65,9 @@ export class OrderedTransport implements Transport {
     else
       this.network.traffic.move(
         packet,
-        earliestLoss(packet.drawnLoss, this.network.link(from, to).cutIn(at, due), at, due),
+        earliestLoss(packet.sampledLoss, this.network.link(from, to).cutIn(at, due), at, due),
       );
-    const loss = packet.loss ?? packet.drawnLoss;
+    const loss = packet.loss ?? packet.sampledLoss;
     if (loss !== null) connection.fails[end] ??= loss.at;
     return { packet, copy: null };
   }
@@ -75,27 +75,27 @@ export class OrderedTransport implements Transport {
   /** Simulates retransmission: each lost attempt adds a round trip to the packet's latency. */
   private transmit({ from, to, at, start, end }: Outgoing): {
     readonly latency: number;
-    readonly drawnLoss: PacketLoss | null;
+    readonly sampledLoss: PacketLoss | null;
   } {
     let latency = 0;
     for (let tries = 1; ; tries++) {
       const verdict = this.network.link(from, to).judge(at, end - start, false);
       latency += verdict.latency;
-      if (verdict.overflow) return { latency, drawnLoss: { cause: 'queue', at } };
+      if (verdict.overflow) return { latency, sampledLoss: { cause: 'queue', at } };
       const isLost = verdict.lost || verdict.corrupted;
       if (verdict.broken || (isLost && tries === TRANSMISSIONS_MAX)) {
         return {
           latency,
-          drawnLoss: { cause: verdict.broken ? 'broken' : 'loss', at: at + Math.floor(latency * verdict.lostAfter) },
+          sampledLoss: { cause: verdict.broken ? 'broken' : 'loss', at: at + Math.floor(latency * verdict.lostAfter) },
         };
       }
-      if (!isLost) return { latency, drawnLoss: null };
+      if (!isLost) return { latency, sampledLoss: null };
       latency += verdict.latency;
     }
   }
 
   /** Returns when and why a new packet will be lost, or `null`. Ignores scheduled link outages. */
-  private drawnLossOf(
+  private sampledLossOf(
     connection: Connection,
     { from, to, at }: Outgoing,
     due: number,
@@ -113,7 +113,7 @@ export class OrderedTransport implements Transport {
     // Later packets on the connection are lost too. If the receiver is down, `up` drops them when it restarts.
     const behind = this.network.running.has(to) ? this.connections.inFlight(from, to) : [];
     for (const one of behind)
-      if (one.packet > packet.packet && one.connection === own && one.drawnLoss === null)
+      if (one.packet > packet.packet && one.connection === own && one.sampledLoss === null)
         this.connections.lose(one, now);
     if (own !== connection.breaks) return;
     // A loss is detected only when the acknowledgement is overdue; across a cut, only after all retransmissions.

@@ -40,10 +40,10 @@ export class SinglePacketControls implements PacketControls {
     if (from !== to && (!this.network.reach.open(from, to) || this.network.link(from, to).cutIn(now, now) !== null)) {
       throw new PacketError(`packet ${packet.packet} cannot arrive: the link ${nameOf(from)} → ${nameOf(to)} is cut`);
     }
-    if (packet.drawnLoss?.cause === 'cut')
+    if (packet.sampledLoss?.cause === 'cut')
       throw new PacketError(`packet ${packet.packet} was sent across a cut and ends there`);
     this.network.traffic.take(packet);
-    packet.drawnLoss = null;
+    packet.sampledLoss = null;
     this.resume(packet, now, 0);
   }
 
@@ -58,7 +58,7 @@ export class SinglePacketControls implements PacketControls {
     const copy: Packet = {
       ...first,
       packet: ++this.network.packets,
-      drawnLoss: first.drawnLoss?.cause === 'cut' ? first.drawnLoss : null,
+      sampledLoss: first.sampledLoss?.cause === 'cut' ? first.sampledLoss : null,
     };
     this.resume(copy, now, timeLeft(first, now) + Math.ceil((first.due - first.sentAt) / 8));
     if (this.network.holding) this.hold(copy, now);
@@ -79,6 +79,6 @@ export class SinglePacketControls implements PacketControls {
     retime(packet, now, left);
     packet.held = false;
     const cutAt = this.losesToOutages ? this.network.link(packet.from, packet.to).cutIn(now, packet.due) : null;
-    this.network.traffic.move(packet, earliestLoss(packet.drawnLoss, cutAt, now, packet.due));
+    this.network.traffic.move(packet, earliestLoss(packet.sampledLoss, cutAt, now, packet.due));
   }
 }

@@ -39,8 +39,8 @@ export interface Packet extends PacketMotion {
   end: number;
   checksum: number;
   /** The loss determined when the packet was sent, ignoring scheduled link outages; `null` for none. */
-  drawnLoss: PacketLoss | null;
-  /** The earlier of `drawnLoss` and any scheduled link outage; `null` if the packet will arrive. */
+  sampledLoss: PacketLoss | null;
+  /** The earlier of `sampledLoss` and any scheduled link outage; `null` if the packet will arrive. */
   loss: PacketLoss | null;
   /** The time of the packet's arrival or loss, µs. */
   time: number;
@@ -87,14 +87,14 @@ export function flipBit(packet: Packet, bit: number): void {
  * Returns the earlier of a drawn loss and a link outage at `cutAt`. If the link is already down, the loss is half-way.
  */
 export function earliestLoss(
-  drawnLoss: PacketLoss | null,
+  sampledLoss: PacketLoss | null,
   cutAt: number | null,
   now: number,
   due: number,
 ): PacketLoss | null {
-  if (cutAt === null) return drawnLoss;
+  if (cutAt === null) return sampledLoss;
   const at = cutAt > now ? cutAt : now + Math.floor((due - now) / 2);
-  return drawnLoss !== null && drawnLoss.at <= at ? drawnLoss : { cause: 'cut', at };
+  return sampledLoss !== null && sampledLoss.at <= at ? sampledLoss : { cause: 'cut', at };
 }
 
 export class PacketError extends Refusal {

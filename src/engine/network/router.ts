@@ -327,7 +327,7 @@ export class Router implements Network {
     return packet;
   }
 
-  packetOf(outgoing: Outgoing, due: number, drawnLoss: PacketLoss | null): Packet {
+  packetOf(outgoing: Outgoing, due: number, sampledLoss: PacketLoss | null): Packet {
     const { from, to, at: sentAt, kind, bytes, start, end, checksum } = outgoing;
     const packet = ++this.packets;
     return {
@@ -344,8 +344,8 @@ export class Router implements Network {
       gone: 0,
       goneAt: sentAt,
       held: false,
-      drawnLoss,
-      loss: drawnLoss,
+      sampledLoss,
+      loss: sampledLoss,
       time: due,
       place: to,
     };

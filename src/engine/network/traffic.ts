@@ -141,9 +141,9 @@ export function retime(packet: Packet, now: number, left: number): void {
   packet.gone = progressAt(packet, now);
   packet.goneAt = now;
   packet.due = now + left;
-  if (packet.drawnLoss !== null) {
-    const share = before === 0 ? 1 : Math.max(0, packet.drawnLoss.at - base) / before;
-    packet.drawnLoss = { cause: packet.drawnLoss.cause, at: now + Math.round(left * share) };
+  if (packet.sampledLoss !== null) {
+    const share = before === 0 ? 1 : Math.max(0, packet.sampledLoss.at - base) / before;
+    packet.sampledLoss = { cause: packet.sampledLoss.cause, at: now + Math.round(left * share) };
   }
 }
 

@@ -40,7 +40,7 @@ export interface Network {
   /** The number of the latest packet. */
   packets: number;
   link(from: NodeId, to: NodeId): Link;
-  packetOf(outgoing: Outgoing, due: number, drawnLoss: PacketLoss | null): Packet;
+  packetOf(outgoing: Outgoing, due: number, sampledLoss: PacketLoss | null): Packet;
 }
 
 /** A user's actions on packets. The router's methods of the same names describe them. @throws PacketError */

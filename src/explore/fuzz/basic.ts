@@ -8,32 +8,32 @@ import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { HEALTHY_NETWORK, drawHealing } from './healing.ts';
-import { drawProposals, lateProposals } from './draw-proposals.ts';
-import { drawErasures, drawMembers, kindsOf } from './kinds.ts';
+import { HEALTHY_NETWORK, sampleHealing } from './healing.ts';
+import { sampleProposals, lateProposals } from './draw-proposals.ts';
+import { sampleErasures, sampleMembers, kindsOf } from './kinds.ts';
 import type { FuzzRun, FuzzTarget } from './run.ts';
-import { drawCommands, drawNetwork, drawTimes } from './swarm.ts';
+import { sampleCommands, sampleNetwork, sampleTimes } from './swarm.ts';
 
 /** Cluster sizes, weighted by repetition. */
 const SIZES = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 const COMMANDS_MAX = 24;
 
-export function drawBasicRun(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
-  const header = drawHeader(random, plan, seed, target);
-  const members = drawMembers(random, plan, header);
+export function sampleBasicRun(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+  const header = sampleHeader(random, plan, seed, target);
+  const members = sampleMembers(random, plan, header);
   const until = nextInteger(random, ...plan.duration(header.config));
-  const times = drawTimes(random, until);
-  const proposals = drawProposals(random, header, times);
-  const faults = drawCommands(
+  const times = sampleTimes(random, until);
+  const proposals = sampleProposals(random, header, times);
+  const faults = sampleCommands(
     random,
     header,
     kindsOf(plan, header, members),
     nextInteger(random, 0, COMMANDS_MAX),
     times,
   );
-  const erasures = members === 'erased' ? drawErasures(random, header, until) : [];
+  const erasures = members === 'erased' ? sampleErasures(random, header, until) : [];
   const script = [...proposals.script, ...faults, ...erasures].sort((a, b) => a.at - b.at);
-  const healed = members === 'open' ? null : drawHealing(random, plan, header, members, script, until);
+  const healed = members === 'open' ? null : sampleHealing(random, plan, header, members, script, until);
   if (healed === null) return { header: { ...header, script }, until, liveness: null };
   const late = lateProposals(random, header, healed.liveness, proposals.slots);
   return {
@@ -43,12 +43,12 @@ export function drawBasicRun(random: Random, plan: AnyFuzzProfile, target: FuzzT
   };
 }
 
-function drawHeader(random: Random, plan: AnyFuzzProfile, seed: number, target: FuzzTarget): RunHeader {
+function sampleHeader(random: Random, plan: AnyFuzzProfile, seed: number, target: FuzzTarget): RunHeader {
   const { protocol: name, mutant, nodes: given } = target;
   const deployment = deploymentOf(target);
   const protocol = protocolNamed(name);
-  const drawn = nextItem(random, SIZES);
-  const count = given ?? drawn;
+  const sampled = nextItem(random, SIZES);
+  const count = given ?? sampled;
   const voters = foundersOf({ ...deployment, nodes: Array.from({ length: count }, (_, i) => i + 1) });
   const shape: unknown = plan.shape(random, voters);
   const clients = protocol.clients > 0 ? nextItem(random, [1, 2, 2]) : 0;
@@ -61,7 +61,7 @@ function drawHeader(random: Random, plan: AnyFuzzProfile, seed: number, target: 
     ...(mutant !== null && { mutant }),
     ...(clients > 0 && { clients }),
     seed,
-    network: sound ? HEALTHY_NETWORK : drawNetwork(random, plan.faults),
+    network: sound ? HEALTHY_NETWORK : sampleNetwork(random, plan.faults),
     ...(clients === 0 && { client: { enabled: false } }),
     config: plan.config(random, voters, shape),
   });

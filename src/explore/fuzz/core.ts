@@ -1,7 +1,7 @@
 import type { NodeId } from '#kit/protocol.ts';
 import { nextInteger, shuffled, type Random } from '#util/random.ts';
 
-export function drawCore(
+export function sampleCore(
   random: Random,
   servers: readonly NodeId[],
   suffices: (core: readonly NodeId[]) => boolean,

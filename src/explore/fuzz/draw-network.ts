@@ -1,11 +1,11 @@
 import { packetActions, type Command } from '#engine/cluster/commands/commands.ts';
 import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import type { NetworkSettings } from '#engine/network/settings.ts';
 import { directionsWhere, type Direction } from '#engine/network/topology.ts';
 import { NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { drawnCutFaults, drawnLinkFaults } from './drawn-faults.ts';
+import { sampledCutFaults, sampledLinkFaults } from './drawn-faults.ts';
 
 /** The maximum number of links in a cut whose links are picked at random. */
 const LINKS_MAX = 4;
@@ -16,8 +16,8 @@ const LINKS_MAX = 4;
 const MEDIAN_LATENCY_MIN_US = 10_000;
 
 export function randomNetwork(random: Random): NetworkSettings {
-  const settings = Object.fromEntries(drawnLinkFaults.map((fault) => [fault.name, fault.swarm(random)]));
-  return drawLatency(settings.latency!, 0.5) < MEDIAN_LATENCY_MIN_US ? randomNetwork(random) : settings;
+  const settings = Object.fromEntries(sampledLinkFaults.map((fault) => [fault.name, fault.swarm(random)]));
+  return latencyQuantile(settings.latency!, 0.5) < MEDIAN_LATENCY_MIN_US ? randomNetwork(random) : settings;
 }
 
 export function randomLink(random: Random, header: RunHeader): Command {
@@ -27,7 +27,7 @@ export function randomLink(random: Random, header: RunHeader): Command {
     directionsWhere(nodes.length > 1 ? nodes : [...nodes, NODES_MAX], () => true),
   );
   const all = randomNetwork(random);
-  const { name } = nextItem(random, drawnLinkFaults);
+  const { name } = nextItem(random, sampledLinkFaults);
   const settings = nextItem(random, [all, { [name]: all[name]! }, null]);
   return { type: 'link', ...direction, settings };
 }
@@ -46,7 +46,7 @@ export function randomCut(random: Random, header: RunHeader): Command {
 
 /** Draws a cut pattern. The cluster may refuse it if the number of drawn nodes does not fit. */
 export function randomPattern(random: Random, header: RunHeader): Command {
-  const { name, picks } = nextItem(random, drawnCutFaults);
+  const { name, picks } = nextItem(random, sampledCutFaults);
   const nodes = actorsOf(header).filter(() => nextFloat(random) < 0.5);
   return {
     type: 'cut-pattern',

@@ -3,14 +3,14 @@ import type { RunHeader } from '#engine/cluster/run.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { drawnNodeFaults } from './drawn-faults.ts';
+import { sampledNodeFaults } from './drawn-faults.ts';
 import { hasMembership, randomActor } from './draw-log.ts';
 
 /** @param safe excludes faults that break the protocols' assumptions */
 export function randomFault(random: Random, header: RunHeader, safe: boolean): Command {
   const fault = nextItem(
     random,
-    drawnNodeFaults.filter((one) => !safe || !one.unsafe),
+    sampledNodeFaults.filter((one) => !safe || !one.unsafe),
   );
   return { type: 'fault', node: randomNode(random, header), fault: fault.name, settings: fault.swarm(random) };
 }

@@ -11,7 +11,7 @@ interface Proposals {
   readonly script: readonly TimedCommand[];
 }
 
-export function drawProposals(random: Random, header: RunHeader, times: (random: Random) => number): Proposals {
+export function sampleProposals(random: Random, header: RunHeader, times: (random: Random) => number): Proposals {
   const proposers = proposersOf(header);
   if (proposers === null) return { slots: 0, script: [] };
   const slots = nextInteger(random, 1, 3);

@@ -6,6 +6,6 @@
 import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
 import { ENGINE_FIRST_KEPT, isKnownTo } from '#kit/engine.ts';
 
-export const drawnLinkFaults = linkFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
-export const drawnNodeFaults = nodeFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
-export const drawnCutFaults = cutFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
+export const sampledLinkFaults = linkFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
+export const sampledNodeFaults = nodeFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));
+export const sampledCutFaults = cutFaults.filter((fault) => isKnownTo(ENGINE_FIRST_KEPT, fault));

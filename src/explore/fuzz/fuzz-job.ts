@@ -2,7 +2,7 @@ import type { FuzzRequest, Job, JobUpdate } from '../job.ts';
 import { shrinking } from '../shrink/shrink.ts';
 import { executing } from './execute.ts';
 import { findingOf, sizeOf } from './finding.ts';
-import { drawFuzzRun } from './fuzz-run.ts';
+import { sampleFuzzRun } from './fuzz-run.ts';
 import { FuzzTally } from './tally.ts';
 
 export const SEED_MAX = 0xffff_ffff;
@@ -14,8 +14,8 @@ export function* fuzzJob(request: FuzzRequest): Job {
   const tally = new FuzzTally();
   const progress = (): JobUpdate => ({ type: 'progress', progress: tally.progress(runs) });
   for (let seed = first; seed < first + runs; seed++) {
-    const drawn = drawFuzzRun(request, seed);
-    const fuzzed = { ...drawn, header: { ...drawn.header, engine: request.engine ?? drawn.header.engine } };
+    const sampled = sampleFuzzRun(request, seed);
+    const fuzzed = { ...sampled, header: { ...sampled.header, engine: request.engine ?? sampled.header.engine } };
     const executed = yield* withProgressUpdates(executing(fuzzed), progress);
     const { violation } = executed;
     tally.add(executed);

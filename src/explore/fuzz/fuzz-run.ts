@@ -6,9 +6,9 @@ import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { createRandom } from '#util/random.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import type { FuzzPlanName } from '../job.ts';
-import { drawBasicRun } from './basic.ts';
-import { drawDeepRun } from './deep/draw.ts';
-import { drawFullRun } from './full/draw.ts';
+import { sampleBasicRun } from './basic.ts';
+import { sampleDeepRun } from './deep/draw.ts';
+import { sampleFullRun } from './full/draw.ts';
 import type { FuzzRun, FuzzTarget } from './run.ts';
 
 export type { FuzzRun };
@@ -16,14 +16,14 @@ export type { FuzzRun };
 /** Separates the fuzzer's random stream from the run's, which has the same seed. */
 const SEED_FUZZ = 0xf022;
 
-const draws: Record<FuzzPlanName, (plan: AnyFuzzProfile, target: FuzzTarget, seed: number) => FuzzRun> = {
-  full: drawFullRun,
-  deep: drawDeepRun,
-  basic: (plan, target, seed) => drawBasicRun(createRandom(seed, SEED_FUZZ), plan, target, seed),
+const samplers: Record<FuzzPlanName, (plan: AnyFuzzProfile, target: FuzzTarget, seed: number) => FuzzRun> = {
+  full: sampleFullRun,
+  deep: sampleDeepRun,
+  basic: (plan, target, seed) => sampleBasicRun(createRandom(seed, SEED_FUZZ), plan, target, seed),
 };
 
 /** @throws ProtocolError if the fuzzer has no plan for the protocol. */
-export function drawFuzzRun({ only, ...target }: FuzzTarget, seed: number): FuzzRun {
-  const run = draws[target.plan ?? 'basic'](fuzzProfileOf(target.protocol), target, seed);
+export function sampleFuzzRun({ only, ...target }: FuzzTarget, seed: number): FuzzRun {
+  const run = samplers[target.plan ?? 'basic'](fuzzProfileOf(target.protocol), target, seed);
   return { ...run, ...(only !== undefined && { only }) };
 }

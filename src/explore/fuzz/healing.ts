@@ -9,7 +9,7 @@ import { directionKey } from '#engine/network/topology.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { drawCore } from './core.ts';
+import { sampleCore } from './core.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { MembershipMode } from './kinds.ts';
 import {
@@ -32,7 +32,7 @@ const QUIET_AFTER_US = 500_000;
  * Returns the healing commands at `at` (µs) and the liveness phase, or null if the protocol promises no progress.
  * @param broken the commands before healing
  */
-export function drawHealing(
+export function sampleHealing(
   random: Random,
   plan: AnyFuzzProfile,
   header: RunHeader,
@@ -45,8 +45,8 @@ export function drawHealing(
   if (links === null) return null;
   const suffices = (some: readonly NodeId[]): boolean =>
     plan.suffices(config, foundersOf(header), votersAmong(header, some));
-  const core = members === 'fixed' ? drawCore(random, nodes, suffices) : nodes;
-  const reach = drawReach(random, header, core, members === 'fixed' ? links : 'all, and no others');
+  const core = members === 'fixed' ? sampleCore(random, nodes, suffices) : nodes;
+  const reach = sampleReach(random, header, core, members === 'fixed' ? links : 'all, and no others');
   const bound = links === 'one' ? nodesOwingProgress(reach, suffices) : [...core, ...clientsOf(clients)];
   const quietAt = at + nextInteger(random, 1, QUIET_AFTER_US);
   const liveness = {
@@ -75,7 +75,7 @@ function votersAmong(header: RunHeader, nodes: readonly NodeId[]): readonly Node
  * Draws the connectivity after healing for `core`, the servers that must make progress. Either isolates them from the
  * other servers, or keeps the links that they need and cuts other links at random.
  */
-function drawReach(
+function sampleReach(
   random: Random,
   header: RunHeader,
   core: readonly NodeId[],

@@ -8,7 +8,7 @@ import { randomOperation } from '#service/draw.ts';
 import { hasMembership, randomChange, randomGroups, randomServer } from './draw-log.ts';
 import { randomIslands } from './draw-network.ts';
 import { randomFault } from './draw-node.ts';
-import { commonKinds, type Draw, type CommandKinds } from './swarm.ts';
+import { commonKinds, type Sampler, type CommandKinds } from './swarm.ts';
 
 /** Faults that make timers inaccurate. */
 const TIMING_FAULTS = ['clock', 'freeze', 'slow-disk'];
@@ -27,7 +27,7 @@ const clientKinds: CommandKinds = {
   },
   // A client isolated with a deposed leader can get stale reads.
   aside: {
-    does: drawAside,
+    does: sampleAside,
     undoes: (_random, { nodes }) => ({ type: 'partition', groups: [[...nodes]] }),
   },
 };
@@ -82,13 +82,13 @@ export function kindsOf(plan: AnyFuzzProfile, header: RunHeader, members: Member
     }),
     ...Object.fromEntries(asked),
     ...(header.clients > 0 && operations),
-    ...(plan.timed?.(header.config) === true && { fault: { does: drawTimelyFault } }),
+    ...(plan.timed?.(header.config) === true && { fault: { does: sampleTimelyFault } }),
     ...(members === 'open' && open),
     ...(members === 'changing' && changing),
   } as CommandKinds;
 }
 
-export function drawMembers(random: Random, plan: AnyFuzzProfile, header: RunHeader): MembershipMode {
+export function sampleMembers(random: Random, plan: AnyFuzzProfile, header: RunHeader): MembershipMode {
   if (!hasMembership(header)) return 'fixed';
   const voters = foundersOf(header);
   const survives = voters.every((lost) =>
@@ -102,7 +102,7 @@ export function drawMembers(random: Random, plan: AnyFuzzProfile, header: RunHea
 }
 
 /** Always erases the same server: if several were rebuilt at once, no quorum might remain to readmit them. */
-export function drawErasures(random: Random, { nodes }: RunHeader, until: number): TimedCommand[] {
+export function sampleErasures(random: Random, { nodes }: RunHeader, until: number): TimedCommand[] {
   const node = nextItem(random, nodes);
   return Array.from({ length: nextInteger(random, 1, 2) }).flatMap((): TimedCommand[] => {
     const at = nextInteger(random, 0, until - 1);
@@ -113,21 +113,21 @@ export function drawErasures(random: Random, { nodes }: RunHeader, until: number
   });
 }
 
-function changeOf(how: 'add' | 'remove'): Draw {
+function changeOf(how: 'add' | 'remove'): Sampler {
   return (random, { nodes }) => {
     const request = { type: 'change-members', [how]: [nextItem(random, nodes)] };
     return { type: 'request', node: nextItem(random, nodes), request };
   };
 }
 
-function drawAside(random: Random, { nodes, clients }: RunHeader): Command {
+function sampleAside(random: Random, { nodes, clients }: RunHeader): Command {
   const alone = nextItem(random, nodes);
   const beside = clientsOf(clients).filter(() => nextFloat(random) < 0.5);
   const others = [...nodes, ...clientsOf(clients)].filter((node) => node !== alone && !beside.includes(node));
   return { type: 'partition', groups: [[alone, ...beside], others].filter((group) => group.length > 0) };
 }
 
-function drawTimelyFault(random: Random, header: RunHeader): Command {
+function sampleTimelyFault(random: Random, header: RunHeader): Command {
   for (;;) {
     const command = randomFault(random, header, true);
     if (command.type === 'fault' && !TIMING_FAULTS.includes(command.fault)) return command;

@@ -5,17 +5,17 @@ import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import type { FaultSettings } from '#engine/network/faults/fault.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { defaultNetwork, type NetworkSettings } from '#engine/network/settings.ts';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { drawnLinkFaults } from './drawn-faults.ts';
+import { sampledLinkFaults } from './drawn-faults.ts';
 import { randomCut, randomPacketAction, randomIslands, randomLink, randomMend, randomPattern } from './draw-network.ts';
 import { randomFault, randomFire, randomNode } from './draw-node.ts';
 
 /** Draws a command, which the cluster may refuse when its time comes. */
-export type Draw = (random: Random, header: RunHeader) => Command;
+export type Sampler = (random: Random, header: RunHeader) => Command;
 
 /** Kinds of commands by name. A fault (`does`) and its repair (`undoes`) are enabled together. */
-export type CommandKinds = { readonly [name: string]: { readonly does: Draw; readonly undoes?: Draw } };
+export type CommandKinds = { readonly [name: string]: { readonly does: Sampler; readonly undoes?: Sampler } };
 
 export const commonKinds: CommandKinds = {
   crash: {
@@ -46,7 +46,7 @@ const WEIGHT_MAX = 4;
 const UNDO_SHARE = 0.6;
 
 /** Draws commands, sorted by time. @param times draws each command's time, µs */
-export function drawCommands(
+export function sampleCommands(
   random: Random,
   header: RunHeader,
   kinds: CommandKinds,
@@ -61,8 +61,8 @@ export function drawCommands(
   const bag = swarm.flatMap(({ kind, weight }) => Array.from({ length: weight }, () => kind));
   const script = Array.from({ length: count }, () => {
     const { does, undoes } = nextItem(random, bag);
-    const draw = undoes !== undefined && nextFloat(random) < UNDO_SHARE ? undoes : does;
-    return { at: times(random), command: draw(random, header) };
+    const sample = undoes !== undefined && nextFloat(random) < UNDO_SHARE ? undoes : does;
+    return { at: times(random), command: sample(random, header) };
   });
   return script.sort((a, b) => a.at - b.at);
 }
@@ -76,19 +76,19 @@ const MEDIAN_LATENCY_MIN_US = 5_000;
  * Draws a network with a random subset of the link faults.
  * @param newer names of newer faults to draw as well
  */
-export function drawNetwork(random: Random, newer: readonly string[] = []): NetworkSettings {
+export function sampleNetwork(random: Random, newer: readonly string[] = []): NetworkSettings {
   const settings: Record<string, FaultSettings> = { ...defaultNetwork() };
-  for (const fault of drawnLinkFaults) if (nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
+  for (const fault of sampledLinkFaults) if (nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
   for (const fault of linkFaults)
     if (newer.includes(fault.name) && nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
-  return drawLatency(settings.latency!, 0.5) < MEDIAN_LATENCY_MIN_US ? drawNetwork(random, newer) : settings;
+  return latencyQuantile(settings.latency!, 0.5) < MEDIAN_LATENCY_MIN_US ? sampleNetwork(random, newer) : settings;
 }
 
 /**
  * Returns a generator of times before `until` (µs), clustered around a few moments: many bugs need closely interleaved
  * events.
  */
-export function drawTimes(random: Random, until: number): (random: Random) => number {
+export function sampleTimes(random: Random, until: number): (random: Random) => number {
   const moments = Array.from({ length: nextInteger(random, 1, 4) }, () => nextInteger(random, 0, until - 1));
   const spread = nextInteger(random, 1, until);
   return (again) => {

@@ -91,7 +91,7 @@ export function* reportedRecovery(run: JudgedRun, demand: RecoveryDemand): Gener
 }
 
 /** The majority that a run of a program without reports tries. */
-export function drawnMajority({ cluster, nodes }: JudgedRun): NodeId[] {
+export function sampledMajority({ cluster, nodes }: JudgedRun): NodeId[] {
   return shuffled(createRandom(cluster.scheduler.header.seed, SEED_MAJORITY), nodes).slice(0, quorumOf(nodes));
 }
 
@@ -99,7 +99,7 @@ export function drawnMajority({ cluster, nodes }: JudgedRun): NodeId[] {
 export function* unreportedRecovery(run: JudgedRun, demand: RecoveryDemand): Generator<void, Recovery> {
   const doubt = whyUndecidable(run, demand);
   if (doubt !== null) return doubt;
-  const [majority, since] = [drawnMajority(run), run.cluster.now];
+  const [majority, since] = [sampledMajority(run), run.cluster.now];
   const serves = yield* servingWith(run, majority, demand);
   if (serves !== false) return serves ? 'recovered' : 'time';
   const probe = `${probeText(run, majority, since)} Without the earlier faults, it serves.`;

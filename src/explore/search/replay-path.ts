@@ -226,7 +226,7 @@ export function settleConnections(cluster: InlineCluster): void {
   for (;;) {
     const doomed = cluster.scheduler.router
       .save()
-      .traffic.held.find(({ from, to, drawnLoss }) => drawnLoss !== null && areConnected(from, to));
+      .traffic.held.find(({ from, to, sampledLoss }) => sampledLoss !== null && areConnected(from, to));
     if (doomed === undefined) return;
     cluster.command({ type: 'packet', packet: doomed.packet, action: 'drop', by: 1_000_000 });
     notice();
@@ -253,7 +253,7 @@ export function isIntact(packet: Packet): boolean {
 export function deliverablePackets({ scheduler }: InlineCluster): readonly Packet[] {
   const { moving, held } = scheduler.router.save().traffic;
   return [...moving, ...held]
-    .filter((packet) => packet.drawnLoss?.cause !== 'cut' && isIntact(packet))
+    .filter((packet) => packet.sampledLoss?.cause !== 'cut' && isIntact(packet))
     .sort((a, b) => a.packet - b.packet);
 }
 

@@ -120,11 +120,11 @@ export class WallClockTester {
         : strikes[fault]({ random, nodes, node, pace: FIRST_WAIT_MIN_US });
     const [least, most] = DURATION.waits;
     const usual = DURATION.extra + this.firstWait * (least + (most - least) * nextFloat(random));
-    const drawn = number % 4 === 2 ? Math.max(usual, DURATION.long) : usual;
+    const sampled = number % 4 === 2 ? Math.max(usual, DURATION.long) : usual;
     // Loss leaves time for the other faults of its stage.
     const left = ((stageEnd - this.clock.now()) * 1000) / (fault === 'loss' ? 3 : 1);
     // Even in a stage that is late, a fault lasts long enough for the program to notice it.
-    const duration = crashed === nodes ? 0 : Math.max(this.firstWait, Math.min(drawn, left));
+    const duration = crashed === nodes ? 0 : Math.max(this.firstWait, Math.min(sampled, left));
     for (const command of commands) cluster.command(command);
     for (
       const end = Math.min(deadline, this.clock.now() + LOOK_MS + duration / 1000);

@@ -9,13 +9,13 @@ import type { Choice, Conditional, Unit } from '../settings.ts';
 // oxlint-disable-next-line typescript/no-explicit-any -- A table's type cannot be used inside its own declarations.
 export type DeclaredValues = { readonly [name: string]: any };
 
-/** Draws a value under which the protocol's guarantees hold. `drawn` has the settings that were drawn before it. */
-export type Draw<Value> = (random: Random, drawn: DeclaredValues, nodes: readonly NodeId[]) => Value;
+/** Draws a value under which the protocol's guarantees hold. `sampled` has the settings that were drawn before it. */
+export type Sampler<Value> = (random: Random, sampled: DeclaredValues, nodes: readonly NodeId[]) => Value;
 
 interface Common<Value> {
   readonly help: string;
   /** How the fuzzer draws the setting, or the reason why it does not. */
-  readonly draw: Draw<Value> | { readonly never: string };
+  readonly sample: Sampler<Value> | { readonly never: string };
 }
 
 /**
@@ -72,7 +72,7 @@ export type CustomDeclaration = Common<unknown> & {
 };
 
 /** Settings that are nested under one key, such as the clients' load. */
-export type NestedDeclaration = Pick<Common<object>, 'draw'> & {
+export type NestedDeclaration = Pick<Common<object>, 'sample'> & {
   readonly type: 'nested';
   readonly table: SettingTable;
   /** Replaces some defaults of `table`. */
@@ -87,7 +87,7 @@ export type Declarations = { readonly [name: string]: Declaration };
 /**
  * Orderings of a protocol's settings that must not change, because released versions depend on them. New protocols and
  * new settings need no entry. A setting that is missing from `stored` or `listed` comes after the named ones.
- * A setting that is missing from `drawn` is not randomised by the `basic` and `deep` fuzz plans.
+ * A setting that is missing from `sampled` is not randomised by the `basic` and `deep` fuzz plans.
  */
 export interface Released<Name extends string> {
   /** The order of keys in headers and events, which digests depend on. @default the table's order */
@@ -99,7 +99,7 @@ export interface Released<Name extends string> {
    * network settings, and those in `rest` after them.
    * @default `rest` has every setting without `since`
    */
-  readonly drawn?: { readonly first?: readonly Name[]; readonly rest: readonly Name[] };
+  readonly sampled?: { readonly first?: readonly Name[]; readonly rest: readonly Name[] };
   /** The types of settings in which a given `null` means the default value. @default `null` is an error */
   readonly nullable?: readonly Declaration['type'][];
 }

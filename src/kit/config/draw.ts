@@ -1,6 +1,6 @@
 /**
  * Draws settings for the fuzzer. A seed of the released plans, `basic` and `deep`, must keep giving the same run, so
- * they draw a fixed list of settings. `drawNewSettings` draws all the others.
+ * they draw a fixed list of settings. `sampleNewSettings` draws all the others.
  */
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { NodeId } from '../actors.ts';
@@ -20,12 +20,12 @@ export const oneOf =
 export const chance = (probability: number) => (random: Random) => nextFloat(random) < probability;
 
 /** Returns the `shape` and `config` functions with which the fuzz plans `basic` and `deep` draw settings. */
-export function releasedDraws(table: SettingTable) {
+export function releasedSamplers(table: SettingTable) {
   const { first, rest } = releasedOrder(table);
   return {
-    shape: (random: Random, nodes: readonly NodeId[]) => drawNamed(table, first, random, {}, nodes),
+    shape: (random: Random, nodes: readonly NodeId[]) => sampleNamed(table, first, random, {}, nodes),
     config: (random: Random, nodes: readonly NodeId[], shape: DeclaredValues) =>
-      drawNamed(table, rest, random, shape, nodes),
+      sampleNamed(table, rest, random, shape, nodes),
   };
 }
 
@@ -34,7 +34,7 @@ export function releasedDraws(table: SettingTable) {
  * @param random a generator that the released plans do not use
  * @param config a complete configuration, such as a drawn header's
  */
-export function drawNewSettings(
+export function sampleNewSettings(
   table: SettingTable,
   random: Random,
   config: DeclaredValues,
@@ -45,43 +45,43 @@ export function drawNewSettings(
   const names = table.names.filter(
     (name) => !first.includes(name) && !rest.includes(name) && (table.declarations[name]!.since ?? 0) <= engine,
   );
-  const drawn = { ...drawNamed(table, names, random, config, nodes) };
+  const sampled = { ...sampleNamed(table, names, random, config, nodes) };
   for (const [name, declaration] of Object.entries(table.declarations)) {
-    if (declaration.type === 'nested' && typeof declaration.draw === 'function')
-      drawn[name] = drawNewSettings(declaration.table, random, drawn[name] ?? {}, nodes, engine);
+    if (declaration.type === 'nested' && typeof declaration.sample === 'function')
+      sampled[name] = sampleNewSettings(declaration.table, random, sampled[name] ?? {}, nodes, engine);
   }
-  return drawn;
+  return sampled;
 }
 
 /** Returns the reason why the fuzzer never draws a setting, by the setting's path, such as `load.keys`. */
-export function undrawnSettings({ declarations }: SettingTable): { readonly [path: string]: string } {
+export function unsampledSettings({ declarations }: SettingTable): { readonly [path: string]: string } {
   return Object.fromEntries(
     Object.entries(declarations).flatMap(([name, declaration]) => {
-      if (typeof declaration.draw !== 'function') return [[name, declaration.draw.never]];
+      if (typeof declaration.sample !== 'function') return [[name, declaration.sample.never]];
       if (declaration.type !== 'nested') return [];
-      return Object.entries(undrawnSettings(declaration.table)).map(([inner, why]) => [`${name}.${inner}`, why]);
+      return Object.entries(unsampledSettings(declaration.table)).map(([inner, why]) => [`${name}.${inner}`, why]);
     }),
   );
 }
 
 function releasedOrder({ declarations, names, released }: SettingTable) {
-  const { first = [], rest } = released.drawn ?? {
+  const { first = [], rest } = released.sampled ?? {
     rest: names.filter((name) => declarations[name]!.since === undefined),
   };
   return { first, rest };
 }
 
-function drawNamed(
+function sampleNamed(
   { declarations }: SettingTable,
   names: readonly string[],
   random: Random,
   earlier: DeclaredValues,
   nodes: readonly NodeId[],
 ): DeclaredValues {
-  const drawn = { ...earlier };
+  const sampled = { ...earlier };
   for (const name of names) {
-    const { draw } = declarations[name]!;
-    if (typeof draw === 'function') drawn[name] = draw(random, drawn, nodes);
+    const { sample } = declarations[name]!;
+    if (typeof sample === 'function') sampled[name] = sample(random, sampled, nodes);
   }
-  return drawn;
+  return sampled;
 }

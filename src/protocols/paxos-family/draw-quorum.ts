@@ -5,7 +5,7 @@ import { nextInteger, nextItem, type Random } from '#util/random.ts';
 
 const WEIGHT_MAX = 3;
 
-export function drawQuorum(random: Random, acceptors: readonly NodeId[]): QuorumSystem {
+export function sampleQuorum(random: Random, acceptors: readonly NodeId[]): QuorumSystem {
   const count = acceptors.length;
   switch (nextItem(random, ['majority', 'majority', 'majority', 'counted', 'counted', 'grid', 'weighted'] as const)) {
     case 'counted': {

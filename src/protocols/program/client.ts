@@ -4,7 +4,7 @@
  */
 import { CLIENT_FIRST, nameOf, type Input, type Json, type NodeId, type NodeView } from '#kit/protocol.ts';
 import { replyWith } from '#kit/reply.ts';
-import { drawPause } from '#service/client/load.ts';
+import { samplePause } from '#service/client/load.ts';
 import { describeOperation, describeResult, USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '#service/operation.ts';
 import type { ObservedResult } from '#service/operation.ts';
 import { createRandom, nextInteger, type Random } from '#util/random.ts';
@@ -98,7 +98,7 @@ function startLoad(turn: ClientTurn): void {
 }
 
 function pause({ state, out }: ClientTurn, n: number): void {
-  const after = Math.max(PAUSE_MIN_US, drawPause(state.random, state.config.load));
+  const after = Math.max(PAUSE_MIN_US, samplePause(state.random, state.config.load));
   out.push({ type: 'setTimer', name: NEXT + n, after });
 }
 
@@ -132,10 +132,10 @@ function next(turn: ClientTurn, n: number): void {
   const server = serverOf(state);
   // Wait until the server's process has started, so that its start-up time does not lower its answer rate.
   if (port.shared.starting.has(server)) pause(turn, n);
-  else invoke(turn, n, { operation: drawOperation(state), server, request: null });
+  else invoke(turn, n, { operation: sampleOperation(state), server, request: null });
 }
 
-function drawOperation(state: ProgramClientState): KvOperation {
+function sampleOperation(state: ProgramClientState): KvOperation {
   const { random, setup, seen } = state;
   const { keys, hot, reads, swaps } = state.config.load;
   const key = String(keys === 1 || nextInteger(random, 0, 99) < hot ? 1 : nextInteger(random, 2, keys));

@@ -13,7 +13,7 @@ export type ProgramMode = (typeof programModes)[number];
 export const COMMAND_LENGTH_MAX = 4096;
 export const CLIENT_TIMEOUT_US = 1_000_000;
 
-const draw = { never: 'The user configures a program, and the fuzzer draws only its faults.' };
+const sample = { never: 'The user configures a program, and the fuzzer draws only its faults.' };
 
 export const programSettings = defineSettings(
   {
@@ -21,20 +21,20 @@ export const programSettings = defineSettings(
       type: 'custom',
       check: (field, given) => checkText(field, given, COMMAND_LENGTH_MAX),
       help: 'The command that starts one server.',
-      draw,
+      sample,
     },
     mode: {
       type: 'custom',
       check: (field, given) => oneOfField(field, given, programModes),
       help: 'Whether the program uses its own clock (wall-clock) or gets time as messages (lock-step).',
-      draw,
+      sample,
     },
     // Synod itself always calls the first server n1.
     firstName: {
       type: 'custom',
       check: (field, given) => integerField(field, given ?? 1, 0, 1, '') as 0 | 1,
       help: 'The number in the first server’s name, as the program sees it: 1 for n1, 0 for n0.',
-      draw,
+      sample,
     },
     clientTimeout: {
       ...DURATION,
@@ -42,13 +42,13 @@ export const programSettings = defineSettings(
       label: 'Client timeout',
       tooltip: 'How long a client waits before it gives an operation up; at least five round trips.',
       help: 'How long a client waits before it gives an operation up, µs; at least five round trips.',
-      draw,
+      sample,
     },
     load: {
       type: 'nested',
       table: loadSettings,
       defaults: { pause: 200_000, transactions: 0, reads: 50, swaps: 20, keys: 3, hot: 34 },
-      draw,
+      sample,
     },
   },
   {

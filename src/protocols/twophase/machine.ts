@@ -154,7 +154,7 @@ export const settings = defineSettings(
       unit: 'µs',
       label: 'Timeout',
       help: 'How long a server waits for an answer.',
-      draw: between(100_000, 3_000_000),
+      sample: between(100_000, 3_000_000),
     },
     refuses: {
       type: 'integer',
@@ -163,7 +163,7 @@ export const settings = defineSettings(
       max: NODES_MAX,
       label: 'Participant that votes no',
       help: 'The number of the participant that says no; 0 for none.',
-      draw: (random, _, nodes) => (nextFloat(random) < 0.4 ? nextInteger(random, 0, nodes.length) : 0),
+      sample: (random, _, nodes) => (nextFloat(random) < 0.4 ? nextInteger(random, 0, nodes.length) : 0),
     },
   },
   { released: { nullable: ['integer'] } },

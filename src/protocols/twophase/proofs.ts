@@ -1,7 +1,7 @@
 /** The checks and fuzz settings of two-phase commit. */
 import type { Proofs } from '#kit/proofs/proofs.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import { releasedDraws } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/draw.ts';
 import { oneDecision, outlookOf } from '#kit/rules/proofs.ts';
 import type { RulesConfig } from '#kit/rules/rules.ts';
 import { rules, settings } from './machine.ts';
@@ -12,7 +12,7 @@ export const twophaseProofs: Proofs = {
   outlook: outlookOf(rules, { news: ['ask', 'done'], unordered: ['missing'] }),
   search: { missing: 'Two-phase commit has no search model yet' },
   fuzz: {
-    ...releasedDraws(settings),
+    ...releasedSamplers(settings),
     features: ['refuses'],
     timeout: ({ patience }: RulesConfig) => patience!,
     outcome: ({ refuses }: RulesConfig, value: string) => `${refuses! > 1 ? 'abort' : 'commit'} ${value}`,

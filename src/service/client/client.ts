@@ -13,7 +13,7 @@ import { freeSession, numberOf, ownSession, sessionOf } from './state.ts';
 import type { LogClientState, ClientEffects, PendingOperation } from './state.ts';
 import type { ClientConfig } from './config.ts';
 import { legacy } from './legacy.ts';
-import { drawOperation, drawPause, drawPlan, nextOfPlan } from './load.ts';
+import { sampleOperation, samplePause, samplePlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, ClientResponse } from '../messages/client-messages.ts';
 import { homeOf, leaveHome } from './nearest.ts';
 
@@ -118,7 +118,7 @@ function startNextOperation(state: LogClientState, n: number, out: ClientEffects
   const { load } = state.config;
   const { plan, pending } = sessionOf(state, n);
   if (pending || (n > load.sessions && !plan)) return;
-  const operation = plan ? nextOfPlan(state, load, plan) : drawOperation(state, load);
+  const operation = plan ? nextOfPlan(state, load, plan) : sampleOperation(state, load);
   begin(state, n, operation, { reads: null, request: 0, named: null, pinned: false }, out);
 }
 
@@ -246,7 +246,7 @@ function recordResult(state: LogClientState, n: number, operation: Operation, re
   else if (operation.type === 'cas' && result.type === 'swapped') {
     state.seen.set(operation.key, result.swapped ? operation.value : result.value);
   } else if (result.type === 'begun') {
-    state.sessions.set(n, { ...session, plan: drawPlan(state.random, result.transaction) });
+    state.sessions.set(n, { ...session, plan: samplePlan(state.random, result.transaction) });
   } else if (operation.type === 'write' && result.type === 'done' && session.plan) {
     state.sessions.set(n, { ...session, plan: { ...session.plan, writes: session.plan.writes - 1 } });
   } else {
@@ -256,7 +256,7 @@ function recordResult(state: LogClientState, n: number, operation: Operation, re
 }
 
 function pause(state: LogClientState, n: number, out: ClientEffects): void {
-  const after = drawPause(state.random, state.config.load);
+  const after = samplePause(state.random, state.config.load);
   if (after === 0) startNextOperation(state, n, out);
   else out.push({ type: 'setTimer', name: NEXT + n, after });
 }

@@ -1,4 +1,4 @@
-import { between, chance, releasedDraws } from '#kit/config/draw.ts';
+import { between, chance, releasedSamplers } from '#kit/config/draw.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ProtocolError } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, type Random } from '#util/random.ts';
@@ -14,7 +14,7 @@ export const loadSettings = defineSettings(
       min: 0,
       max: 256,
       help: 'Operations that each client has in progress at once; 0: clients ask for nothing by themselves.',
-      draw: between(1, 3),
+      sample: between(1, 3),
     },
     pause: {
       type: 'integer',
@@ -24,31 +24,31 @@ export const loadSettings = defineSettings(
       unit: 'µs',
       unitName: 'µs',
       help: 'Mean time between a reply and the next operation of that session, µs.',
-      draw: between(50_000, 500_000),
+      sample: between(50_000, 500_000),
     },
     transactions: {
       ...PERCENT,
       default: 40,
       help: 'Per cent of the operations that are transactions: begin, one or two writes, commit.',
-      draw: (random) => (nextFloat(random) < 0.5 ? 0 : nextInteger(random, 1, 60)),
+      sample: (random) => (nextFloat(random) < 0.5 ? 0 : nextInteger(random, 1, 60)),
     },
-    reads: { ...PERCENT, default: 40, help: 'Per cent of the rest that are reads.', draw: between(20, 95) },
+    reads: { ...PERCENT, default: 40, help: 'Per cent of the rest that are reads.', sample: between(20, 95) },
     swaps: {
       ...PERCENT,
       default: 10,
       help: 'Per cent of the rest that compare and swap. What remains are puts.',
-      draw: (random, { reads }) => nextInteger(random, 0, 100 - reads),
+      sample: (random, { reads }) => nextInteger(random, 0, 100 - reads),
     },
     // The fuzzer draws few keys, so that operations conflict.
-    keys: { type: 'integer', default: 8, min: 1, max: 1_000, help: 'Number of keys.', draw: between(1, 3) },
-    hot: { ...PERCENT, default: 25, help: 'Per cent of the operations that use the first key.', draw: between(0, 100) },
+    keys: { type: 'integer', default: 8, min: 1, max: 1_000, help: 'Number of keys.', sample: between(1, 3) },
+    hot: { ...PERCENT, default: 25, help: 'Per cent of the operations that use the first key.', sample: between(0, 100) },
     plain: {
       type: 'flag',
       default: false,
       since: 5,
       before: false,
       help: 'Keys are letters and values are numbers: x = 1 instead of x1 = c1-1.',
-      draw: chance(0.2),
+      sample: chance(0.2),
     },
     nearest: {
       type: 'flag',
@@ -56,7 +56,7 @@ export const loadSettings = defineSettings(
       since: 7,
       before: false,
       help: 'Each client stays with its nearest server, instead of moving to the leader.',
-      draw: chance(0.2),
+      sample: chance(0.2),
     },
   },
   {
@@ -64,7 +64,7 @@ export const loadSettings = defineSettings(
       if (reads + swaps > 100)
         throw new ProtocolError('config.load.swaps', `with ${reads} % reads there can be at most ${100 - reads} %`);
     },
-    released: { drawn: { rest: ['reads', 'sessions', 'pause', 'transactions', 'swaps', 'keys'] } },
+    released: { sampled: { rest: ['reads', 'sessions', 'pause', 'transactions', 'swaps', 'keys'] } },
   },
 );
 
@@ -79,6 +79,6 @@ export interface ClientConfig {
 /** The default load of a run started from the window: short writes such as `x = 1`, which fit in a log cell. */
 export const PLAIN_WRITES = { plain: true, transactions: 0, reads: 0, swaps: 0, keys: 3 } as const;
 
-export function drawLoad(random: Random): LoadConfig {
-  return loadSettings.check(releasedDraws(loadSettings).config(random, [], {}));
+export function sampleLoad(random: Random): LoadConfig {
+  return loadSettings.check(releasedSamplers(loadSettings).config(random, [], {}));
 }

@@ -25,18 +25,18 @@ export interface LoadState {
 
 export function nextOfPlan(state: LoadState, load: LoadConfig, { transaction, writes }: TransactionPlan): Operation {
   if (writes === 0) return { type: 'commit', transaction };
-  return { type: 'write', transaction, key: drawKey(state, load), value: freshValue(state, load) };
+  return { type: 'write', transaction, key: sampleKey(state, load), value: freshValue(state, load) };
 }
 
-export function drawPlan(random: Random, transaction: number): TransactionPlan {
+export function samplePlan(random: Random, transaction: number): TransactionPlan {
   return { transaction, writes: nextInteger(random, 1, WRITES_MAX) };
 }
 
-export function drawOperation(state: LoadState, load: LoadConfig): Operation {
+export function sampleOperation(state: LoadState, load: LoadConfig): Operation {
   const { random } = state;
-  if (drawShare(random) < load.transactions) return { type: 'begin' };
-  const key = drawKey(state, load);
-  const share = drawShare(random);
+  if (sampleShare(random) < load.transactions) return { type: 'begin' };
+  const key = sampleKey(state, load);
+  const share = sampleShare(random);
   if (share < load.reads) return { type: 'get', key };
   const value = freshValue(state, load);
   if (share >= load.reads + load.swaps) return { type: 'put', key, value };
@@ -44,12 +44,12 @@ export function drawOperation(state: LoadState, load: LoadConfig): Operation {
 }
 
 /** Draws the pause before a session's next operation: 0.5 to 1.5 times the mean, µs. */
-export function drawPause(random: Random, { pause }: LoadConfig): number {
+export function samplePause(random: Random, { pause }: LoadConfig): number {
   return nextInteger(random, Math.ceil(pause / 2), Math.floor((3 * pause) / 2));
 }
 
-function drawKey({ random, written }: LoadState, { keys, hot, plain }: LoadConfig): string {
-  const key = keys === 1 || drawShare(random) < hot ? 1 : nextInteger(random, 2, keys);
+function sampleKey({ random, written }: LoadState, { keys, hot, plain }: LoadConfig): string {
+  const key = keys === 1 || sampleShare(random) < hot ? 1 : nextInteger(random, 2, keys);
   return (plain && PLAIN_KEYS[written === 0 ? 0 : key - 1]) || `x${key}`;
 }
 
@@ -65,6 +65,6 @@ function freshValue(state: LoadState, { plain }: LoadConfig): string {
   return state.incarnation === 1 ? `${number}` : `${number}.${state.incarnation}`;
 }
 
-function drawShare(random: Random): number {
+function sampleShare(random: Random): number {
   return nextFloat(random) * 100;
 }

@@ -63,7 +63,7 @@ export class QuestionPicker {
     const wanted = this.#deck.pop();
     for (let done = 1; ; done++) {
       assert(done < CLIMBS_LIMIT, 'the histories give enough different questions');
-      this.#candidates = [...this.#candidates.filter(({ key }) => !asked.has(key)), ...this.#draw(steps, wanted)];
+      this.#candidates = [...this.#candidates.filter(({ key }) => !asked.has(key)), ...this.#sample(steps, wanted)];
       yield progress;
       const fitting = this.#candidates.filter(
         ({ offer }) => wanted === undefined || offer.question.right.form === wanted,
@@ -90,7 +90,7 @@ export class QuestionPicker {
     this.#deck = shuffled(random, [true, false, third].map(ariseForm));
   }
 
-  #draw(steps: number, wanted: string | undefined): Candidate[] {
+  #sample(steps: number, wanted: string | undefined): Candidate[] {
     const { kind } = this;
     const { random, asked } = this.#context;
     const formCosts = new Map<string, number>();

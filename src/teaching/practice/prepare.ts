@@ -1,7 +1,7 @@
 import { parseScenario } from '#scenario/parse.ts';
 import { rehearse, type RehearsedStep } from '../lesson/rehearsal.ts';
 import { lessonFileOf } from './lesson-file.ts';
-import { drawSet, type PracticeOrder, type PracticeSet } from './set.ts';
+import { sampleSet, type PracticeOrder, type PracticeSet } from './set.ts';
 
 export interface PreparedPractice {
   readonly set: PracticeSet;
@@ -15,7 +15,7 @@ export interface PreparedPractice {
  * the share that is drawn, from 0 to 1, so that a caller can let other work run.
  */
 export function* preparePractice(order: PracticeOrder): Generator<number, PreparedPractice> {
-  const set = yield* drawSet(order);
+  const set = yield* sampleSet(order);
   const text = lessonFileOf(set);
   yield 1;
   const steps = [];

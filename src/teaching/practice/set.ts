@@ -42,7 +42,7 @@ export interface PracticeSet {
 }
 
 /** Yields the share that is done, from 0 to 1, after each climb. A longer set begins with the shorter one. */
-export function* drawSet({ protocol, seed, focus, questions: count }: PracticeOrder): Generator<number, PracticeSet> {
+export function* sampleSet({ protocol, seed, focus, questions: count }: PracticeOrder): Generator<number, PracticeSet> {
   const kit = practiceKits[protocol]!;
   const random = createRandom(seed);
   const cluster = clusterOf(protocol, kit);

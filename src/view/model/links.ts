@@ -1,7 +1,7 @@
 import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
 import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { drawLatency } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { regionDelay } from '#engine/network/regions.ts';
 import { everyFault, type NetworkSettings } from '#engine/network/settings.ts';
@@ -106,7 +106,7 @@ function lossText({ probability }: FaultSettings): string {
 }
 
 export function medianLatencyText(world: World, from: NodeId, to: NodeId): string {
-  const us = drawLatency(settingsOf(world, from, to).latency!, 0.5) + regionDelay(world.regions, from, to);
+  const us = latencyQuantile(settingsOf(world, from, to).latency!, 0.5) + regionDelay(world.regions, from, to);
   return latencyText(Number(us.toPrecision(2)));
 }
 

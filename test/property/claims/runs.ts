@@ -1,5 +1,5 @@
 import type { RunHeader } from '#engine/cluster/run.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { library } from '#scenario/library.ts';
 import { breadth } from '../../support/breadth.ts';
@@ -162,12 +162,12 @@ export const auditedRuns: readonly AuditedRun[] = [
         ]
       : []),
     ...seeds(breadth(4, 20)).map((seed) => ({
-      ...drawFuzzRun({ protocol, mutant: null }, seed),
+      ...sampleFuzzRun({ protocol, mutant: null }, seed),
       name: `${protocol}, seed ${seed}`,
       ...fuzzed,
     })),
     ...seeds(breadth(protocol === 'twophase' ? 3 : 1, 6)).map((seed) => {
-      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       const network = { ...header.network, loss: { probability: 0.2 } };
       return {
         header: { ...header, network, transport: 'tcp' },
@@ -183,7 +183,7 @@ export const auditedRuns: readonly AuditedRun[] = [
     })),
     ...mutantsOf(protocol).flatMap(({ name: mutant }) =>
       seeds(breadth(COVERING_MUTANTS.includes(mutant) ? 3 : 0, 3)).map((seed) => ({
-        ...drawFuzzRun({ protocol, mutant }, seed),
+        ...sampleFuzzRun({ protocol, mutant }, seed),
         name: `${protocol}, ${mutant}, seed ${seed}`,
         eventsMax: 1200,
         strideMax: 300,

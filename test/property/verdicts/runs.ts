@@ -2,7 +2,7 @@
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { givenProtocols } from '#engine/cluster/given.ts';
 import { clientsOf, type RunHeader } from '#engine/cluster/run.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
 import { library } from '#scenario/library.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
@@ -66,16 +66,16 @@ export const judgedRuns: readonly JudgedRun[] = [
     .filter(({ header }) => !header.script?.some(({ command }) => command.type === 'by-hand')),
   ...protocols.flatMap(({ name: protocol }) => [
     ...seeds(breadth(1, 30)).map((seed) => ({
-      ...drawFuzzRun({ protocol, mutant: null, plan: seed % 2 === 0 ? 'full' : 'basic' }, seed),
+      ...sampleFuzzRun({ protocol, mutant: null, plan: seed % 2 === 0 ? 'full' : 'basic' }, seed),
       name: `${protocol}, seed ${seed}`,
     })),
     ...seeds(breadth(4, 80)).map((seed) => {
-      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       return { header: damaged(header, until, seed), until, name: `${protocol}, damaged, seed ${seed}` };
     }),
     ...mutantsOf(protocol).flatMap(({ name: mutant }, i) =>
       seeds(breadth(i % 8 === 0 ? 1 : 0, 5)).map((seed) => ({
-        ...drawFuzzRun({ protocol, mutant }, seed),
+        ...sampleFuzzRun({ protocol, mutant }, seed),
         name: `${protocol}, ${mutant}, seed ${seed}`,
       })),
     ),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readArguments } from '#cli/arguments.ts';
 import { commandLineOf } from '#contract/fuzz-command.ts';
 import { sizeOf } from '#explore/fuzz/finding.ts';
-import { drawProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
+import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
 import { retryOf } from '#explore/fuzz/program/retry.ts';
 import { usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
@@ -39,7 +39,7 @@ function fuzz(source: string, runs: number, request = requestOf()) {
   const timing = timingOf(finish(execute(trialRun(request))));
   const commands = new Set<string>();
   for (let seed = 1; seed <= runs; seed++) {
-    const fuzzed = drawProgramRun(request, timing, seed);
+    const fuzzed = sampleProgramRun(request, timing, seed);
     const executed = finish(execute(fuzzed));
     const { violation, live, history, run } = executed;
     if (violation !== null) return { found: { fuzzed, executed, violation }, execute, commands };

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
 import { finish } from '#simulator/replay.ts';
-import { undrawnSettings } from '#kit/config/draw.ts';
+import { unsampledSettings } from '#kit/config/draw.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { commandFeatures, headerFeatures, scenarioFeatures } from '../../support/fuzz-coverage.ts';
@@ -53,7 +53,7 @@ const exemptions: Record<string, readonly string[]> = {
 
 /** Settings that the fuzzer skips; their declarations give the reason. */
 const undrawn = fuzzable.flatMap((protocol) =>
-  Object.keys(undrawnSettings(protocolNamed(protocol).settingTable)).map((name) => `setting ${protocol}.${name}`),
+  Object.keys(unsampledSettings(protocolNamed(protocol).settingTable)).map((name) => `setting ${protocol}.${name}`),
 );
 const exempted = [...Object.values(exemptions).flat(), ...undrawn];
 const isExempt = (name: string): boolean =>
@@ -79,7 +79,7 @@ function neverDrawn(names: readonly string[], plan: FuzzPlanName, seeds: number)
   const missing = new Set(names);
   for (let seed = 1; seed <= seeds && missing.size > 0; seed++) {
     for (const protocol of fuzzable) {
-      const run = drawFuzzRun({ protocol, mutant: null, plan }, seed);
+      const run = sampleFuzzRun({ protocol, mutant: null, plan }, seed);
       for (const name of headerFeatures(run.header)) missing.delete(name);
       const until = timeToPlay(run, missing);
       if (until === 0) continue;

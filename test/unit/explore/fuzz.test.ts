@@ -3,7 +3,7 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { executing } from '#explore/fuzz/execute.ts';
 import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { EVENTS, HISTORIES, LIVE, RUNS, UNKNOWN } from '#explore/fuzz/tally.ts';
 import type { FuzzRequest } from '#explore/job.ts';
 import { InlineCluster } from '#simulator/inline.ts';
@@ -23,25 +23,25 @@ function request(some: Partial<FuzzRequest>): FuzzRequest {
 
 describe('fuzz runs', () => {
   it.each(['paxos', 'multipaxos'])('fuzz runs are the same from the same seed (%s)', (protocol) => {
-    const [a, b] = [1, 2].map(() => drawFuzzRun({ protocol, mutant: null }, 7));
+    const [a, b] = [1, 2].map(() => sampleFuzzRun({ protocol, mutant: null }, 7));
     expect(a).toEqual(b);
-    expect(drawFuzzRun({ protocol, mutant: null }, 8)).not.toEqual(a);
+    expect(sampleFuzzRun({ protocol, mutant: null }, 8)).not.toEqual(a);
     expect(finish(executing(a!)).end).toEqual(finish(executing(b!)).end);
   });
 
   it('fuzz runs are all different from each other', () => {
-    const runs = Array.from({ length: 100 }, (_, seed) => drawFuzzRun({ protocol: 'paxos', mutant: null }, seed));
+    const runs = Array.from({ length: 100 }, (_, seed) => sampleFuzzRun({ protocol: 'paxos', mutant: null }, seed));
     expect(new Set(runs.map((run) => JSON.stringify({ ...run, header: { ...run.header, seed: 0 } }))).size).toBe(100);
     expect(new Set(runs.map(({ header }) => header.nodes.length)).size).toBeGreaterThan(4);
   });
 
   it('fuzz runs have the requested number of servers', () => {
-    const { header } = drawFuzzRun({ protocol: 'multipaxos', mutant: null, nodes: 4 }, 1);
+    const { header } = sampleFuzzRun({ protocol: 'multipaxos', mutant: null, nodes: 4 }, 1);
     expect(header.nodes).toEqual([1, 2, 3, 4]);
   });
 
   it('fuzz runs require no liveness without backoff, since two proposers can duel forever', () => {
-    const runs = Array.from({ length: 100 }, (_, seed) => drawFuzzRun({ protocol: 'paxos', mutant: null }, seed));
+    const runs = Array.from({ length: 100 }, (_, seed) => sampleFuzzRun({ protocol: 'paxos', mutant: null }, seed));
     const dueling = runs.filter(({ header }) => !(header.config as { backoff: boolean }).backoff);
     expect(dueling.length).toBeGreaterThan(5);
     expect(dueling.every(({ liveness }) => liveness === null)).toBe(true);
@@ -49,7 +49,7 @@ describe('fuzz runs', () => {
 
   it('fuzz runs are refused for an unknown protocol', () => {
     const viewstamped = { protocol: 'viewstamped', mutant: null };
-    expect(() => drawFuzzRun(viewstamped, 1)).toThrow(
+    expect(() => sampleFuzzRun(viewstamped, 1)).toThrow(
       `protocol: viewstamped cannot be fuzzed; ${fuzzable.join(', ')} can`,
     );
   });
@@ -58,7 +58,7 @@ describe('fuzz runs', () => {
     const { timers } = protocolNamed(protocol);
     const set = new Map<string, NodeId>();
     for (let seed = 1; seed <= 25; seed++) {
-      for (const event of finish(executing(drawFuzzRun({ protocol, mutant: null }, seed))).events()) {
+      for (const event of finish(executing(sampleFuzzRun({ protocol, mutant: null }, seed))).events()) {
         if (event.type === 'setTimer') set.set(event.name, event.node);
       }
     }
@@ -69,7 +69,7 @@ describe('fuzz runs', () => {
   it.each(['paxos', 'multipaxos'])(
     'fuzz runs sometimes heal fully and sometimes leave links cut in one direction (%s)',
     (protocol) => {
-      const healed = Array.from({ length: 100 }, (_, seed) => drawFuzzRun({ protocol, mutant: null }, seed)).flatMap(
+      const healed = Array.from({ length: 100 }, (_, seed) => sampleFuzzRun({ protocol, mutant: null }, seed)).flatMap(
         ({ header, liveness }) => {
           const commands = (header.script ?? []).flatMap((one) =>
             'at' in one && one.at === liveness?.at ? [one.command] : [],

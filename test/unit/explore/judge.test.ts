@@ -5,7 +5,7 @@ import { historyOf } from '#check/linearizability/history.ts';
 import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
 import type { ExecutedRun } from '#explore/fuzz/execute.ts';
 import { findingOf } from '#explore/fuzz/finding.ts';
-import { drawProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
+import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
 import { explained } from '#explore/fuzz/program/explain.ts';
 import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
@@ -33,7 +33,7 @@ function player(programs: Programs, request = requestOf(), isBrief = !LONG) {
   const fuzzer = new ProgramFuzzer({ reused: programs, fresh: programs, hasHung: () => false });
   const timing = finish(fuzzer.measuring(request, trial(programs, request)));
   return (seed: number): ExecutedRun => {
-    const fuzzed = drawProgramRun(request, timing, seed);
+    const fuzzed = sampleProgramRun(request, timing, seed);
     return finish(
       executingProgram(
         { ...fuzzed, ...(fuzzed.recovery && { recovery: { ...fuzzed.recovery, isBrief } }) },

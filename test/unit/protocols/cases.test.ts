@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { executing } from '#explore/fuzz/execute.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { finish } from '#simulator/replay.ts';
 import { correctionOf } from '#protocols/kits.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
@@ -50,11 +50,11 @@ it.each(['OneVotePerTerm', 'Stutter'])(
 );
 
 it.each([3377001640, 3377001284])('the checks of Raft raise no false alarm for seed %i', (seed) => {
-  expect(finish(executing(drawFuzzRun({ protocol: 'raft', mutant: null }, seed))).violation).toBeNull();
+  expect(finish(executing(sampleFuzzRun({ protocol: 'raft', mutant: null }, seed))).violation).toBeNull();
 });
 
 it('Paxos need not decide while a rival that cannot reach a quorum keeps preempting', () => {
-  const run = drawFuzzRun({ protocol: 'paxos', mutant: null }, 262396086);
+  const run = sampleFuzzRun({ protocol: 'paxos', mutant: null }, 262396086);
   expect(finish(executing(run))).toMatchObject({ violation: null, live: null });
   const { violation } = finish(executing({ ...run, liveness: { ...run.liveness!, rivals: [] } }));
   expect(violation!.text).toMatch(/healed for n1.* \(still cut: (n\d → n\d(, )?){6}\), n1 still proposes/);

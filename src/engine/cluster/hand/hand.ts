@@ -116,7 +116,7 @@ function deliver(cluster: Cluster, number: number): void {
   const packet = router.traffic.find(number);
   if (packet === undefined || act(cluster, 'deliver', number) || router.transport.end !== undefined) return;
   router.drop(number, now);
-  log.lost(now, number, packet.drawnLoss?.cause === 'broken' ? 'broken' : 'cut', progressAt(packet, now));
+  log.lost(now, number, packet.sampledLoss?.cause === 'broken' ? 'broken' : 'cut', progressAt(packet, now));
   router.lost(packet, now);
 }
 

@@ -102,7 +102,7 @@ export const latency: LinkFault<TraceMemory> = {
   judge(settings, random, judgement, memory) {
     const u = nextFloat(random);
     if (settings.distribution !== 'trace') {
-      judgement.latency += drawLatency(settings, u);
+      judgement.latency += latencyQuantile(settings, u);
       return;
     }
     const trace = settings.trace as readonly number[];
@@ -126,7 +126,7 @@ export const latency: LinkFault<TraceMemory> = {
 };
 
 /** The latency, in whole µs, at quantile `u` in [0, 1). The panel draws its curve with the same function. */
-export function drawLatency(settings: FaultSettings, u: number): number {
+export function latencyQuantile(settings: FaultSettings, u: number): number {
   const min = settings.min as number;
   switch (settings.distribution) {
     case 'uniform':

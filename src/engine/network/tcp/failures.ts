@@ -18,10 +18,10 @@ export function transmissionFailure(
   // In hold mode the user decides which packets are lost.
   if (isHolding) return null;
   if (verdict.overflow) return { cause: 'queue', at: now };
-  const drawn = verdict.lost
+  const sampled = verdict.lost
     ? ({ cause: 'loss', at: now + Math.floor(latency * verdict.lostAfter) } as const)
     : verdict.corrupted
       ? ({ cause: 'corrupt', at: now + latency } as const)
       : null;
-  return earliestLoss(drawn, verdict.cutAt, now, now + latency) as Failure | null;
+  return earliestLoss(sampled, verdict.cutAt, now, now + latency) as Failure | null;
 }

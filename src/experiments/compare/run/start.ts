@@ -36,11 +36,11 @@ export interface ComparisonStart {
 export function comparisonStartOf(
   { title, compared }: ReadComparison,
   given: number | null,
-  drawn: number,
+  sampled: number,
 ): ComparisonStart {
   const runs = compared.map(({ title: own, scenario }) => ({
     own,
-    run: scenarioRun(given === null ? scenario : { ...scenario, seed: given }, drawn),
+    run: scenarioRun(given === null ? scenario : { ...scenario, seed: given }, sampled),
   }));
   if (runs.some(({ run }) => run.header.script?.some(({ command }) => isHandCommand(command))))
     throw new Refusal(`“${title}” is played By hand, so it cannot be compared or swept. Use synod run or synod app`);

@@ -11,14 +11,14 @@ import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { NODES_MAX } from '#kit/protocol.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { mutantNamed, protocolNamed } from '#protocols/kits.ts';
-import { drawLoad } from '#service/client/config.ts';
-import { drawBasicRun } from '../basic.ts';
+import { sampleLoad } from '#service/client/config.ts';
+import { sampleBasicRun } from '../basic.ts';
 import { hasMembership } from '../draw-log.ts';
 import { lateProposals } from '../draw-proposals.ts';
-import { drawHealing } from '../healing.ts';
-import { drawMembers, kindsOf } from '../kinds.ts';
+import { sampleHealing } from '../healing.ts';
+import { sampleMembers, kindsOf } from '../kinds.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
-import { drawCommands, drawTimes } from '../swarm.ts';
+import { sampleCommands, sampleTimes } from '../swarm.ts';
 import { playAmbushes } from './ambushes.ts';
 import type { Driver, Pace } from './driver.ts';
 import { Nemesis } from './nemesis.ts';
@@ -35,12 +35,12 @@ const SLOWEST = 3;
 /** Which settings are randomised: none (`default`), features but not timers (`features`), or all (`any`). */
 type SettingsVariation = 'default' | 'features' | 'any';
 
-export function drawDeepRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+export function sampleDeepRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
   const random = createRandom(seed, SEED_DEEP);
   const style = nextFloat(random);
   const isSteady = style < BASIC_SHARE + STEADY_SHARE && !isHarmless(target);
-  const draw = style < BASIC_SHARE ? drawBlind : isSteady ? drawSteady : drawHard;
-  return { ...draw(random, plan, target, seed), strict: true };
+  const sample = style < BASIC_SHARE ? sampleBlind : isSteady ? sampleSteady : sampleHard;
+  return { ...sample(random, plan, target, seed), strict: true };
 }
 
 /**
@@ -51,8 +51,8 @@ function isHarmless({ protocol, mutant }: FuzzTarget): boolean {
   return mutant !== null && mutantNamed(protocol, mutant).control === true;
 }
 
-function drawBlind(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
-  const run = drawBasicRun(random, plan, target, seed);
+function sampleBlind(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+  const run = sampleBasicRun(random, plan, target, seed);
   if (plan.timed?.(run.header.config) !== true) return run;
   // Firing a timer early has the effect of a clock fault. This configuration relies on accurate clocks for safety, so
   // remove such commands.
@@ -60,15 +60,15 @@ function drawBlind(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, see
   return { ...run, header: { ...run.header, script } };
 }
 
-function drawSteady(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
-  const cluster = drawCluster(random, plan, target, seed, nextItem<SettingsVariation>(random, ['default', 'features']));
+function sampleSteady(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+  const cluster = sampleCluster(random, plan, target, seed, nextItem<SettingsVariation>(random, ['default', 'features']));
   const timeout = plan.timeout(cluster.config);
   const pace = { timeout, roundTrip: Math.floor(timeout / nextItem(random, [4, 4, 6, 10])) };
   const pause = Math.floor(pace.roundTrip * nextItem(random, [0.02, 0.02, 1, 4]));
   const loaded = withLoad(random, cluster, nextInteger(random, 1, 2), pause);
-  const network = drawNetwork(random, pace, 0);
+  const network = sampleNetwork(random, pace, 0);
   return {
-    header: { ...loaded, network, script: drawSlowLinks(random, cluster, pace) },
+    header: { ...loaded, network, script: sampleSlowLinks(random, cluster, pace) },
     // No end time is needed: every wait in the task has its own timeout.
     until: Infinity,
     liveness: null,
@@ -76,16 +76,16 @@ function drawSteady(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, se
   };
 }
 
-function drawHard(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+function sampleHard(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
   const settings = nextItem<SettingsVariation>(random, ['default', 'features', 'any', 'any']);
-  const cluster = drawCluster(random, plan, target, seed, settings);
+  const cluster = sampleCluster(random, plan, target, seed, settings);
   const timeout = plan.timeout(cluster.config);
   // Leases need short round trips: to expose a lease bug, an election, a write and a read must fit into one lease.
   const trips = plan.timed?.(cluster.config) === true ? [8, 30, 50, 50] : [4, 8, 12, 20];
   const pace = { timeout, roundTrip: Math.ceil(timeout / nextItem(random, trips)) };
   const loaded = withLoad(random, cluster, nextItem(random, [0, 0, 1]), Math.ceil(timeout / nextItem(random, [1, 3])));
-  const header = { ...loaded, network: drawNetwork(random, pace, nextItem(random, [0, 0, 0, 0.05])) };
-  const members = drawMembers(random, plan, header);
+  const header = { ...loaded, network: sampleNetwork(random, pace, nextItem(random, [0, 0, 0, 0.05])) };
+  const members = sampleMembers(random, plan, header);
   const until = nextInteger(random, timeout, 4 * timeout) * (hasMembership(header) ? 2 : 1);
   const { fault } = kindsOf(plan, header, members);
   // Random quorum sizes may be unsafe with one more server, so the cluster may rightly refuse to grow.
@@ -96,8 +96,8 @@ function drawHard(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed
     header.nodes.length < NODES_MAX &&
     nextFloat(random) < 0.5;
   const script: TimedCommand[] = [
-    ...drawSlowLinks(random, header, pace),
-    ...drawCommands(random, header, { fault: fault! }, nextItem(random, [0, 0, 2]), drawTimes(random, until)),
+    ...sampleSlowLinks(random, header, pace),
+    ...sampleCommands(random, header, { fault: fault! }, nextItem(random, [0, 0, 2]), sampleTimes(random, until)),
     ...(grows ? [{ at: nextInteger(random, 0, until - 1), command: { type: 'add' } as const }] : []),
   ];
   const start = (driver: Driver): void => {
@@ -108,7 +108,7 @@ function drawHard(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed
   };
   const steering = { pace, start };
   const grown = grows ? { ...header, nodes: [...header.nodes, header.nodes.length + 1] } : header;
-  const healed = members === 'open' ? null : drawHealing(random, plan, grown, members, script, until);
+  const healed = members === 'open' ? null : sampleHealing(random, plan, grown, members, script, until);
   if (healed === null) return { header: { ...header, script }, until, liveness: null, steering };
   const { liveness } = healed;
   const late = [...lateProposals(random, header, liveness, 3), ...lateOperations(header, liveness.at + 1)];
@@ -120,7 +120,7 @@ function drawHard(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed
   };
 }
 
-function drawCluster(
+function sampleCluster(
   random: Random,
   plan: AnyFuzzProfile,
   target: FuzzTarget,
@@ -132,8 +132,8 @@ function drawCluster(
   const nodes = Array.from({ length: target.nodes ?? size }, (_, i) => i + 1);
   const deployment = deploymentOf(target);
   const voters = foundersOf({ ...deployment, nodes });
-  const drawn = Object.entries(plan.config(random, voters, plan.shape(random, voters)));
-  const kept = drawn.filter(
+  const sampled = Object.entries(plan.config(random, voters, plan.shape(random, voters)));
+  const kept = sampled.filter(
     ([field]) => settings === 'any' || (settings === 'features' && plan.features.includes(field)),
   );
   return createHeader(protocol, {
@@ -148,10 +148,10 @@ function drawCluster(
 
 function withLoad(random: Random, header: RunHeader, sessions: number, pause: number): RunHeader {
   if (header.clients === 0) return header;
-  return { ...header, config: { ...(header.config as object), load: { ...drawLoad(random), sessions, pause } } };
+  return { ...header, config: { ...(header.config as object), load: { ...sampleLoad(random), sessions, pause } } };
 }
 
-function drawNetwork(random: Random, { roundTrip }: Pace, loss: number): RunHeader['network'] {
+function sampleNetwork(random: Random, { roundTrip }: Pace, loss: number): RunHeader['network'] {
   const min = Math.ceil(roundTrip / 2 / SLOWEST);
   return completeNetwork({
     latency: { distribution: 'uniform', min, max: min * nextInteger(random, 1, SLOWEST) },
@@ -161,7 +161,7 @@ function drawNetwork(random: Random, { roundTrip }: Pace, loss: number): RunHead
 }
 
 /** In half of the runs, makes some directed links between servers slower than the rest. */
-function drawSlowLinks(random: Random, { nodes }: RunHeader, { roundTrip }: Pace): TimedCommand[] {
+function sampleSlowLinks(random: Random, { nodes }: RunHeader, { roundTrip }: Pace): TimedCommand[] {
   const share = nextItem(random, [0, 0.3]);
   const settings = { latency: { distribution: 'constant', min: Math.floor(roundTrip / 2) } };
   const slow = directionsWhere(nodes, () => nextFloat(random) < share);

@@ -287,9 +287,9 @@ function* operator(nemesis: Nemesis, plan: AnyFuzzProfile): Task {
   nemesis.operate(nemesis.anyServer, randomOperation(random));
   if (driver.chance(0.4)) {
     const { nodes, config: first } = scheduler.header;
-    const drawn: Record<string, unknown> = { ...plan.config(random, nodes, plan.shape(random, nodes)) };
+    const sampled: Record<string, unknown> = { ...plan.config(random, nodes, plan.shape(random, nodes)) };
     const feature = driver.pick(plan.features);
-    const config = { [feature]: drawn[feature] };
+    const config = { [feature]: sampled[feature] };
     // Do not enable clock-dependent settings mid-run: the clocks may already be faulty.
     if (plan.timed?.(first) === true || plan.timed?.({ ...(first as object), ...config }) !== true)
       driver.attempt({ type: 'configure', config });

@@ -31,7 +31,7 @@ function* visits(driver: Driver, random: Random, firesTimers: boolean): Task {
     yield* driver.sleep(2 * pace.timeout * nextFloat(random));
     driver.attempt({ type: 'by-hand', on: true });
     for (let steps = nextInteger(random, 0, STEPS_MAX); steps > 0; steps--) {
-      const step = drawStep(random, scheduler.protocol, handViewIn(scheduler));
+      const step = sampleStep(random, scheduler.protocol, handViewIn(scheduler));
       if (step.type !== 'timeout' || firesTimers) driver.attempt({ type: 'step', step });
     }
     driver.attempt({ type: 'by-hand', on: false });
@@ -39,7 +39,7 @@ function* visits(driver: Driver, random: Random, firesTimers: boolean): Task {
 }
 
 /** Returns a step that is often possible. It crashes no node, which is left to the caller's own faults. */
-export function drawStep(random: Random, protocol: AnyProtocol, view: HandView): TraceStep {
+export function sampleStep(random: Random, protocol: AnyProtocol, view: HandView): TraceStep {
   const servers = view.actors.filter((node) => !isClient(node));
   const node = nextItem(random, servers);
   const waiting = view.waiting(null, null);

@@ -4,12 +4,12 @@
  */
 import { checkGiven, givenKitOf, givenProtocols } from '#engine/cluster/given.ts';
 import { foundersOf } from '#engine/cluster/deployment.ts';
-import { drawNewSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings } from '#kit/config/draw.ts';
 import type { DeclaredValues } from '#kit/config/declaration.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { createRandom, mix, nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
-import { drawDeepRun, SIZES } from '../deep/draw.ts';
+import { sampleDeepRun, SIZES } from '../deep/draw.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
 import {
   withNetworkChanges,
@@ -50,8 +50,8 @@ const extensions: readonly (readonly [Extension, share: number, since?: number])
   [withStepsByHand, 0.1, 8],
 ];
 
-export function drawFullRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
-  const deep = drawDeepRun(plan, withNonVoting(createRandom(seed, SEED_FULL), target), seed);
+export function sampleFullRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
+  const deep = sampleDeepRun(plan, withNonVoting(createRandom(seed, SEED_FULL), target), seed);
   // Do not extend steady-load runs: their bounds hold only for the drawn network, settings and empty disks.
   if (deep.until === Infinity) return deep;
   // A resumed job draws only what its engine had.
@@ -86,7 +86,7 @@ function withNewSettings(random: Random, run: FuzzRun): FuzzRun {
   const voters = foundersOf(header);
   return withHeader(run, {
     config: config(
-      drawNewSettings(settingTable, random, header.config as DeclaredValues, voters, header.engine),
+      sampleNewSettings(settingTable, random, header.config as DeclaredValues, voters, header.engine),
       voters,
     ),
   });
@@ -95,6 +95,6 @@ function withNewSettings(random: Random, run: FuzzRun): FuzzRun {
 function withGivenState(random: Random, run: FuzzRun): FuzzRun {
   const { header } = run;
   if (!givenProtocols.some(({ name }) => name === header.protocol)) return run;
-  const given = givenKitOf(header.protocol).draw(random, foundersOf(header), header.config);
+  const given = givenKitOf(header.protocol).sample(random, foundersOf(header), header.config);
   return withHeader(run, checkGiven({ ...header, given }));
 }

@@ -30,6 +30,6 @@ export function withCommands(
   return withHeader(run, { script });
 }
 
-export function several<T>(random: Random, most: number, draw: () => T): T[] {
-  return Array.from({ length: nextInteger(random, 1, most) }, draw);
+export function several<T>(random: Random, most: number, sample: () => T): T[] {
+  return Array.from({ length: nextInteger(random, 1, most) }, sample);
 }

@@ -33,12 +33,12 @@ export const withNewerFaults: Extension = (random, given, plan) =>
 function withLinkFault(random: Random, run: FuzzRun, fault: LinkFault): FuzzRun {
   const { protocol, network } = run.header;
   if (fault.connections === true && protocolNamed(protocol).channels !== 'ordered') return run;
-  const faulty = withHeader(run, { network: completeNetwork({ [fault.name]: drawSettings(random, fault) }, network) });
+  const faulty = withHeader(run, { network: completeNetwork({ [fault.name]: sampleSettings(random, fault) }, network) });
   return withCommands(random, faulty, [], [{ type: 'network', settings: { [fault.name]: defaultsOf(fault) } }]);
 }
 
 function withNodeFault(random: Random, run: FuzzRun, fault: NodeFault, plan: AnyFuzzProfile): FuzzRun {
-  const settings = drawSettings(random, fault);
+  const settings = sampleSettings(random, fault);
   if (fault.unsafe || (plan.timed?.(run.header.config) === true && disturbsTimers(fault, settings))) return run;
   const command = { type: 'fault', node: randomNode(random, run.header), fault: fault.name, settings } as const;
   // A frozen node wakes by itself.
@@ -61,13 +61,13 @@ function withCutFault(random: Random, run: FuzzRun, { name, picks, clients }: Cu
 /**
  * Draws a fault's settings. Its released `swarm` function must not change, so newer fields are drawn from their ranges.
  */
-function drawSettings(random: Random, fault: LinkFault | NodeFault): FaultSettings {
+function sampleSettings(random: Random, fault: LinkFault | NodeFault): FaultSettings {
   const newer = Object.entries(fault.fields).filter(([, field]) => isNewer(field));
-  const drawn = Object.fromEntries(newer.map(([name, field]) => [name, drawField(random, field)]));
-  return { ...defaultsOf(fault), ...drawn, ...fault.swarm(random) };
+  const sampled = Object.fromEntries(newer.map(([name, field]) => [name, sampleField(random, field)]));
+  return { ...defaultsOf(fault), ...sampled, ...fault.swarm(random) };
 }
 
-function drawField(random: Random, field: FaultField): FieldValue {
+function sampleField(random: Random, field: FaultField): FieldValue {
   if (field.type === 'choice') return nextItem(random, field.choices).value;
   const { min, max, unit } = field;
   // Prefer small values: the top of a range usually stops all progress.

@@ -10,8 +10,8 @@ import { withScript } from '../../shrink/commands.ts';
 import { LIVENESS, NO_EXCEPTION } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
 import type { FuzzRun } from '../run.ts';
-import { drawAimedRun } from './aimed/draw.ts';
-import { drawFocusedRun } from './aimed/focused.ts';
+import { sampleAimedRun } from './aimed/draw.ts';
+import { sampleFocusedRun } from './aimed/focused.ts';
 import { profileOf } from './aimed/traffic.ts';
 import { repairOf, strikes } from './faults.ts';
 import type { MeasuredTiming } from './timing.ts';
@@ -60,24 +60,24 @@ export function timingOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Meas
 }
 
 /** Draws a seed's run. @param turn counts the runs, if their seeds do not */
-export function drawProgramRun(request: FuzzRequest, timing: MeasuredTiming, seed: number, turn = seed): FuzzRun {
-  const fuzzed = drawFocusedRun(request, timing, seed, turn) ?? drawFaults(request, timing, seed);
+export function sampleProgramRun(request: FuzzRequest, timing: MeasuredTiming, seed: number, turn = seed): FuzzRun {
+  const fuzzed = sampleFocusedRun(request, timing, seed, turn) ?? sampleFaults(request, timing, seed);
   return request.plan === 'full' ? { ...fuzzed, recovery: { faults: request.program!.faults } } : fuzzed;
 }
 
-function drawFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
+function sampleFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
   const { plan = 'basic', program } = request;
   const random = createRandom(seed, SEED_AIMED);
   if (plan === 'basic' || program!.faults.length === 0 || nextFloat(random) < BASIC_SHARE)
-    return drawBasicRun(request, timing, seed);
+    return sampleBasicRun(request, timing, seed);
   const { usual, slow, roundTrip, traffic } = timing;
   // A program whose first leader needs no election shows its timeout only in its timers.
   const timeout = usual === TIME_SCALES_US[0] && nextFloat(random) < 0.5 ? slow / 2 : usual;
-  return drawAimedRun(random, request, { pace: { timeout, roundTrip }, traffic }, seed);
+  return sampleAimedRun(random, request, { pace: { timeout, roundTrip }, traffic }, seed);
 }
 
 /** Draws a run with a few, possibly overlapping faults. Its `until` is the end of the last fault. */
-function drawBasicRun({ program, nodes: given, only }: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
+function sampleBasicRun({ program, nodes: given, only }: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
   const { command, firstName, faults } = program!;
   const random = createRandom(seed, SEED_FUZZ);
   const pace = nextFloat(random) < 0.75 ? timing.usual : timing.slow;

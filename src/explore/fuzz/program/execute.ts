@@ -7,7 +7,7 @@ import { lateAgreement, lateLastEntry } from '../../judge/agreement.ts';
 import { JudgedRun } from '../../judge/judged-run.ts';
 import {
   briefWait,
-  drawnMajority,
+  sampledMajority,
   reportedRecovery,
   resumedWrites,
   servingWith,
@@ -78,7 +78,7 @@ class LockStepRun extends JudgedRun {
   *servingWithMajority(): Generator<void, boolean | null> {
     const demand = { ...this.fuzzed.recovery!, from: 0, patience: 3 * briefWait(this) };
     this.heal();
-    return (yield* awaitingService(this, demand)) && (yield* servingWith(this, drawnMajority(this), demand));
+    return (yield* awaitingService(this, demand)) && (yield* servingWith(this, sampledMajority(this), demand));
   }
 
   *advance(us: number): Generator<void, boolean> {

@@ -12,7 +12,7 @@ import { withProgressUpdates } from '../fuzz-job.ts';
 import type { FuzzRun } from '../run.ts';
 import { FuzzTally } from '../tally.ts';
 import { compactionTrial } from './aimed/focused.ts';
-import { drawProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './draw.ts';
+import { sampleProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './draw.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
 import type { MeasuredTiming } from './timing.ts';
@@ -63,7 +63,7 @@ export class ProgramFuzzer {
       if (executed.violation !== null) return { fuzzed, executed };
       this.timing = yield* this.measuring(request, executed);
     }
-    const fuzzed = drawProgramRun(request, this.timing, seed);
+    const fuzzed = sampleProgramRun(request, this.timing, seed);
     return { fuzzed, executed: yield* this.executingSeed(fuzzed, seed) };
   }
 

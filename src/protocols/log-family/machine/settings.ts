@@ -30,14 +30,14 @@ export function snapshotSettings(entries: string) {
       unitName: entries,
       tooltip: `A server takes a snapshot and compacts its log after applying this many ${entries}. 0 disables snapshots.`,
       help: `Number of ${entries} between snapshots; 0 disables snapshots.`,
-      draw: oneOf(0, 1, 1, 3, 10),
+      sample: oneOf(0, 1, 1, 3, 10),
     },
     snapshotKeep: {
       ...snapshotKeep,
       unitName: entries,
       tooltip: `How many ${entries} stay in the log after a snapshot, so that a slightly lagging follower can catch up without one.`,
       help: `Number of ${entries} kept in the log after a snapshot covers them.`,
-      draw: oneOf(0, 0, 0, 1, 6),
+      sample: oneOf(0, 0, 0, 1, 6),
     },
   };
 }

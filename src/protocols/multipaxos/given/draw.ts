@@ -8,10 +8,10 @@ import { promiseText } from '../../paxos-family/given/ballots.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import { NO_OP_NAME, voteText, type GivenVote } from './votes.ts';
 
-const SLOTS_DRAWN_MAX = 5;
+const SLOTS_SAMPLED_MAX = 5;
 
-export function draw(random: Random, nodes: readonly NodeId[], { quorum, window }: MultiPaxosConfig): GivenState {
-  const slots = nextInteger(random, 1, Math.min(window, SLOTS_DRAWN_MAX));
+export function sample(random: Random, nodes: readonly NodeId[], { quorum, window }: MultiPaxosConfig): GivenState {
+  const slots = nextInteger(random, 1, Math.min(window, SLOTS_SAMPLED_MAX));
   const noVotes = (): (GivenVote | null)[] => Array.from({ length: slots }, () => null);
   const servers = nodes.map((node) => ({ node, promised: NO_BALLOT, votes: noVotes() }));
   const rounds = nextInteger(random, 1, 4);

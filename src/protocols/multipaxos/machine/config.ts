@@ -4,10 +4,10 @@ import { between, chance, oneOf } from '#kit/config/draw.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { checkQuorum } from '#kit/votes/quorum.ts';
-import { drawLoad, loadSettings } from '#service/client/config.ts';
+import { sampleLoad, loadSettings } from '#service/client/config.ts';
 import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
 import * as shared from '#service/settings.ts';
-import { drawQuorum } from '../../paxos-family/draw-quorum.ts';
+import { sampleQuorum } from '../../paxos-family/draw-quorum.ts';
 
 export const multipaxosSettings = defineSettings(
   {
@@ -16,7 +16,7 @@ export const multipaxosSettings = defineSettings(
       // Unsafe quorums are allowed on purpose (quorum.ts).
       check: (field, given, _, nodes) => checkQuorum(field, given, nodes, 'acceptor'),
       help: 'Which members are a quorum in each phase.',
-      draw: (random, _, nodes) => drawQuorum(random, nodes),
+      sample: (random, _, nodes) => sampleQuorum(random, nodes),
     },
     reads: {
       ...shared.reads,
@@ -44,7 +44,7 @@ export const multipaxosSettings = defineSettings(
       ],
       tooltip: 'How servers answer a read, unless the client asks for another mode.',
       help: 'How a `get` is answered: `log`, `quorum`, `lease` or `local`.',
-      draw: oneOf('log', 'quorum', 'lease'),
+      sample: oneOf('log', 'quorum', 'lease'),
     },
     lease: {
       ...DURATION,
@@ -54,7 +54,7 @@ export const multipaxosSettings = defineSettings(
       tooltip: 'How long a server promises to follow no other leader, by its own clock.',
       help: 'How long a lease lasts, µs.',
       when: { field: 'reads', is: ['lease'] },
-      draw: between(100_000, 400_000),
+      sample: between(100_000, 400_000),
     },
     clockDrift: {
       ...shared.clockDrift,
@@ -67,7 +67,7 @@ export const multipaxosSettings = defineSettings(
       label: 'Heartbeat',
       tooltip: 'Interval between the leader’s heartbeats.',
       help: 'Interval between the leader’s heartbeats, µs.',
-      draw: between(60_000, 300_000),
+      sample: between(60_000, 300_000),
     },
     electionMin: {
       ...DURATION,
@@ -77,7 +77,7 @@ export const multipaxosSettings = defineSettings(
       tooltip:
         'A server that hears from no leader campaigns after a random time: at least this long. The first election can come sooner: a new cluster has no leader to wait for, so it skips this time.',
       help: 'Minimum of the random election timeout, µs. A new cluster skips this time before its first election.',
-      draw: between(250_000, 1_200_000),
+      sample: between(250_000, 1_200_000),
     },
     electionMax: {
       ...DURATION,
@@ -86,7 +86,7 @@ export const multipaxosSettings = defineSettings(
       label: 'Longest election timeout',
       tooltip: 'The longest wait for a leader. The timeout is random, so that two servers rarely campaign at once.',
       help: 'Maximum of the random election timeout, µs.',
-      draw: (_, { electionMin }) => 2 * electionMin,
+      sample: (_, { electionMin }) => 2 * electionMin,
     },
     checkQuorum: {
       type: 'flag',
@@ -98,7 +98,7 @@ export const multipaxosSettings = defineSettings(
       tooltip:
         'A leader steps down when no quorum has answered it for the shortest election timeout. Off: it keeps leading, although nothing can be chosen.',
       help: 'Whether a leader steps down when no quorum has answered it for `electionMin`.',
-      draw: chance(0.4),
+      sample: chance(0.4),
     },
     preVote: {
       type: 'flag',
@@ -111,7 +111,7 @@ export const multipaxosSettings = defineSettings(
         'A server campaigns only if a quorum has also lost contact with the leader. Off: any server that does not hear the leader deposes it.',
       help: 'Whether a server campaigns only if a quorum has also lost contact with the leader.',
       // Only the two together guarantee progress in a partial partition.
-      draw: (_, drawn) => drawn.checkQuorum,
+      sample: (_, sampled) => sampled.checkQuorum,
     },
     // Lamport's α.
     window: {
@@ -127,7 +127,7 @@ export const multipaxosSettings = defineSettings(
       help: 'Slots that may be in flight at once, 1 to 1,024. A membership change takes effect this many slots later. Fixed for a run.',
       fixed:
         'The window determines when a membership change takes effect, so it is fixed for the whole run. Choose it when you start one.',
-      draw: oneOf(1, 2, 4, 8, 16),
+      sample: oneOf(1, 2, 4, 8, 16),
     },
     retryAfter: {
       ...DURATION,
@@ -136,7 +136,7 @@ export const multipaxosSettings = defineSettings(
       label: 'Retry after',
       tooltip: 'Time after which an unanswered prepare, accept or query is sent again.',
       help: 'Time after which an unanswered message is sent again, µs.',
-      draw: between(100_000, 600_000),
+      sample: between(100_000, 600_000),
     },
     tellAtOnce: {
       type: 'flag',
@@ -146,25 +146,25 @@ export const multipaxosSettings = defineSettings(
       tooltip:
         'The leader announces a slot as soon as it is chosen. Off: with its next message, which saves messages but lets followers lag.',
       help: 'Whether the leader announces a chosen slot at once, or with its next message.',
-      draw: chance(0.6),
+      sample: chance(0.6),
     },
     followers: shared.followers,
-    clientTimeout: { ...shared.clientTimeout, draw: between(300_000, 1_500_000) },
+    clientTimeout: { ...shared.clientTimeout, sample: between(300_000, 1_500_000) },
     snapshotEvery: {
       ...shared.snapshotEvery,
       unitName: 'slots',
       tooltip: 'After this many applied slots a server saves a snapshot and drops the log before it. 0: never.',
       help: 'Slots between two snapshots; 0: none.',
-      draw: oneOf(0, 1, 4, 15),
+      sample: oneOf(0, 1, 4, 15),
     },
     snapshotKeep: {
       ...shared.snapshotKeep,
       unitName: 'slots',
       tooltip: 'Slots kept before the snapshot, so that servers that lag only a little need no snapshot.',
       help: 'Slots of the log that are kept before a snapshot.',
-      draw: between(0, 6),
+      sample: between(0, 6),
     },
-    load: { type: 'nested', table: loadSettings, draw: drawLoad },
+    load: { type: 'nested', table: loadSettings, sample: sampleLoad },
   },
   {
     validate: (config) => shared.checkElectionTimeouts(config),
@@ -174,7 +174,7 @@ export const multipaxosSettings = defineSettings(
         'reads', 'lease', 'clockDrift', 'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load', 'checkQuorum',
         'preVote'],
       listed: ['quorum', 'load'],
-      drawn: {
+      sampled: {
         first: ['reads', 'electionMin', 'checkQuorum'],
         rest: ['heartbeat', 'electionMax', 'retryAfter', 'lease', 'clientTimeout', 'preVote', 'quorum', 'window',
           'tellAtOnce', 'followers', 'snapshotEvery', 'snapshotKeep', 'load'],

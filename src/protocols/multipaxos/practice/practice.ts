@@ -3,7 +3,7 @@ import { stateOf } from '#kit/given.ts';
 import type { Dice, PracticeCommand, PracticeKit } from '#kit/practice.ts';
 import { CLIENT_FIRST, nameOf, type NodeId } from '#kit/protocol.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
-import { drawVotes, inSlot } from '../../paxos-family/practice/draw.ts';
+import { sampleVotes, inSlot } from '../../paxos-family/practice/draw.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';
 import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';
 import type { AskedSlot, SlotSource } from '../../paxos-family/practice/slot.ts';
@@ -15,7 +15,7 @@ const SLOTS = 3;
 /** Letters that read as neither a word nor a digit. */
 const NAMES = 'BCDEFGHJKLMPRSTUVWXYZ'.split('');
 
-const source: SlotSource = { sizes: [5, 7], hasLog: true, draw: drawSlots };
+const source: SlotSource = { sizes: [5, 7], hasLog: true, sample: sampleSlots };
 
 export const multipaxosPractice: PracticeKit = {
   config: { electionMin: '5 min', electionMax: '10 min', preVote: false, checkQuorum: false, load: { sessions: 0 } },
@@ -34,8 +34,8 @@ function writeOf(leader: NodeId, number: number): PracticeCommand {
   return { type: 'request', node: CLIENT_FIRST, request };
 }
 
-function drawSlots(dice: Dice, nodes: readonly NodeId[]): AskedSlot[] {
-  const servers = drawVotes(dice, nodes, SLOTS, NAMES);
+function sampleSlots(dice: Dice, nodes: readonly NodeId[]): AskedSlot[] {
+  const servers = sampleVotes(dice, nodes, SLOTS, NAMES);
   const lengthOf = (some: readonly NodeId[]): number =>
     Math.max(...servers.map(({ node, votes }) => (some.includes(node) ? votes.length : 0)));
   const given = () =>

@@ -1,4 +1,4 @@
-import { releasedDraws } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/draw.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import { isQuorum } from '#kit/votes/quorum.ts';
 import { multipaxosSettings, type MultiPaxosConfig } from '../machine/config.ts';
@@ -7,7 +7,7 @@ import { multipaxosSettings, type MultiPaxosConfig } from '../machine/config.ts'
 const ATTEMPTS = 30;
 
 export const multipaxosFuzz: FuzzProfile<MultiPaxosConfig, object> = {
-  ...releasedDraws(multipaxosSettings),
+  ...releasedSamplers(multipaxosSettings),
   requests: { campaign: { type: 'campaign' } },
   features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep', 'window', 'tellAtOnce'],
   timeout: ({ electionMin }) => electionMin,

@@ -5,7 +5,7 @@ import { majorityOf } from '#kit/votes/quorum.ts';
 import { NO_BALLOT, type Ballot } from '../ballot.ts';
 import { boundValueOf, type SlotAcceptor, type SlotVote } from './votes.ts';
 
-export interface DrawnAcceptor {
+export interface SampledAcceptor {
   readonly node: NodeId;
   promised: Ballot;
   /** By slot, from 0. It ends with a vote. */
@@ -17,13 +17,13 @@ const BALLOTS_MAX = 6;
 export const QUESTION_ROW = BALLOTS_MAX + 1;
 
 /** @param names at least one for each ballot and slot */
-export function drawVotes(
+export function sampleVotes(
   dice: Dice,
   nodes: readonly NodeId[],
   slots: number,
   names: readonly string[],
-): DrawnAcceptor[] {
-  const acceptors = nodes.map((node): DrawnAcceptor => ({ node, promised: NO_BALLOT, votes: [] }));
+): SampledAcceptor[] {
+  const acceptors = nodes.map((node): SampledAcceptor => ({ node, promised: NO_BALLOT, votes: [] }));
   const first = dice(0);
   const count = BALLOTS_MAX - first(3);
   // Names in the order of the ballots would give the highest vote away.
@@ -51,7 +51,7 @@ export function drawVotes(
   return acceptors;
 }
 
-export function inSlot(acceptors: readonly DrawnAcceptor[], slot: number): SlotAcceptor[] {
+export function inSlot(acceptors: readonly SampledAcceptor[], slot: number): SlotAcceptor[] {
   return acceptors.map(({ node, promised, votes }) => ({
     node,
     promised,

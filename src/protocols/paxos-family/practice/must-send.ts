@@ -29,7 +29,7 @@ const logBeliefs: Beliefs<Belief> = {
 
 const formOf = (value: Sent): string => (value === null ? 'new' : value === GAP_FILLER ? 'no-op' : 'voted');
 
-export function whatMustBeSent({ sizes, hasLog, draw }: SlotSource): QuestionKind {
+export function whatMustBeSent({ sizes, hasLog, sample }: SlotSource): QuestionKind {
   const known = hasLog ? logBeliefs : beliefs;
   return {
     misconceptions: Object.keys(known),
@@ -37,7 +37,7 @@ export function whatMustBeSent({ sizes, hasLog, draw }: SlotSource): QuestionKin
     draft(dice, nodes) {
       const roll = dice(QUESTION_ROW);
       const [order, prefersCommon] = [rolledOrder(roll, nodes), roll(3) > 0];
-      return draw(dice, nodes).flatMap((asked) => {
+      return sample(dice, nodes).flatMap((asked) => {
         const { acceptors } = asked;
         const values = [...new Set([...valuesOf(acceptors), ...(hasLog ? [GAP_FILLER] : []), null])];
         if (values.length < (hasLog ? 4 : 3)) return [];

@@ -10,7 +10,7 @@ import { boundValueOf, GAP_FILLER, nodesOf, votesOf, type SlotAcceptor } from '.
 export interface SlotSource {
   readonly sizes: readonly number[];
   readonly hasLog: boolean;
-  draw(dice: Dice, nodes: readonly NodeId[]): AskedSlot[];
+  sample(dice: Dice, nodes: readonly NodeId[]): AskedSlot[];
 }
 
 export interface AskedSlot {

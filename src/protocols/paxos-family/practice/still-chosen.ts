@@ -74,13 +74,13 @@ const isSame = (a: Choice, b: Choice): boolean =>
 const formOf = (choice: Choice): string =>
   choice === null ? 'any' : `${choice.length}${choice.includes(GAP_FILLER) ? ' with a no-op' : ''}`;
 
-export function whatCanBeChosen({ sizes, hasLog, draw }: SlotSource): QuestionKind {
+export function whatCanBeChosen({ sizes, hasLog, sample }: SlotSource): QuestionKind {
   const known = hasLog ? logBeliefs : beliefs;
   return {
     misconceptions: Object.keys(known),
     sizes,
     draft: (dice, nodes) =>
-      draw(dice, nodes).flatMap((asked) => {
+      sample(dice, nodes).flatMap((asked) => {
         const { acceptors } = asked;
         if (withGap(valuesOf(acceptors), acceptors).length < 2) return [];
         const truth = possibleIn(acceptors);

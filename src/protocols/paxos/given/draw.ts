@@ -8,7 +8,7 @@ import type { PaxosConfig } from '../machine/config.ts';
 import { paxos } from '../machine/paxos.ts';
 import { votes } from '../machine/stored-votes.ts';
 
-export function draw(random: Random, nodes: readonly NodeId[], config: PaxosConfig): GivenState {
+export function sample(random: Random, nodes: readonly NodeId[], config: PaxosConfig): GivenState {
   const voters = votes.voters(config, nodes);
   const acceptors = voters.map((node) => ({ node, promised: NO_BALLOT, voted: NO_BALLOT, value: '' }));
   const reached = (share: number) => acceptors.filter(() => nextFloat(random) < share);

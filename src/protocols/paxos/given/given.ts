@@ -13,7 +13,7 @@ import { quote } from '../machine/messages.ts';
 import { paxos } from '../machine/paxos.ts';
 import { readRecord, roundRecord, slotRecord } from '../machine/state.ts';
 import { votes } from '../machine/stored-votes.ts';
-import { draw } from './draw.ts';
+import { sample } from './draw.ts';
 import { form } from './form.ts';
 
 const INSTANCE = 1;
@@ -42,7 +42,7 @@ export const paxosGiven: GivenKit<PaxosConfig> = {
   form,
   read,
   reach,
-  draw,
+  sample,
   fromDisks,
   describe,
 };

@@ -7,14 +7,14 @@ import { NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#kit/pro
 import { STEP_ROUND_MAX } from '#kit/trace.ts';
 import { checkQuorum } from '#kit/votes/quorum.ts';
 import { nextFloat, nextInteger, type Random } from '#util/random.ts';
-import { drawQuorum } from '../../paxos-family/draw-quorum.ts';
+import { sampleQuorum } from '../../paxos-family/draw-quorum.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 
 const ROLES: readonly PaxosRole[] = ['proposer', 'acceptor', 'learner'];
 
 /** The longest `retryAfter` that the fuzzer draws, µs. */
-export const DRAWN_RETRY_MAX_US = 2_500_000;
-export const drawRetry = between(200_000, DRAWN_RETRY_MAX_US);
+export const SAMPLED_RETRY_MAX_US = 2_500_000;
+export const sampleRetry = between(200_000, SAMPLED_RETRY_MAX_US);
 
 export const paxosSettings = defineSettings(
   {
@@ -22,14 +22,14 @@ export const paxosSettings = defineSettings(
       type: 'custom',
       check: (_field, given, _checked, nodes) => checkRoles(given, nodes!),
       help: 'A list of roles for each node, as in `[[proposer, learner], [acceptor], [acceptor]]`. By default every node has all three.',
-      draw: (random, _, nodes) => drawRoles(random, nodes),
+      sample: (random, _, nodes) => sampleRoles(random, nodes),
     },
     quorum: {
       type: 'custom',
       // Unsafe quorums are allowed on purpose (quorum.ts); unsatisfiable ones are not.
       check: (field, given, { roles }, nodes) => checkQuorum(field, given, acceptorsOf(roles, nodes!), 'acceptor'),
       help: 'Which acceptors are a quorum in each phase.',
-      draw: (random, { roles }, nodes) => drawQuorum(random, acceptorsOf(roles, nodes)),
+      sample: (random, { roles }, nodes) => sampleQuorum(random, acceptorsOf(roles, nodes)),
     },
     backoff: {
       type: 'flag',
@@ -38,7 +38,7 @@ export const paxosSettings = defineSettings(
       tooltip:
         'A preempted proposer waits a random time that grows with each retry. Off: two proposers can duel for ever.',
       help: 'Whether a preempted proposer uses random exponential backoff. Without it, two proposers can duel for ever.',
-      draw: chance(0.75),
+      sample: chance(0.75),
     },
     nacks: {
       type: 'flag',
@@ -46,31 +46,31 @@ export const paxosSettings = defineSettings(
       label: 'Refusals (nack)',
       tooltip: 'An acceptor that refuses a ballot says so. Off: the proposer waits until it times out.',
       help: 'Whether acceptors tell a proposer that they refuse. Without it, the proposer waits until `retryAfter`.',
-      draw: chance(0.7),
+      sample: chance(0.7),
     },
     retryAfter: {
       ...DURATION,
       default: 2_000_000,
       help: 'How long a proposer waits for a quorum in each phase, µs.',
-      draw: drawRetry,
+      sample: sampleRetry,
     },
     backoffMin: {
       ...DURATION,
       default: 200_000,
       help: 'Minimum backoff of a preempted proposer, µs.',
-      draw: between(20_000, 400_000),
+      sample: between(20_000, 400_000),
     },
     backoffMax: {
       ...DURATION,
       default: 10_000_000,
       help: 'Maximum backoff of a preempted proposer, µs.',
-      draw: (random, { backoffMin }) => backoffMin * nextInteger(random, 1, 10),
+      sample: (random, { backoffMin }) => backoffMin * nextInteger(random, 1, 10),
     },
     learnEvery: {
       ...DURATION,
       default: 4_000_000,
       help: 'Interval between a learner’s queries for values it may have missed, µs.',
-      draw: between(200_000, 3_000_000),
+      sample: between(200_000, 3_000_000),
     },
   },
   {
@@ -79,7 +79,7 @@ export const paxosSettings = defineSettings(
         throw new ProtocolError('config.backoffMax', `must not be below backoffMin (${backoffMin} µs)`);
     },
     released: {
-      drawn: {
+      sampled: {
         first: ['roles', 'backoffMin'],
         rest: ['quorum', 'backoff', 'nacks', 'retryAfter', 'backoffMax', 'learnEvery'],
       },
@@ -181,8 +181,8 @@ function acceptorsOf(roles: readonly (readonly PaxosRole[])[], nodes: readonly N
 }
 
 /** In most runs, every node has all roles. */
-function drawRoles(random: Random, nodes: readonly NodeId[]): readonly (readonly PaxosRole[])[] {
+function sampleRoles(random: Random, nodes: readonly NodeId[]): readonly (readonly PaxosRole[])[] {
   if (nextFloat(random) < 0.7) return nodes.map(() => ROLES);
   const roles = nodes.map(() => ROLES.filter(() => nextFloat(random) < 0.65));
-  return ROLES.every((role) => roles.some((of) => of.includes(role))) ? roles : drawRoles(random, nodes);
+  return ROLES.every((role) => roles.some((of) => of.includes(role))) ? roles : sampleRoles(random, nodes);
 }

@@ -3,15 +3,15 @@ import type { Dice } from '#kit/practice.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
-import { drawVotes, inSlot } from '../../paxos-family/practice/draw.ts';
+import { sampleVotes, inSlot } from '../../paxos-family/practice/draw.ts';
 import type { SlotAcceptor } from '../../paxos-family/practice/votes.ts';
 
 export const INSTANCE = 1;
 /** All are equally long, so that the length of an answer says nothing about it. */
 export const VALUES = ['blue', 'gold', 'jade', 'lime', 'pink', 'plum', 'ruby', 'teal'];
 
-export function drawAcceptors(dice: Dice, nodes: readonly NodeId[]): SlotAcceptor[] {
-  return inSlot(drawVotes(dice, nodes, INSTANCE, VALUES), INSTANCE);
+export function sampleAcceptors(dice: Dice, nodes: readonly NodeId[]): SlotAcceptor[] {
+  return inSlot(sampleVotes(dice, nodes, INSTANCE, VALUES), INSTANCE);
 }
 
 export function givenOf(acceptors: readonly SlotAcceptor[]): GivenState {

@@ -9,7 +9,7 @@ import { QUESTION_ROW } from '../../paxos-family/practice/draw.ts';
 import type { Beliefs } from '../../paxos-family/practice/misconceptions.ts';
 import { chosenVote, commonestOf, holdersOf, keyOf, nodesOf, valuesOf } from '../../paxos-family/practice/votes.ts';
 import { votesOf, type SlotAcceptor } from '../../paxos-family/practice/votes.ts';
-import { drawAcceptors, givenOf, VALUES } from './acceptors.ts';
+import { sampleAcceptors, givenOf, VALUES } from './acceptors.ts';
 
 type Acceptors = readonly SlotAcceptor[];
 
@@ -35,7 +35,7 @@ export const canVotesArise: QuestionKind = {
   sizes: [5],
   isYesOrNo: true,
   draft(dice, nodes) {
-    const shown = drawAcceptors(dice, nodes);
+    const shown = sampleAcceptors(dice, nodes);
     const roll = dice(QUESTION_ROW);
     const changed = rolled(roll, shown);
     const ballots = shown

@@ -7,11 +7,11 @@ import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';
 import type { AskedSlot, SlotSource } from '../../paxos-family/practice/slot.ts';
 import { whatCanBeChosen } from '../../paxos-family/practice/still-chosen.ts';
 import { valuesOf } from '../../paxos-family/practice/votes.ts';
-import { drawAcceptors, givenOf, INSTANCE, VALUES } from './acceptors.ts';
+import { sampleAcceptors, givenOf, INSTANCE, VALUES } from './acceptors.ts';
 import { canVotesArise } from './arise.ts';
 
 // Among five acceptors, only one pattern of votes leaves a proposer free.
-const source: SlotSource = { sizes: [5, 7], hasLog: false, draw: (dice, nodes) => [drawInstance(dice, nodes)] };
+const source: SlotSource = { sizes: [5, 7], hasLog: false, sample: (dice, nodes) => [sampleInstance(dice, nodes)] };
 
 export const paxosPractice: PracticeKit = {
   config: {},
@@ -21,8 +21,8 @@ export const paxosPractice: PracticeKit = {
   misconceptions,
 };
 
-function drawInstance(dice: Dice, nodes: readonly NodeId[]): AskedSlot {
-  const acceptors = drawAcceptors(dice, nodes);
+function sampleInstance(dice: Dice, nodes: readonly NodeId[]): AskedSlot {
+  const acceptors = sampleAcceptors(dice, nodes);
   const voted = valuesOf(acceptors);
   const own = rolled(
     dice(QUESTION_ROW + 1),

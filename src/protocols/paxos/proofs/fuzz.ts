@@ -1,10 +1,10 @@
-import { releasedDraws } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/draw.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import { isQuorum } from '#kit/votes/quorum.ts';
 import { nextFloat } from '#util/random.ts';
-import { DRAWN_RETRY_MAX_US, drawRetry, paxosSettings, type PaxosConfig } from '../machine/config.ts';
+import { SAMPLED_RETRY_MAX_US, sampleRetry, paxosSettings, type PaxosConfig } from '../machine/config.ts';
 
 /** Limits of the fault period. Runs without backoff are shorter, because duels fill them with rounds. */
 const LEAST_US = 500_000;
@@ -16,9 +16,9 @@ const ATTEMPTS = 30;
 const QUERIES = 60;
 
 export const paxosFuzz: FuzzProfile<PaxosConfig, object> = {
-  ...releasedDraws(paxosSettings),
+  ...releasedSamplers(paxosSettings),
   /** Never changes the acceptors or quorums, which Paxos cannot reconfigure safely. */
-  reconfigure: (random) => ({ nacks: nextFloat(random) < 0.5, retryAfter: drawRetry(random) }),
+  reconfigure: (random) => ({ nacks: nextFloat(random) < 0.5, retryAfter: sampleRetry(random) }),
   features: ['nacks'],
   timeout: ({ retryAfter }) => retryAfter,
   // Prepare, promise and accept; then every acceptor and every learner informs every learner.
@@ -37,5 +37,5 @@ export const paxosFuzz: FuzzProfile<PaxosConfig, object> = {
   preemptible: true,
   // A retry can take 2 × 1.5 times `retryAfter` (doubling and jitter), and `retryAfter` may have been redrawn.
   patience: ({ backoffMax, learnEvery }) =>
-    ATTEMPTS * (backoffMax + 3 * DRAWN_RETRY_MAX_US) + QUERIES * 1.25 * learnEvery,
+    ATTEMPTS * (backoffMax + 3 * SAMPLED_RETRY_MAX_US) + QUERIES * 1.25 * learnEvery,
 };

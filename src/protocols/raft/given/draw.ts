@@ -5,15 +5,15 @@ import { majorityOf } from '#kit/votes/quorum.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { isAhead, type TermLog } from './rules.ts';
 
-interface DrawnServer {
+interface SampledServer {
   readonly node: NodeId;
   term: number;
   vote: NodeId | null;
   log: TermLog;
 }
 
-export function draw(random: Random, nodes: readonly NodeId[]): GivenState {
-  const servers = nodes.map((node): DrawnServer => ({ node, term: 0, vote: null, log: [] }));
+export function sample(random: Random, nodes: readonly NodeId[]): GivenState {
+  const servers = nodes.map((node): SampledServer => ({ node, term: 0, vote: null, log: [] }));
   const reached = (share: number) => servers.filter(() => nextFloat(random) < share);
   for (let left = nextInteger(random, 1, 8); left > 0; left--) {
     const candidate = nextItem(random, servers);
@@ -40,7 +40,7 @@ export function draw(random: Random, nodes: readonly NodeId[]): GivenState {
   );
 }
 
-function enter(server: DrawnServer, term: number): boolean {
+function enter(server: SampledServer, term: number): boolean {
   if (server.term < term) Object.assign(server, { term, vote: null });
   return server.term === term;
 }

@@ -5,7 +5,7 @@ import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { objectField } from '#kit/fields.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import { drawLoad, loadSettings } from '#service/client/config.ts';
+import { sampleLoad, loadSettings } from '#service/client/config.ts';
 import { checkLogRequest, serverField, type LogRequest } from '#service/log-request.ts';
 import { checkElectionTimeouts, clientTimeout, clockDrift, followers } from '#service/settings.ts';
 import { nextInteger, nextItem } from '#util/random.ts';
@@ -24,7 +24,7 @@ export const raftSettings = defineSettings(
         'A server checks that it could win before it starts an election. Without PreVote, a server returning from a partition can depose a healthy leader.',
       help: 'Whether a server asks who would vote for it before it starts an election.',
       // Mostly off, like checkQuorum, because more goes wrong without them.
-      draw: chance(0.15),
+      sample: chance(0.15),
     },
     checkQuorum: {
       type: 'flag',
@@ -35,7 +35,7 @@ export const raftSettings = defineSettings(
       tooltip:
         'A leader steps down when it loses contact with a majority, and followers reject candidates while they hear from a leader. Without CheckQuorum, an isolated leader does not step down.',
       help: 'Whether a leader steps down after `electionMin` without replies from a majority, and followers reject candidates while they hear from a leader.',
-      draw: chance(0.15),
+      sample: chance(0.15),
     },
     heartbeat: {
       ...DURATION,
@@ -44,7 +44,7 @@ export const raftSettings = defineSettings(
       label: 'Heartbeat',
       tooltip: 'Interval between the leader’s heartbeats.',
       help: 'Interval between the leader’s heartbeats, µs.',
-      draw: (random, { electionMin }) => nextInteger(random, 50_000, Math.floor(electionMin / 2)),
+      sample: (random, { electionMin }) => nextInteger(random, 50_000, Math.floor(electionMin / 2)),
     },
     electionMin: {
       ...DURATION,
@@ -54,7 +54,7 @@ export const raftSettings = defineSettings(
       tooltip:
         'The minimum time that a follower waits to hear from a leader before it starts an election. The first election can come sooner: a new cluster has no leader to wait for.',
       help: 'Minimum election timeout, µs. A new cluster skips this wait before its first election.',
-      draw: between(150_000, 800_000),
+      sample: between(150_000, 800_000),
     },
     electionMax: {
       ...DURATION,
@@ -65,7 +65,7 @@ export const raftSettings = defineSettings(
         'The maximum time that a follower waits to hear from a leader. Each timeout is random, which makes split votes rare.',
       help: 'Maximum election timeout, µs. Each timeout is drawn at random between the two limits.',
       // A narrow range makes several servers start an election at once.
-      draw: (random, { electionMin }) => electionMin + nextItem(random, [60_000, 150_000, electionMin]),
+      sample: (random, { electionMin }) => electionMin + nextItem(random, [60_000, 150_000, electionMin]),
     },
     reads: {
       ...readMode,
@@ -91,7 +91,7 @@ export const raftSettings = defineSettings(
         },
       ],
       help: 'How a `get` is answered: `log`, `quorum` (ReadIndex), `lease` or `local`.',
-      draw: oneOf('log', 'quorum', 'lease'),
+      sample: oneOf('log', 'quorum', 'lease'),
     },
     clockDrift: {
       ...clockDrift,
@@ -117,10 +117,10 @@ export const raftSettings = defineSettings(
       label: 'Changes',
       tooltip: 'How the members of the cluster change.',
       help: 'How the members change: `single`, one server at a time, or `joint` consensus.',
-      draw: oneOf('single', 'joint'),
+      sample: oneOf('single', 'joint'),
     },
     followers,
-    clientTimeout: { ...clientTimeout, draw: between(200_000, 1_000_000) },
+    clientTimeout: { ...clientTimeout, sample: between(200_000, 1_000_000) },
     retryAfter: {
       ...DURATION,
       default: 2_000_000,
@@ -128,7 +128,7 @@ export const raftSettings = defineSettings(
       label: 'Retry after',
       tooltip: 'The leader resends unacknowledged entries after one to two times this interval.',
       help: 'Retry interval, µs. An unanswered `append-entries` is resent after one to two intervals.',
-      draw: between(50_000, 400_000),
+      sample: between(50_000, 400_000),
     },
     maxInflight: {
       type: 'integer',
@@ -145,13 +145,13 @@ export const raftSettings = defineSettings(
         'How many unanswered messages with entries the leader may have per follower. Above 1, it pipelines: new entries do not wait for earlier replies.',
       help: 'Maximum number of unanswered `append-entries` per follower. Above 1, the leader pipelines.',
       // Small windows fill up.
-      draw: oneOf(1, 2, 3, 8, 512),
+      sample: oneOf(1, 2, 3, 8, 512),
     },
     ...snapshotSettings('entries'),
     syncMode: {
       ...syncMode,
       help: 'How a slow disk syncs writes: `serial` or `group`.',
-      draw: oneOf('serial', 'group', 'group'),
+      sample: oneOf('serial', 'group', 'group'),
     },
     backendInterval: {
       ...DURATION,
@@ -165,12 +165,12 @@ export const raftSettings = defineSettings(
       tooltip:
         'The pause between commits of the database file, as in etcd. Each takes two syncs, and replies wait for it. 0 means that there is no such file.',
       help: 'Pause between commits of the database file, µs; 0 for none.',
-      draw: oneOf(0, 10_000, 100_000),
+      sample: oneOf(0, 10_000, 100_000),
     },
     load: {
       type: 'nested',
       table: loadSettings,
-      draw: (random) => ({ ...drawLoad(random), pause: nextInteger(random, 10_000, 250_000) }),
+      sample: (random) => ({ ...sampleLoad(random), pause: nextInteger(random, 10_000, 250_000) }),
     },
   },
   {
@@ -180,7 +180,7 @@ export const raftSettings = defineSettings(
       stored: ['reads', 'heartbeat', 'electionMin', 'electionMax', 'preVote', 'checkQuorum', 'retryAfter', 'changes',
         'followers', 'clockDrift', 'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load'],
       listed: ['load'],
-      drawn: {
+      sampled: {
         first: ['reads', 'electionMin'],
         rest: ['heartbeat', 'electionMax', 'retryAfter', 'clientTimeout', 'preVote', 'checkQuorum', 'changes',
           'followers', 'snapshotEvery', 'snapshotKeep', 'load'],

@@ -4,7 +4,7 @@ import { BrokenRule } from '#kit/given.ts';
 import { rolled, type QuestionKind } from '#kit/practice.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { checkRules } from '../given/rules.ts';
-import { drawLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, type ServerLog } from './logs.ts';
+import { sampleLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, type ServerLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';
 
 /** The first index at which a later leader lacked the entry that a majority holds; 0 if there is none. */
@@ -32,7 +32,7 @@ export const canLogsArise: QuestionKind = {
   sizes: [5],
   isYesOrNo: true,
   draft(dice, nodes) {
-    const shown = drawLogs(dice, nodes, 5);
+    const shown = sampleLogs(dice, nodes, 5);
     const roll = dice(7);
     const changed = rolled(roll, shown);
     const { log: source } = rolled(roll, shown);

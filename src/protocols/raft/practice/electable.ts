@@ -5,7 +5,7 @@ import type { QuestionDraft, QuestionKind } from '#kit/practice.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { isAhead, startsWith } from '../given/rules.ts';
-import { campaignOf, canWin, drawLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, mostOf } from './logs.ts';
+import { campaignOf, canWin, sampleLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, mostOf } from './logs.ts';
 import { newestFirst, nodesOf, refusedText, supportersOf, type ServerLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';
 
@@ -98,7 +98,7 @@ export const whoCanBeElected: QuestionKind = {
   misconceptions: Object.keys(beliefs),
   sizes: [5, 5, 7],
   draft(dice, nodes) {
-    const servers = drawLogs(dice, nodes);
+    const servers = sampleLogs(dice, nodes);
     if (!hasConflict(servers)) return [];
     const winners = servers.filter((one) => canWin(servers, one));
     const believed = Object.values(beliefs).map((belief) => belief.winners(servers));

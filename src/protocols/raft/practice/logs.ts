@@ -19,7 +19,7 @@ const APPENDED = [1, 1, 1, 2, 2, 3];
  * Plays a few terms by the paper's figure 2, in which each leader reaches only some servers. In the end, all have heard
  * of the latest term, so that the answers depend on the logs alone.
  */
-export function drawLogs(dice: Dice, nodes: readonly NodeId[], termsMax = 6): ServerLog[] {
+export function sampleLogs(dice: Dice, nodes: readonly NodeId[], termsMax = 6): ServerLog[] {
   const last = termsMax - dice(0)(3);
   const servers = nodes.map((node) => ({ node, term: last, log: [] as TermLog }));
   for (let term = 1; term <= last; term++) {

@@ -3,7 +3,7 @@ import { nodeList } from '#kit/face/listing.ts';
 import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { startsWith, type TermLog } from '../given/rules.ts';
-import { campaignOf, canWin, drawLogs, givenOf, hasConflict, holdersOf, keyOf, lastTerm, majorityLog } from './logs.ts';
+import { campaignOf, canWin, sampleLogs, givenOf, hasConflict, holdersOf, keyOf, lastTerm, majorityLog } from './logs.ts';
 import { mostOf, newestFirst, nodesOf, prefixOf, refusedText, supportersOf, type ServerLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';
 
@@ -71,7 +71,7 @@ export const whichEntriesAreSafe: QuestionKind = {
   misconceptions: Object.keys(beliefs),
   sizes: [5, 5, 7],
   draft(dice, nodes) {
-    const servers = drawLogs(dice, nodes);
+    const servers = sampleLogs(dice, nodes);
     if (!hasConflict(servers)) return [];
     const held = majorityLog(servers);
     const last = held.findLastIndex((term, at) =>

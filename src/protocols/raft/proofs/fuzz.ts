@@ -1,4 +1,4 @@
-import { releasedDraws } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/draw.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { raftSettings, type RaftConfig } from '../machine/config.ts';
@@ -7,7 +7,7 @@ import { raftSettings, type RaftConfig } from '../machine/config.ts';
 const ATTEMPTS = 30;
 
 export const raftFuzz: FuzzProfile<RaftConfig, object> = {
-  ...releasedDraws(raftSettings),
+  ...releasedSamplers(raftSettings),
   requests: { campaign: { type: 'campaign' }, transfer: { type: 'transfer', to: 1 } },
   transferMessage: 'timeout-now',
   features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep', 'changes'],

@@ -3,7 +3,7 @@ import { DURATION } from '#kit/config/declaration.ts';
 import { between, oneOf } from '#kit/config/draw.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
-import { drawLoad, loadSettings } from '#service/client/config.ts';
+import { sampleLoad, loadSettings } from '#service/client/config.ts';
 import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
 import { clientTimeout, followers } from '#service/settings.ts';
 import { nextInteger } from '#util/random.ts';
@@ -19,7 +19,7 @@ export const zabSettings = defineSettings(
       label: 'Ping',
       tooltip: 'Interval between the leader’s pings.',
       help: 'Interval between the leader’s pings, µs.',
-      draw: (random, { syncLimit }) => nextInteger(random, Math.floor(syncLimit / 3), Math.floor(syncLimit / 2)),
+      sample: (random, { syncLimit }) => nextInteger(random, Math.floor(syncLimit / 3), Math.floor(syncLimit / 2)),
     },
     syncLimit: {
       ...DURATION,
@@ -29,7 +29,7 @@ export const zabSettings = defineSettings(
       tooltip:
         'A follower starts an election if its leader is silent for this long. So does a leader that hears from no quorum.',
       help: 'How long a follower waits to hear from its leader, and a leader from a quorum, µs.',
-      draw: between(300_000, 1_500_000),
+      sample: between(300_000, 1_500_000),
     },
     initLimit: {
       ...DURATION,
@@ -40,7 +40,7 @@ export const zabSettings = defineSettings(
         'The time limit for discovery and synchronization. A server that has not finished by then starts a new election.',
       help: 'How long discovery and synchronization may take, µs.',
       // Quick elections let several leaders follow one another while a deposed one still believes that it leads.
-      draw: between(150_000, 600_000),
+      sample: between(150_000, 600_000),
     },
     electionWait: {
       ...DURATION,
@@ -49,7 +49,7 @@ export const zabSettings = defineSettings(
       label: 'Wait for a better vote',
       tooltip: 'How long a server waits for a better candidate once a quorum agrees on one.',
       help: 'How long a server waits for a better candidate once a quorum agrees on one, µs.',
-      draw: between(5_000, 20_000),
+      sample: between(5_000, 20_000),
     },
     voteAgain: {
       ...DURATION,
@@ -58,7 +58,7 @@ export const zabSettings = defineSettings(
       label: 'Vote again after',
       tooltip: 'During an election, a server resends its vote after a random delay of at most this long.',
       help: 'Maximum interval before a server resends its vote during an election, µs.',
-      draw: between(30_000, 100_000),
+      sample: between(30_000, 100_000),
     },
     election: {
       type: 'choice',
@@ -82,7 +82,7 @@ export const zabSettings = defineSettings(
       ],
       tooltip: 'How an election copes with late votes.',
       help: '`prompt`, or `zookeeper`, where late votes can cost an `initLimit`.',
-      draw: oneOf('prompt', 'zookeeper'),
+      sample: oneOf('prompt', 'zookeeper'),
     },
     reads: {
       ...readMode,
@@ -102,10 +102,10 @@ export const zabSettings = defineSettings(
         },
       ],
       help: 'How a `get` is answered: `log`, `quorum` or `local`.',
-      draw: oneOf('log', 'log', 'quorum'),
+      sample: oneOf('log', 'log', 'quorum'),
     },
     followers,
-    clientTimeout: { ...clientTimeout, draw: between(200_000, 1_000_000) },
+    clientTimeout: { ...clientTimeout, sample: between(200_000, 1_000_000) },
     ...snapshotSettings('transactions'),
     syncMode: {
       ...syncMode,
@@ -118,14 +118,14 @@ export const zabSettings = defineSettings(
         },
       ],
       help: 'How a slow disk syncs writes: `serial`, `group` or `background`.',
-      draw: oneOf('serial', 'group', 'background', 'background'),
+      sample: oneOf('serial', 'group', 'background', 'background'),
     },
     load: {
       type: 'nested',
       table: loadSettings,
       // Many writes, so that an isolated leader has some that no other server has.
-      draw: (random) => ({
-        ...drawLoad(random),
+      sample: (random) => ({
+        ...sampleLoad(random),
         reads: nextInteger(random, 5, 40),
         swaps: 10,
         pause: nextInteger(random, 10_000, 250_000),
@@ -138,7 +138,7 @@ export const zabSettings = defineSettings(
       stored: ['reads', 'heartbeat', 'syncLimit', 'initLimit', 'electionWait', 'voteAgain', 'followers',
         'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load'],
       listed: ['load'],
-      drawn: {
+      sampled: {
         first: ['syncLimit'],
         rest: ['heartbeat', 'initLimit', 'electionWait', 'voteAgain', 'clientTimeout', 'followers', 'reads',
           'snapshotEvery', 'snapshotKeep', 'load'],

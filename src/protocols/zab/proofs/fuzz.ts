@@ -1,4 +1,4 @@
-import { releasedDraws } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/draw.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { zabSettings, type ZabConfig } from '../machine/config.ts';
@@ -8,7 +8,7 @@ import { VOTE_INTERVAL_MAX_US } from '../machine/timers.ts';
 const ATTEMPTS = 20;
 
 export const zabFuzz: FuzzProfile<ZabConfig, object> = {
-  ...releasedDraws(zabSettings),
+  ...releasedSamplers(zabSettings),
   faults: ['disconnect'],
   requests: { look: { type: 'campaign' } },
   readsOwnWrites: true,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultsOf, type FaultSettings } from '#engine/network/faults/fault.ts';
-import { LATENCY_MAX_US, drawLatency } from '#engine/network/faults/latency.ts';
+import { LATENCY_MAX_US, latencyQuantile } from '#engine/network/faults/latency.ts';
 import { normalQuantile } from '#engine/network/faults/normal.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { Link, type LinkState } from '#engine/network/link.ts';
@@ -121,19 +121,19 @@ describe('latency', () => {
     expect(taken(true, 2)).toEqual([20, 30]);
     expect(latencyMin(completeNetwork({ latency: { distribution: 'trace', trace: [30, 10, 20], min: 25 } }))).toBe(10);
     const curve = { distribution: 'trace', trace: [30, 10, 20] };
-    expect([0, 0.34, 0.67, 0.99].map((u) => drawLatency(curve, u))).toEqual([10, 20, 30, 30]);
+    expect([0, 0.34, 0.67, 0.99].map((u) => latencyQuantile(curve, u))).toEqual([10, 20, 30, 30]);
   });
 
   it('latency is capped at one minute', () => {
     const longest = 1 - 2 ** -32;
-    expect(drawLatency({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, longest)).toBe(
+    expect(latencyQuantile({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, longest)).toBe(
       LATENCY_MAX_US,
     );
-    expect(drawLatency({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, 0)).toBe(0);
+    expect(latencyQuantile({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, 0)).toBe(0);
     const heavy = { distribution: 'log-normal', min: 7, median: LATENCY_MAX_US, sigma: 3 };
-    expect(drawLatency(heavy, longest)).toBe(LATENCY_MAX_US);
+    expect(latencyQuantile(heavy, longest)).toBe(LATENCY_MAX_US);
     // The smallest random number still gives a finite latency.
-    expect(drawLatency({ ...heavy, median: 1000 }, 0)).toBe(7);
+    expect(latencyQuantile({ ...heavy, median: 1000 }, 0)).toBe(7);
   });
 
   it('latency is a whole number of µs and never below latencyMin', () => {

@@ -10,7 +10,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { naps } from '#test/support/naps.ts';
-import { drawFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT } from '#explore/job.ts';
 import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
 
@@ -67,7 +67,7 @@ describe('a fault that was added to the registry', () => {
 
   it('a newly registered fault is drawn by the default fuzz plan, and ends when a run is healed', () => {
     const target = { protocol: 'paxos', mutant: null, plan: FUZZ_PLAN_DEFAULT } as const;
-    const runs = Array.from({ length: 100 }, (_, seed) => drawFuzzRun(target, seed));
+    const runs = Array.from({ length: 100 }, (_, seed) => sampleFuzzRun(target, seed));
     const napping = runs.filter(({ header, liveness }) => header.network.naps !== undefined && liveness !== null);
     expect(napping.length).toBeGreaterThan(5);
     for (const { header, liveness } of napping) {

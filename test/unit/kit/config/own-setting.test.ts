@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { createHeader } from '#engine/cluster/run.ts';
-import { drawNewSettings, releasedDraws, undrawnSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings, releasedSamplers, unsampledSettings } from '#kit/config/draw.ts';
 import { effectiveConfig, settingIn, withEngineDefaults } from '#kit/config/engines.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -31,7 +31,7 @@ vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
     group: 'Requests',
     label: 'Linger',
     help: 'How long the leader collects entries, µs.',
-    draw: between(1_000, 9_000),
+    sample: between(1_000, 9_000),
   };
   const trace = {
     type: 'flag',
@@ -39,7 +39,7 @@ vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
     since,
     before: false,
     help: 'Whether servers explain every step.',
-    draw: { never: 'It changes only notes.' },
+    sample: { never: 'It changes only notes.' },
   } as const;
   return { ...config, raftSettings: defineSettings({ linger, trace, ...declarations }, { released }) as never };
 });
@@ -108,17 +108,17 @@ describe('a setting that was added to a table', () => {
   });
 
   it('the fuzzer draws a newly declared setting, unless the declaration exempts it', () => {
-    const drawn = [1, 2, 3, 4].map((seed) => drawNewSettings(table, createRandom(seed, 0), newConfig(), nodes));
+    const drawn = [1, 2, 3, 4].map((seed) => sampleNewSettings(table, createRandom(seed, 0), newConfig(), nodes));
     expect(new Set(drawn.map(({ linger }) => linger as number)).size).toBe(4);
     for (const config of drawn) expect(raft.config(config, nodes)).not.toHaveProperty('trace');
-    expect(undrawnSettings(table)).toMatchObject({ trace: 'It changes only notes.' });
+    expect(unsampledSettings(table)).toMatchObject({ trace: 'It changes only notes.' });
   });
 
   it('a newly declared setting does not change the runs of released fuzz plans', async () => {
     const { raftSettings } = await vi.importActual<typeof import('../../../../src/protocols/raft/machine/config.ts')>(
       '#protocols/raft/machine/config.ts',
     );
-    const [now, before] = [fuzzProfileOf('raft'), releasedDraws(raftSettings)].map((plan) => {
+    const [now, before] = [fuzzProfileOf('raft'), releasedSamplers(raftSettings)].map((plan) => {
       const random = createRandom(1, 0);
       return { config: plan.config(random, nodes, plan.shape(random, nodes)), random };
     });

@@ -1,6 +1,6 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { createHeader } from '#engine/cluster/run.ts';
-import { drawNewSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings } from '#kit/config/draw.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';
@@ -18,7 +18,7 @@ describe.each(fuzzable)('the settings of %s', (name) => {
     for (let seed = 0; seed < 50; seed++) {
       const random = createRandom(seed, 0);
       const released = plan.config(random, nodes, plan.shape(random, nodes));
-      const config = drawNewSettings(table, random, released, nodes);
+      const config = sampleNewSettings(table, random, released, nodes);
       expect(createHeader(protocol, { nodes: 3, seed, config }).config).toBeTypeOf('object');
     }
   });

@@ -13,7 +13,7 @@ import { playProgramSchedules } from './schedules.ts';
 const TIMEOUTS_MAX = 60;
 
 /** @param focus replaces the usual schedules, and gets a cluster without other load */
-export function drawAimedRun(
+export function sampleAimedRun(
   random: Random,
   { program, nodes, only }: FuzzRequest,
   { pace, traffic }: { readonly pace: Pace; readonly traffic: TrafficProfile },

@@ -7,7 +7,7 @@ import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { hasLeaders, type MeasuredTiming } from '../timing.ts';
 import { divergence, staleConfirmations } from './deposed.ts';
-import { drawAimedRun } from './draw.ts';
+import { sampleAimedRun } from './draw.ts';
 import type { ProgramNemesis } from './nemesis.ts';
 import { settle } from './schedules.ts';
 import { compactedCalls, emptyLog, restartFromSnapshot, retryAfterSnapshot, troubledSnapshot } from './snapshots.ts';
@@ -35,7 +35,7 @@ const snapshotSchedules = [
 type Schedule = (nemesis: ProgramNemesis) => Task;
 
 /** Returns null if this turn belongs to the usual schedules. */
-export function drawFocusedRun(
+export function sampleFocusedRun(
   request: FuzzRequest,
   timing: MeasuredTiming,
   seed: number,
@@ -97,7 +97,7 @@ function focusedRun(
   schedule: Schedule,
 ): FuzzRun {
   const pace = { timeout: usual, roundTrip };
-  return drawAimedRun(createRandom(seed, SEED_FOCUSED), request, { pace, traffic }, seed, function* (nemesis) {
+  return sampleAimedRun(createRandom(seed, SEED_FOCUSED), request, { pace, traffic }, seed, function* (nemesis) {
     yield* nemesis.election(nemesis.others());
     yield* nemesis.commit(nemesis.leader);
     yield* nemesis.driver.sleep(roundTrip);
