@@ -1,6 +1,6 @@
 /** Settings that the replicated logs share. Each protocol adds its own fuzzer draws. */
 import { DURATION } from '#kit/config/declaration.ts';
-import { oneOf } from '#kit/config/draw.ts';
+import { oneOf } from '#kit/config/sample.ts';
 import { ProtocolError } from '#kit/protocol.ts';
 
 export const followers = {

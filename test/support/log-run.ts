@@ -8,7 +8,7 @@ import { completeNetwork, type NetworkSettings } from '#engine/network/settings.
 import type { ReadMode } from '#service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { randomServer } from '#explore/fuzz/draw-log.ts';
+import { randomServer } from '#explore/fuzz/sample-log.ts';
 import type { RandomRun } from './random-run.ts';
 
 export interface LogRunOptions {

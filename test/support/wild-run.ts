@@ -1,7 +1,7 @@
 import { packetActions, type Command } from '#engine/cluster/commands/commands.ts';
 import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { randomNetwork } from '#explore/fuzz/draw-network.ts';
+import { randomNetwork } from '#explore/fuzz/sample-network.ts';
 import { cutFaults } from '#engine/network/faults/registry.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomNodeCommand } from './node-faults.ts';

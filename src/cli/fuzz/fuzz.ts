@@ -1,4 +1,4 @@
-import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/draw.ts';
+import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/sample.ts';
 import type { Finding, FuzzRequest, JobUpdate } from '#explore/job.ts';
 import { planOf } from '#explore/plan.ts';
 import { makeFolder } from '#host/make-folder.ts';

@@ -9,7 +9,7 @@ import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { HEALTHY_NETWORK, sampleHealing } from './healing.ts';
-import { sampleProposals, lateProposals } from './draw-proposals.ts';
+import { sampleProposals, lateProposals } from './sample-proposals.ts';
 import { sampleErasures, sampleMembers, kindsOf } from './kinds.ts';
 import type { FuzzRun, FuzzTarget } from './run.ts';
 import { sampleCommands, sampleNetwork, sampleTimes } from './swarm.ts';

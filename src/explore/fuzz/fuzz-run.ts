@@ -7,8 +7,8 @@ import { createRandom } from '#util/random.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import type { FuzzPlanName } from '../job.ts';
 import { sampleBasicRun } from './basic.ts';
-import { sampleDeepRun } from './deep/draw.ts';
-import { sampleFullRun } from './full/draw.ts';
+import { sampleDeepRun } from './deep/sample.ts';
+import { sampleFullRun } from './full/sample.ts';
 import type { FuzzRun, FuzzTarget } from './run.ts';
 
 export type { FuzzRun };

@@ -4,10 +4,10 @@ import { actorsOf, clientsOf, type RunHeader } from '#engine/cluster/run.ts';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { randomOperation } from '#service/draw.ts';
-import { hasMembership, randomChange, randomGroups, randomServer } from './draw-log.ts';
-import { randomIslands } from './draw-network.ts';
-import { randomFault } from './draw-node.ts';
+import { randomOperation } from '#service/sample.ts';
+import { hasMembership, randomChange, randomGroups, randomServer } from './sample-log.ts';
+import { randomIslands } from './sample-network.ts';
+import { randomFault } from './sample-node.ts';
 import { commonKinds, type Sampler, type CommandKinds } from './swarm.ts';
 
 /** Faults that make timers inaccurate. */

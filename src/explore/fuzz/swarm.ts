@@ -7,9 +7,16 @@ import { linkFaults } from '#engine/network/faults/registry.ts';
 import { defaultNetwork, type NetworkSettings } from '#engine/network/settings.ts';
 import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { sampledLinkFaults } from './drawn-faults.ts';
-import { randomCut, randomPacketAction, randomIslands, randomLink, randomMend, randomPattern } from './draw-network.ts';
-import { randomFault, randomFire, randomNode } from './draw-node.ts';
+import { sampledLinkFaults } from './sampled-faults.ts';
+import {
+  randomCut,
+  randomPacketAction,
+  randomIslands,
+  randomLink,
+  randomMend,
+  randomPattern,
+} from './sample-network.ts';
+import { randomFault, randomFire, randomNode } from './sample-node.ts';
 
 /** Draws a command, which the cluster may refuse when its time comes. */
 export type Sampler = (random: Random, header: RunHeader) => Command;

@@ -3,7 +3,7 @@ import { programClients } from '#engine/cluster/program.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { FailingRun } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
-import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';
+import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/sample.ts';
 import { withoutServerCandidates } from './clusters.ts';
 import { removals, withScript } from './commands.ts';
 import { simplerScript } from './settings.ts';

@@ -1,7 +1,7 @@
 /** A round of a lock-step program's test is one run of the fuzzer's aimed plan. */
 import { historyOf } from '#check/linearizability/history.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
-import { sampleProgramRun, trialRun } from '../fuzz/program/draw.ts';
+import { sampleProgramRun, trialRun } from '../fuzz/program/sample.ts';
 import { NotDeterministic, type ProgramFuzzer } from '../fuzz/program/fuzzer.ts';
 import type { FuzzRun } from '../fuzz/run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobUpdate } from '../job.ts';

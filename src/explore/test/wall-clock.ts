@@ -10,7 +10,7 @@ import { RECORDING_SIZE_MAX } from '#engine/cluster/run-file/output.ts';
 import type { Programs } from '#kit/programs.ts';
 import { createRandom, nextFloat, nextItem } from '#util/random.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
-import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';
+import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/sample.ts';
 import { clientViewOf } from '../fuzz/program/explain.ts';
 import { strikes } from '../fuzz/program/faults.ts';
 import type { JobUpdate } from '../job.ts';

@@ -1,4 +1,4 @@
-import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/draw.ts';
+import { PROGRAM_NODES_DEFAULT } from '#explore/fuzz/program/sample.ts';
 import type { JobProgress } from '#explore/job.ts';
 import { TestPlan } from '#explore/test/plan.ts';
 import { wallClockFaults } from '#explore/test/stages.ts';

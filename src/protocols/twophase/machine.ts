@@ -5,7 +5,7 @@
  */
 import { assert } from '#util/assert.ts';
 import { nextFloat, nextInteger } from '#util/random.ts';
-import { between } from '#kit/config/draw.ts';
+import { between } from '#kit/config/sample.ts';
 import { defineSettings } from '#kit/config/table.ts';
 import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '#kit/protocol.ts';
 import { namesOf, protocolOf, type Rules } from '#kit/rules/rules.ts';

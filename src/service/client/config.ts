@@ -1,4 +1,4 @@
-import { between, chance, releasedSamplers } from '#kit/config/draw.ts';
+import { between, chance, releasedSamplers } from '#kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ProtocolError } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, type Random } from '#util/random.ts';
@@ -41,7 +41,12 @@ export const loadSettings = defineSettings(
     },
     // The fuzzer draws few keys, so that operations conflict.
     keys: { type: 'integer', default: 8, min: 1, max: 1_000, help: 'Number of keys.', sample: between(1, 3) },
-    hot: { ...PERCENT, default: 25, help: 'Per cent of the operations that use the first key.', sample: between(0, 100) },
+    hot: {
+      ...PERCENT,
+      default: 25,
+      help: 'Per cent of the operations that use the first key.',
+      sample: between(0, 100),
+    },
     plain: {
       type: 'flag',
       default: false,

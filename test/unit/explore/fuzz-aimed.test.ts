@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readArguments } from '#cli/arguments.ts';
 import { commandLineOf } from '#contract/fuzz-command.ts';
 import { sizeOf } from '#explore/fuzz/finding.ts';
-import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
+import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/sample.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
 import { retryOf } from '#explore/fuzz/program/retry.ts';
 import { usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';

@@ -5,7 +5,7 @@ import { executing } from '#explore/fuzz/execute.ts';
 import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
 import { finish } from '#simulator/replay.ts';
-import { unsampledSettings } from '#kit/config/draw.ts';
+import { unsampledSettings } from '#kit/config/sample.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { commandFeatures, headerFeatures, scenarioFeatures } from '../../support/fuzz-coverage.ts';

@@ -5,7 +5,7 @@ import { historyOf } from '#check/linearizability/history.ts';
 import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
 import type { ExecutedRun } from '#explore/fuzz/execute.ts';
 import { findingOf } from '#explore/fuzz/finding.ts';
-import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/draw.ts';
+import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/sample.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
 import { explained } from '#explore/fuzz/program/explain.ts';
 import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';

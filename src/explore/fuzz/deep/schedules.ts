@@ -2,7 +2,7 @@
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { nextInteger, shuffled } from '#util/random.ts';
-import { randomOperation } from '#service/draw.ts';
+import { randomOperation } from '#service/sample.ts';
 import type { Task } from './driver.ts';
 import type { Nemesis } from './nemesis.ts';
 

@@ -2,8 +2,8 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { Driver, Task } from '../deep/driver.ts';
-import { hasMembership, randomServer } from '../draw-log.ts';
-import { randomNetwork } from '../draw-network.ts';
+import { hasMembership, randomServer } from '../sample-log.ts';
+import { randomNetwork } from '../sample-network.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';
 
 /** Adds commands that change the network settings mid-run. */

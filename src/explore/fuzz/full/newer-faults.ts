@@ -14,7 +14,7 @@ import { ENGINE_FIRST_KEPT, isKnownTo } from '#kit/engine.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
-import { randomNode } from '../draw-node.ts';
+import { randomNode } from '../sample-node.ts';
 import type { FuzzRun } from '../run.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';
 
@@ -33,7 +33,9 @@ export const withNewerFaults: Extension = (random, given, plan) =>
 function withLinkFault(random: Random, run: FuzzRun, fault: LinkFault): FuzzRun {
   const { protocol, network } = run.header;
   if (fault.connections === true && protocolNamed(protocol).channels !== 'ordered') return run;
-  const faulty = withHeader(run, { network: completeNetwork({ [fault.name]: sampleSettings(random, fault) }, network) });
+  const faulty = withHeader(run, {
+    network: completeNetwork({ [fault.name]: sampleSettings(random, fault) }, network),
+  });
   return withCommands(random, faulty, [], [{ type: 'network', settings: { [fault.name]: defaultsOf(fault) } }]);
 }
 

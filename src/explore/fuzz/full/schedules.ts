@@ -3,7 +3,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import type { Driver, SendEvent, Task } from '../deep/driver.ts';
 import { Nemesis } from '../deep/nemesis.ts';
 import { split } from '../deep/schedules.ts';
-import { hasMembership } from '../draw-log.ts';
+import { hasMembership } from '../sample-log.ts';
 import type { Extension } from './extension.ts';
 
 const QUORUM_READ = [{ type: 'get', key: 'x' }, { reads: 'quorum' }] as const;

@@ -12,7 +12,7 @@ import { withProgressUpdates } from '../fuzz-job.ts';
 import type { FuzzRun } from '../run.ts';
 import { FuzzTally } from '../tally.ts';
 import { compactionTrial } from './aimed/focused.ts';
-import { sampleProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './draw.ts';
+import { sampleProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './sample.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
 import type { MeasuredTiming } from './timing.ts';

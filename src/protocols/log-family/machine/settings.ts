@@ -1,5 +1,5 @@
 /** The settings that Raft and ZAB share. */
-import { oneOf } from '#kit/config/draw.ts';
+import { oneOf } from '#kit/config/sample.ts';
 import type { ClientConfig } from '#service/client/config.ts';
 import { reads, snapshotEvery, snapshotKeep } from '#service/settings.ts';
 

@@ -6,7 +6,7 @@ import { lastRoundOf, promiseSchema, promiseText, readPromise } from '../../paxo
 import { lowestPromises, withPromises } from '../../paxos-family/given/promises.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import { describeDisk, diskOf, serversOnDisks } from './disks.ts';
-import { sample } from './draw.ts';
+import { sample } from './sample.ts';
 import { form } from './form.ts';
 import { logReachOf } from './reachability.ts';
 import { checkWindow, rules, slotsOf, type GivenPaxosServer } from './rules.ts';

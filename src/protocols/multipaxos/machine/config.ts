@@ -1,13 +1,13 @@
 /** The settings and operator requests of Multi-Paxos. */
 import { DURATION } from '#kit/config/declaration.ts';
-import { between, chance, oneOf } from '#kit/config/draw.ts';
+import { between, chance, oneOf } from '#kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { checkQuorum } from '#kit/votes/quorum.ts';
 import { sampleLoad, loadSettings } from '#service/client/config.ts';
 import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
 import * as shared from '#service/settings.ts';
-import { sampleQuorum } from '../../paxos-family/draw-quorum.ts';
+import { sampleQuorum } from '../../paxos-family/sample-quorum.ts';
 
 export const multipaxosSettings = defineSettings(
   {

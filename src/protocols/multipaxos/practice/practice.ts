@@ -3,7 +3,7 @@ import { stateOf } from '#kit/given.ts';
 import type { Dice, PracticeCommand, PracticeKit } from '#kit/practice.ts';
 import { CLIENT_FIRST, nameOf, type NodeId } from '#kit/protocol.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
-import { sampleVotes, inSlot } from '../../paxos-family/practice/draw.ts';
+import { sampleVotes, inSlot } from '../../paxos-family/practice/sample.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';
 import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';
 import type { AskedSlot, SlotSource } from '../../paxos-family/practice/slot.ts';

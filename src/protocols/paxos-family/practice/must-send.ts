@@ -5,7 +5,7 @@ import { nameOf } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { capital } from '#util/format.ts';
 import { compareBallots, formatBallot } from '../ballot.ts';
-import { QUESTION_ROW } from './draw.ts';
+import { QUESTION_ROW } from './sample.ts';
 import type { Beliefs } from './misconceptions.ts';
 import { inQuestionState, reportText, valueName, type AskedSlot, type SlotSource } from './slot.ts';
 import { boundValueOf, chosenVote, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn } from './votes.ts';

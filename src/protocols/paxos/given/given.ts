@@ -13,7 +13,7 @@ import { quote } from '../machine/messages.ts';
 import { paxos } from '../machine/paxos.ts';
 import { readRecord, roundRecord, slotRecord } from '../machine/state.ts';
 import { votes } from '../machine/stored-votes.ts';
-import { sample } from './draw.ts';
+import { sample } from './sample.ts';
 import { form } from './form.ts';
 
 const INSTANCE = 1;

@@ -3,7 +3,7 @@ import type { Dice } from '#kit/practice.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
-import { sampleVotes, inSlot } from '../../paxos-family/practice/draw.ts';
+import { sampleVotes, inSlot } from '../../paxos-family/practice/sample.ts';
 import type { SlotAcceptor } from '../../paxos-family/practice/votes.ts';
 
 export const INSTANCE = 1;

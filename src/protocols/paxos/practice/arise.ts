@@ -5,7 +5,7 @@ import { nameOf } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import { brokenRule } from '../../paxos-family/given/rules.ts';
-import { QUESTION_ROW } from '../../paxos-family/practice/draw.ts';
+import { QUESTION_ROW } from '../../paxos-family/practice/sample.ts';
 import type { Beliefs } from '../../paxos-family/practice/misconceptions.ts';
 import { chosenVote, commonestOf, holdersOf, keyOf, nodesOf, valuesOf } from '../../paxos-family/practice/votes.ts';
 import { votesOf, type SlotAcceptor } from '../../paxos-family/practice/votes.ts';

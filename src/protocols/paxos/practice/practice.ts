@@ -1,7 +1,7 @@
 import { nodeList } from '#kit/face/listing.ts';
 import { rolled, type Dice, type PracticeKit } from '#kit/practice.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { QUESTION_ROW } from '../../paxos-family/practice/draw.ts';
+import { QUESTION_ROW } from '../../paxos-family/practice/sample.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';
 import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';
 import type { AskedSlot, SlotSource } from '../../paxos-family/practice/slot.ts';

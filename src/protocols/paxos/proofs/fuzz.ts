@@ -1,4 +1,4 @@
-import { releasedSamplers } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/sample.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';

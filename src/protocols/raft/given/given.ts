@@ -3,7 +3,7 @@ import type { GivenKit, GivenServer, GivenStart, GivenState } from '#kit/given.t
 import { nameOf, ProtocolError, type NodeId, type Saved } from '#kit/protocol.ts';
 import type { Reachability } from '#kit/reachability.ts';
 import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
-import { sample } from './draw.ts';
+import { sample } from './sample.ts';
 import { form } from './form.ts';
 import { isReachable, reachOf } from './reachability.ts';
 import { checkRules, rules, type TermLog, type GivenRaftServer } from './rules.ts';

@@ -1,6 +1,6 @@
 /** Raft's settings and operator requests. */
 import { DURATION } from '#kit/config/declaration.ts';
-import { between, chance, oneOf } from '#kit/config/draw.ts';
+import { between, chance, oneOf } from '#kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { objectField } from '#kit/fields.ts';

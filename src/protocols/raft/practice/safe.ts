@@ -3,7 +3,17 @@ import { nodeList } from '#kit/face/listing.ts';
 import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { startsWith, type TermLog } from '../given/rules.ts';
-import { campaignOf, canWin, sampleLogs, givenOf, hasConflict, holdersOf, keyOf, lastTerm, majorityLog } from './logs.ts';
+import {
+  campaignOf,
+  canWin,
+  sampleLogs,
+  givenOf,
+  hasConflict,
+  holdersOf,
+  keyOf,
+  lastTerm,
+  majorityLog,
+} from './logs.ts';
 import { mostOf, newestFirst, nodesOf, prefixOf, refusedText, supportersOf, type ServerLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';
 

@@ -1,4 +1,4 @@
-import { releasedSamplers } from '#kit/config/draw.ts';
+import { releasedSamplers } from '#kit/config/sample.ts';
 import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { raftSettings, type RaftConfig } from '../machine/config.ts';

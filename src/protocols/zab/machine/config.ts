@@ -1,6 +1,6 @@
 /** ZAB's settings and operator requests. */
 import { DURATION } from '#kit/config/declaration.ts';
-import { between, oneOf } from '#kit/config/draw.ts';
+import { between, oneOf } from '#kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { sampleLoad, loadSettings } from '#service/client/config.ts';

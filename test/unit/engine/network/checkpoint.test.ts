@@ -4,7 +4,7 @@ import { progressAt, type Packet } from '#engine/network/packet.ts';
 import { PacketError } from '#engine/network/packet.ts';
 import { Router } from '#engine/network/router.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { randomNetwork } from '#explore/fuzz/draw-network.ts';
+import { randomNetwork } from '#explore/fuzz/sample-network.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const nodes = [1, 2, 3, 4, 5];

@@ -6,7 +6,7 @@ import { linkFaults } from '#engine/network/faults/registry.ts';
 import { Link, type LinkState } from '#engine/network/link.ts';
 import { completeNetwork, latencyMin, type NetworkSettings } from '#engine/network/settings.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import { randomNetwork } from '#explore/fuzz/draw-network.ts';
+import { randomNetwork } from '#explore/fuzz/sample-network.ts';
 
 const DRAWS = 4000;
 const SIZE = 20;

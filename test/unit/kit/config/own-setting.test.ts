@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { createHeader } from '#engine/cluster/run.ts';
-import { sampleNewSettings, releasedSamplers, unsampledSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings, releasedSamplers, unsampledSettings } from '#kit/config/sample.ts';
 import { effectiveConfig, settingIn, withEngineDefaults } from '#kit/config/engines.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -20,7 +20,7 @@ vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
   const config = await original();
   const { defineSettings } = await import('#kit/config/table.ts');
   const { DURATION } = await import('#kit/config/declaration.ts');
-  const { between } = await import('#kit/config/draw.ts');
+  const { between } = await import('#kit/config/sample.ts');
   const { ENGINE_VERSION: since } = await import('#kit/engine.ts');
   const { declarations, released } = config.raftSettings;
   const linger = {

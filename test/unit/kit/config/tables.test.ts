@@ -1,6 +1,6 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { createHeader } from '#engine/cluster/run.ts';
-import { sampleNewSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings } from '#kit/config/sample.ts';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';

@@ -7,7 +7,7 @@ import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { hasLeaders, type MeasuredTiming } from '../timing.ts';
 import { divergence, staleConfirmations } from './deposed.ts';
-import { sampleAimedRun } from './draw.ts';
+import { sampleAimedRun } from './sample.ts';
 import type { ProgramNemesis } from './nemesis.ts';
 import { settle } from './schedules.ts';
 import { compactedCalls, emptyLog, restartFromSnapshot, retryAfterSnapshot, troubledSnapshot } from './snapshots.ts';

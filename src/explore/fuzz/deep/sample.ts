@@ -13,8 +13,8 @@ import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#ut
 import { mutantNamed, protocolNamed } from '#protocols/kits.ts';
 import { sampleLoad } from '#service/client/config.ts';
 import { sampleBasicRun } from '../basic.ts';
-import { hasMembership } from '../draw-log.ts';
-import { lateProposals } from '../draw-proposals.ts';
+import { hasMembership } from '../sample-log.ts';
+import { lateProposals } from '../sample-proposals.ts';
 import { sampleHealing } from '../healing.ts';
 import { sampleMembers, kindsOf } from '../kinds.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
@@ -61,7 +61,13 @@ function sampleBlind(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, s
 }
 
 function sampleSteady(random: Random, plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
-  const cluster = sampleCluster(random, plan, target, seed, nextItem<SettingsVariation>(random, ['default', 'features']));
+  const cluster = sampleCluster(
+    random,
+    plan,
+    target,
+    seed,
+    nextItem<SettingsVariation>(random, ['default', 'features']),
+  );
   const timeout = plan.timeout(cluster.config);
   const pace = { timeout, roundTrip: Math.floor(timeout / nextItem(random, [4, 4, 6, 10])) };
   const pause = Math.floor(pace.roundTrip * nextItem(random, [0.02, 0.02, 1, 4]));

@@ -10,7 +10,7 @@ import { withScript } from '../../shrink/commands.ts';
 import { LIVENESS, NO_EXCEPTION } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
 import type { FuzzRun } from '../run.ts';
-import { sampleAimedRun } from './aimed/draw.ts';
+import { sampleAimedRun } from './aimed/sample.ts';
 import { sampleFocusedRun } from './aimed/focused.ts';
 import { profileOf } from './aimed/traffic.ts';
 import { repairOf, strikes } from './faults.ts';

@@ -3,8 +3,8 @@ import type { RunHeader } from '#engine/cluster/run.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { sampledNodeFaults } from './drawn-faults.ts';
-import { hasMembership, randomActor } from './draw-log.ts';
+import { sampledNodeFaults } from './sampled-faults.ts';
+import { hasMembership, randomActor } from './sample-log.ts';
 
 /** @param safe excludes faults that break the protocols' assumptions */
 export function randomFault(random: Random, header: RunHeader, safe: boolean): Command {

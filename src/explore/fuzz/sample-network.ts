@@ -5,7 +5,7 @@ import type { NetworkSettings } from '#engine/network/settings.ts';
 import { directionsWhere, type Direction } from '#engine/network/topology.ts';
 import { NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { sampledCutFaults, sampledLinkFaults } from './drawn-faults.ts';
+import { sampledCutFaults, sampledLinkFaults } from './sampled-faults.ts';
 
 /** The maximum number of links in a cut whose links are picked at random. */
 const LINKS_MAX = 4;

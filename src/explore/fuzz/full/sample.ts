@@ -4,12 +4,12 @@
  */
 import { checkGiven, givenKitOf, givenProtocols } from '#engine/cluster/given.ts';
 import { foundersOf } from '#engine/cluster/deployment.ts';
-import { sampleNewSettings } from '#kit/config/draw.ts';
+import { sampleNewSettings } from '#kit/config/sample.ts';
 import type { DeclaredValues } from '#kit/config/declaration.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { createRandom, mix, nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
-import { sampleDeepRun, SIZES } from '../deep/draw.ts';
+import { sampleDeepRun, SIZES } from '../deep/sample.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
 import {
   withNetworkChanges,
