@@ -141,7 +141,7 @@ async function verdictOn(
 export async function saveHistorySvg(
   path: string | null,
   { history, faults, verdict }: JudgedHistory,
-  save = saveText,
+  save: (path: string, text: string) => Promise<void> = saveText,
 ): Promise<string[]> {
   if (path === null) return [];
   if (verdict === null) return [`${path} was not written: there is nothing to draw`];
