@@ -101,13 +101,13 @@ function aboutRun(commit) {
 }
 
 async function bundleBenches(names) {
-  const [{ build: viteBuild }, { nodeBundle }] = await Promise.all([import('vite'), import('./vite.node.mjs')]);
+  const { bundle } = await import('./bundle.mjs');
   const bundles = [];
   for (const name of names) {
-    const bundle = join(outDir, 'bench', `${name}.cjs`);
+    const file = join(outDir, 'bench', `${name}.cjs`);
     // Packages stay outside: a bench is run where node_modules is.
-    await viteBuild(nodeBundle(join(FOLDER, `${name}.bench.ts`), bundle, [/^[^./#]/]));
-    bundles.push(bundle);
+    await bundle(join(FOLDER, `${name}.bench.ts`), file, { external: [/^[^./#]/] });
+    bundles.push(file);
   }
   return bundles;
 }

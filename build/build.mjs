@@ -27,9 +27,9 @@ const COMMON_INPUTS = ['package.json', 'package-lock.json', 'build/build.mjs', '
 
 const TARGETS = Object.fromEntries(
   Object.entries(BUNDLES).map(([name, { entry, file, split }]) => [name, {
-    inputs: [...COMMON_INPUTS, 'build/vite.node.mjs', entry.split('/')[0]],
+    inputs: [...COMMON_INPUTS, 'build/bundle.mjs', entry.split('/')[0]],
     output: join(outDir, file),
-    make: (folder) => bundle(join(root, entry), join(folder, basename(file)), undefined, split),
+    make: (folder) => bundle(join(root, entry), join(folder, basename(file)), { split }),
   }]),
 );
 TARGETS.renderer = {
@@ -43,12 +43,12 @@ TARGETS.app = {
   output: join(outDir, 'app', 'app.cjs'),
   make: async (folder) => {
     // Electron's own name for the file system under its archives; asked for there alone.
-    await bundle(join(root, 'build', 'app.mjs'), join(folder, 'app.cjs'), ['original-fs']);
+    await bundle(join(root, 'build', 'app.mjs'), join(folder, 'app.cjs'), { external: ['original-fs'] });
     copyFileSync(join(root, 'node_modules', 'electron', 'checksums.json'), join(folder, 'checksums.json'));
   },
 };
 TARGETS.library = {
-  inputs: [...COMMON_INPUTS, 'build/vite.node.mjs', 'build/declarations.mjs'],
+  inputs: [...COMMON_INPUTS, 'build/bundle.mjs', 'build/declarations.mjs'],
   output: join(outDir, 'library', 'index.cjs'),
   make: async (folder) => {
     await bundle(join(root, 'src', 'index.ts'), join(folder, 'index.cjs'));
@@ -66,6 +66,9 @@ TARGETS.licenses = {
 /** What the command line needs, and nothing of the window. */
 export const CLI_TARGETS = ['router', 'node', 'job', 'pipes', 'cli'];
 
+/** What the window needs. */
+export const WINDOW_TARGETS = ['main', 'program', 'router', 'node', 'replayer', 'job', 'compare', 'pipes', 'preload', 'renderer'];
+
 /**
  * Brings build output up to date. Outputs come into place whole, so a running app never reads half a file.
  * @param {string[]} [names] targets; all by default
@@ -78,13 +81,21 @@ export async function build(names = Object.keys(TARGETS)) {
     const stale = names.filter((name) => !isFresh(name, listings));
     if (stale.length === 0) return { outcome: 'up to date' };
     return withLock(`build ${root}`, async () => {
+      // Listed again, since another process may have built some while we waited for the lock. And listed before
+      // building: a file saved meanwhile makes the next build run again.
+      listings.clear();
+      const keys = new Map(stale.filter((name) => !isFresh(name, listings)).map((name) => [name, inputKey(name, listings)]));
       const failures = [];
-      for (const [index, name] of stale.entries()) {
-        step.progress(index / stale.length, name);
-        // Another process may have built it while we waited for the lock.
-        if (isFresh(name)) continue;
-        await buildTarget(name).catch((error) => failures.push(`${name}: ${stripVTControlCharacters(error.message)}`));
-      }
+      let begun = 0;
+      const inTurn = async (isWanted) => {
+        for (const name of [...keys.keys()].filter(isWanted)) {
+          step.progress(begun++ / keys.size, name);
+          await buildTarget(name, keys.get(name)).catch((error) => failures.push(`${name}: ${stripVTControlCharacters(error.message)}`));
+        }
+      };
+      // The page keeps this thread busy with Vue's compiler, while the other bundles are made on Rolldown's threads.
+      await Promise.all([inTurn((name) => name === 'renderer'), inTurn((name) => name !== 'renderer' && name !== 'licenses')]);
+      await inTurn((name) => name === 'licenses');
       if (failures.length > 0) throw new SetupError(TITLE, failures.join('\n'), 'node build/build.mjs');
       return { outcome: stale.join(', ') };
     }, () => step.phase('waiting for another build,'));
@@ -102,14 +113,12 @@ async function keepingNodeEnv(work) {
   }
 }
 
-async function buildTarget(name) {
+async function buildTarget(name, key) {
   const { output, make } = TARGETS[name];
-  // Taken before building: a file saved meanwhile makes the next build run again.
-  const key = inputKey(name);
   const staging = join(outDir, '.staging', name);
   rmSync(staging, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
-  await keepingNodeEnv(() => make(staging));
+  await make(staging);
   mkdirSync(dirname(output), { recursive: true });
   if (basename(output) === 'index.html') {
     rmSync(dirname(output), { recursive: true, force: true });
@@ -125,14 +134,13 @@ async function buildTarget(name) {
   writeFileSync(keyFile(name), key);
 }
 
-async function bundle(entry, file, external, split) {
-  const [{ build: viteBuild }, { nodeBundle }] = await Promise.all([import('vite'), import('./vite.node.mjs')]);
-  await viteBuild(nodeBundle(entry, file, external, split));
+async function bundle(entry, file, options) {
+  await (await import('./bundle.mjs')).bundle(entry, file, options);
 }
 
 async function page(folder) {
   const [{ build: viteBuild }, { rendererConfig }] = await Promise.all([import('vite'), import('./vite.renderer.mjs')]);
-  await viteBuild(rendererConfig(folder));
+  await keepingNodeEnv(() => viteBuild(rendererConfig(folder)));
 }
 
 function isFresh(name, listings) {
@@ -145,8 +153,8 @@ function keyFile(name) {
 }
 
 // Names, sizes and times of all inputs: a change of any of them rebuilds. Targets that share `listings` read a folder once.
-function inputKey(name, listings = new Map()) {
-  const hash = createHash('sha256');
+function inputKey(name, listings) {
+  const hash = createHash('sha256').update(process.env.SYNOD_SOURCE_MAPS ?? '');
   for (const input of TARGETS[name].inputs) {
     if (!listings.has(input)) listings.set(input, listingOf(input));
     hash.update(listings.get(input));

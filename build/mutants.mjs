@@ -12,10 +12,10 @@ const END = '<!-- end -->';
 
 await runCommand(async () => {
   await ensureDependencies();
-  const [{ build }, { nodeBundle }] = await Promise.all([import('vite'), import('./vite.node.mjs')]);
-  const bundle = join(outDir, 'bench', 'mutant-table.cjs');
-  await build(nodeBundle(join(root, 'test', 'bench', 'mutants', 'table.ts'), bundle, [/^[^./#]/]));
-  const { default: table } = await import(pathToFileURL(bundle).href);
+  const { bundle } = await import('./bundle.mjs');
+  const file = join(outDir, 'bench', 'mutant-table.cjs');
+  await bundle(join(root, 'test', 'bench', 'mutants', 'table.ts'), file, { external: [/^[^./#]/] });
+  const { default: table } = await import(pathToFileURL(file).href);
   const path = join(root, 'docs', 'reference', 'performance.md');
   const before = readFileSync(path, 'utf8');
   const [from, to] = [before.indexOf(BEGIN), before.indexOf(END, before.indexOf(BEGIN))];

@@ -7,6 +7,7 @@ import { outDir, root } from './setup/paths.mjs';
 /** The file's name, in out/ and in every package. */
 export const NOTICES = 'LICENSES.md';
 
+const PACKAGE_FOLDER = /^[^\0]*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/;
 const LEVEL = ['node_modules', 'classic-level'];
 const EMBEDDED = [
   { title: 'Apache ECharts, notice (Apache-2.0)', file: join('node_modules', 'echarts', 'NOTICE') },
@@ -28,12 +29,34 @@ export function notices() {
       sections.set(title, text.join('\n').trim());
     }
   }
-  for (const name of [...fonts(), 'node-gyp-build']) {
-    const folder = join(root, 'node_modules', name);
-    const { version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    sections.set(`${name} - ${version} (${license})`, readFileSync(join(folder, 'LICENSE'), 'utf8').trim());
-  }
+  for (const name of [...fonts(), 'node-gyp-build']) sections.set(...licenceOf(join(root, 'node_modules', name)));
   for (const { title, file } of EMBEDDED) sections.set(title, readFileSync(join(root, file), 'utf8').trim());
+  return markdownOf(sections);
+}
+
+/**
+ * A bundler's plug-in that writes the licences of the packages in a bundle beside it, for `notices`.
+ * @param {string} fileName
+ * @returns {import('rolldown').Plugin}
+ */
+export function bundleLicences(fileName) {
+  return {
+    name: 'licences',
+    generateBundle(_options, files) {
+      const modules = Object.values(files).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+      const folders = new Set(modules.flatMap((id) => PACKAGE_FOLDER.exec(id) ?? []));
+      this.emitFile({ type: 'asset', fileName, source: markdownOf([...folders].map(licenceOf)) });
+    },
+  };
+}
+
+function licenceOf(folder) {
+  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const file = readdirSync(folder).find((one) => /^(?:licen[cs]e|copying)/i.test(one));
+  return [`${name} - ${version} (${license})`, file ? readFileSync(join(folder, file), 'utf8').trim() : ''];
+}
+
+function markdownOf(sections) {
   const sorted = [...sections].sort(([a], [b]) => a.localeCompare(b, 'en'));
   return ['# Licences of what Synod contains', ...sorted.map(([title, text]) => `## ${title}\n\n${text}`)].join('\n\n') + '\n';
 }

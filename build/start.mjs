@@ -1,6 +1,6 @@
 // npm start: set-up, build, then the app, or with --headless the same engine without a window.
 import { appOptions, openWindow } from './app.mjs';
-import { build, CLI_TARGETS } from './build.mjs';
+import { build, CLI_TARGETS, WINDOW_TARGETS } from './build.mjs';
 import { runCommandLine } from './command-line.mjs';
 import { START } from './options.mjs';
 import { ensureDependencies } from './setup/npm.mjs';
@@ -17,5 +17,7 @@ await runCommand(async () => {
     return runCommandLine(['run', ...options.passed]);
   }
   await ensureDependencies();
-  return openWindow(options.passed, { window: 'npm start', headless: `${START} --headless`, build: () => build() });
+  // The app takes a word such as `library` for a command.
+  const targets = /^[a-z]/.test(options.passed[0] ?? '') ? [...WINDOW_TARGETS, 'cli'] : WINDOW_TARGETS;
+  return openWindow(options.passed, { window: 'npm start', headless: `${START} --headless`, build: () => build(targets) });
 });

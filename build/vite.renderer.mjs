@@ -1,10 +1,11 @@
 // Vite configuration of the renderer: static files that the app serves to its window over app://.
 import { basename, join, normalize, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
+import { bundleLicences } from './notices.mjs';
 import { outDir, root } from './setup/paths.mjs';
 
 /** Modules that must run before all others. Each needs a file of its own: a shared file runs before the entry that imports it. */
-const FIRST = ['first-question', 'no-eval'];
+const FIRST = ['initial-session', 'no-eval'];
 const ENTRY = ['index.html', 'main.ts'];
 
 /** @param {string} path @param {string} folder */
@@ -20,14 +21,14 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
     base: './',
     configFile: false,
     logLevel: 'warn',
-    plugins: [vue()],
+    plugins: [vue(), bundleLicences('licenses.md')],
     build: {
       outDir: folder,
       emptyOutDir: true,
       // The Chromium of the oldest Electron the app runs on, see the fallback runtime.
       target: 'chrome130',
-      sourcemap: true,
-      license: { fileName: 'licenses.md' },
+      sourcemap: process.env.SYNOD_SOURCE_MAPS === '1',
+      reportCompressedSize: false,
       // The content security policy allows neither inline scripts nor data: fonts.
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
@@ -35,6 +36,8 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
       // One style sheet: what is loaded later finds its looks there.
       cssCodeSplit: false,
       rolldownOptions: {
+        // Of a package's thousand icons or components, only those in use are read.
+        experimental: { lazyBarrel: true },
         // The engine's modules do nothing by being loaded: each goes with the part of the window that uses it, or nowhere.
         treeshake: { moduleSideEffects: (path) => (isInside(path, join(root, 'src')) ? false : undefined) },
         output: {

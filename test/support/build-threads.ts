@@ -1,13 +1,12 @@
 import { join } from 'node:path';
-import { build as bundle } from 'vite';
 import { build, CLI_TARGETS } from '#build/build.mjs';
+import { bundle } from '#build/bundle.mjs';
 import { root } from '#build/setup/paths.mjs';
-import { nodeBundle } from '#build/vite.node.mjs';
 import { testEntries, testEntry } from './workers.ts';
 
 export default async function setup(): Promise<void> {
   await build([...CLI_TARGETS, 'replayer', 'library']);
   for (const entry of testEntries) {
-    await bundle(nodeBundle(join(root, 'test', 'support', `${entry}.ts`), testEntry(entry)));
+    await bundle(join(root, 'test', 'support', `${entry}.ts`), testEntry(entry));
   }
 }
