@@ -53,11 +53,12 @@ export function areConnected(a: NodeId, b: NodeId): boolean {
 
 /**
  * Creates a notice of a broken connection.
- * @param packets number of packets sent so far; the notice gets a fractional number, to sort before the next packet
+ * @param sentAfter the number of the last packet that precedes the notice
  */
-export function breakNotice(peer: NodeId, to: NodeId, now: number, due: number, packets: number): Packet {
+export function breakNotice(peer: NodeId, to: NodeId, now: number, due: number, sentAfter: number): Packet {
   return {
-    packet: packets + peer / 32,
+    packet: 0,
+    sentAfter,
     from: peer,
     to,
     kind: BREAK,

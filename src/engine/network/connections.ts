@@ -1,7 +1,7 @@
 /** A transport's connections. A user's action on a packet also moves its neighbours, to keep them in order. */
 import type { NodeId } from '#kit/protocol.ts';
 import { createConnection, endOf, isBreakNotice, pairKey, type Connection } from './connection.ts';
-import { PacketError, type Packet, type PacketLoss } from './packet.ts';
+import { PacketError, bySending, type Packet, type PacketLoss } from './packet.ts';
 import type { SinglePacketControls } from './packet-controls.ts';
 import { retime, timeLeft } from './traffic.ts';
 import type { Network, PacketControls } from './transport.ts';
@@ -97,7 +97,7 @@ export class Connections implements PacketControls {
       throw new PacketError(`packet ${packet.packet} cannot be held: its connection has broken`);
     this.single.hold(packet, now);
     for (const one of this.othersInDirection(packet)) {
-      if (one.packet < packet.packet || one.held || !this.canHold(one)) continue;
+      if (bySending(one, packet) < 0 || one.held || !this.canHold(one)) continue;
       this.network.traffic.take(one);
       this.network.traffic.hold(one, now);
       this.moved.push(one);
@@ -112,7 +112,7 @@ export class Connections implements PacketControls {
 
   private resumeWith(packet: Packet, now: number): void {
     for (const one of this.othersInDirection(packet)) {
-      if (!one.held || (one.packet > packet.packet && this.network.holding)) continue;
+      if (!one.held || (bySending(one, packet) > 0 && this.network.holding)) continue;
       this.network.traffic.take(one);
       this.single.resume(one, now, timeLeft(one, now));
       this.moved.push(one);
@@ -122,7 +122,7 @@ export class Connections implements PacketControls {
 
   /** Delivers a packet now, preceded by all earlier packets on its connection. */
   deliver(packet: Packet, now: number): void {
-    const ahead = this.othersInDirection(packet).filter((one) => one.packet < packet.packet);
+    const ahead = this.othersInDirection(packet).filter((one) => bySending(one, packet) < 0);
     const lost =
       [...ahead, packet].find(({ sampledLoss }) => sampledLoss?.cause === 'broken') ??
       ahead.find(({ sampledLoss }) => sampledLoss !== null);

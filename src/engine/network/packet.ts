@@ -26,8 +26,10 @@ export interface PacketMotion {
 
 /** A packet in flight. Only the router may modify it. */
 export interface Packet extends PacketMotion {
-  /** The packet's number in the run, from 1 in sending order. */
+  /** The packet's number in the run, from 1 in sending order; 0 for a break notice, which no event names. */
   readonly packet: number;
+  /** Only for a break notice: the number of the packet after which it counts as sent. */
+  readonly sentAfter?: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: number;
@@ -52,11 +54,18 @@ export interface Packet extends PacketMotion {
   channel?: number;
 }
 
-/** Orders packets by time of arrival or loss, then by `place`, then by number. */
+/** Orders packets by time of arrival or loss, then by `place`, then in sending order. */
 export function earlier(a: Packet, b: Packet): boolean {
   if (a.time !== b.time) return a.time < b.time;
   if (a.place !== b.place) return a.place < b.place;
-  return a.packet < b.packet;
+  return bySending(a, b) < 0;
+}
+
+/** Compares by sending order. Break notices that follow the same packet are ordered by sender. */
+export function bySending(a: Packet, b: Packet): number {
+  if (a.sentAfter === undefined && b.sentAfter === undefined) return a.packet - b.packet;
+  const placeAfterPacket = ({ sentAfter, from }: Packet): number => (sentAfter === undefined ? 0 : from);
+  return (a.sentAfter ?? a.packet) - (b.sentAfter ?? b.packet) || placeAfterPacket(a) - placeAfterPacket(b);
 }
 
 /** Returns the fraction of its route, 0 to 1, that a packet has covered at time `at` (µs). */

@@ -1,5 +1,5 @@
 import type { NodeId } from '#kit/protocol.ts';
-import { copyPacket, earlier, progressAt, type PacketLoss, type Packet } from './packet.ts';
+import { copyPacket, earlier, progressAt, bySending, type PacketLoss, type Packet } from './packet.ts';
 import { MinQueue } from './queue.ts';
 
 /** A transport's timer. It fires at `time` (µs), before the packets and the nodes' steps of that time. */
@@ -98,12 +98,10 @@ export class Traffic {
     return this.held.get(number) ?? this.moving.find((packet) => packet.packet === number);
   }
 
-  /** Returns the packets in flight from one node to another, ascending by number. */
+  /** Returns the packets in flight from one node to another, in sending order. */
   on(from: NodeId, to: NodeId, channel: number): Packet[] {
     const isThere = (packet: Packet): boolean => travels(packet, from, to, channel);
-    return this.all()
-      .filter(isThere)
-      .sort((a, b) => a.packet - b.packet);
+    return this.all().filter(isThere).sort(bySending);
   }
 
   holds(from: NodeId, to: NodeId, channel: number): boolean {
@@ -116,7 +114,7 @@ export class Traffic {
     if (!this.held.delete(packet.packet)) this.moving.remove(packet);
   }
 
-  /** Removes and returns the matching packets among the moving ones, the held ones or both, ascending by number. */
+  /** Removes and returns the matching packets among the moving ones, the held ones or both, in sending order. */
   takeAll(which: { readonly moving: boolean; readonly held: boolean }, wanted: (packet: Packet) => boolean): Packet[] {
     const taken = which.moving ? this.moving.extract(wanted) : [];
     if (which.held) {
@@ -126,7 +124,7 @@ export class Traffic {
         taken.push(packet);
       }
     }
-    return taken.sort((a, b) => a.packet - b.packet);
+    return taken.sort(bySending);
   }
 }
 

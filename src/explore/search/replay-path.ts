@@ -8,7 +8,7 @@ import type { RunHeader } from '#engine/cluster/run.ts';
 import { areConnected, isBreakNotice } from '#engine/network/connection.ts';
 import { defaultsOf } from '#engine/network/faults/fault.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
-import type { Packet } from '#engine/network/packet.ts';
+import { bySending, type Packet } from '#engine/network/packet.ts';
 import { defaultNetwork, everyFault, LATENCY_MIN_US } from '#engine/network/settings.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -254,7 +254,7 @@ export function deliverablePackets({ scheduler }: InlineCluster): readonly Packe
   const { moving, held } = scheduler.router.save().traffic;
   return [...moving, ...held]
     .filter((packet) => packet.sampledLoss?.cause !== 'cut' && isIntact(packet))
-    .sort((a, b) => a.packet - b.packet);
+    .sort(bySending);
 }
 
 /**

@@ -7,6 +7,9 @@ import type { Network, Outgoing, PacketControls, Sent, Transport, TransportState
 import type { TcpRules } from './rules.ts';
 import { CHANNELS, TcpTransport } from './tcp-transport.ts';
 
+/** Precedes every generation of a connection, so the loss of a packet on it breaks nothing. */
+const PAST_GENERATION = -1;
+
 /** No node is told when a second connection breaks, so its messages must be ones that their sender repeats. */
 export interface SecondChannel extends Pick<TcpRules, 'limits'> {
   readonly kinds: readonly number[];
@@ -87,8 +90,7 @@ export class TwoChannelTransport implements Transport {
       if (packet.channel === undefined) continue;
       delete packet.channel;
       const first = state.connections!.find(({ ends }) => pairKey(...ends) === pairKey(packet.from, packet.to));
-      // A loss on a past generation breaks nothing.
-      if (isOrdered) packet.connection = packet.held ? (first?.breaks ?? 0) : -1;
+      if (isOrdered) packet.connection = packet.held ? (first?.breaks ?? 0) : PAST_GENERATION;
     }
     return state;
   }
