@@ -4,6 +4,7 @@ import { problemsText, RunFileError } from '#engine/cluster/run-file/error.ts';
 import { WriteError } from '#host/write-file.ts';
 import { ScenarioError } from '#scenario/parse.ts';
 import { Refusal } from '#util/refusal.ts';
+import { WrongFileKind } from '#headless/files/file-kind.ts';
 import { SynodError } from './error.ts';
 
 /**
@@ -14,7 +15,7 @@ export function publicError(error: unknown, where: string): unknown {
   if (isFileError(error)) return new SynodError(error.message, error.problems);
   if (!(error instanceof Refusal || error instanceof WriteError)) return error;
   // A message that suggests a command line keeps its flags.
-  const namesOptions = error instanceof UsageError && !error.message.includes(': synod ');
+  const namesOptions = error instanceof UsageError && !(error instanceof WrongFileKind);
   return new SynodError(`${where}: ${namesOptions ? withOptionNames(error.message) : error.message}`);
 }
 

@@ -44,6 +44,7 @@ interface TrackedPacket {
 interface MonitorData {
   readonly seq: number;
   readonly reported: readonly string[];
+  readonly failed: readonly string[];
   readonly disks: EventDisksData;
   readonly packets: readonly (readonly [number, TrackedPacket])[];
   readonly facts: readonly unknown[];
@@ -123,7 +124,7 @@ class RunMonitor implements Monitor {
     this.disks = new EventDisks(saved?.disks);
     this.packets = new Map(saved?.packets);
     this.reported = new Set(saved?.reported);
-    this.failed = new Set(saved?.reported.map((name) => name.split(' ')[0]!));
+    this.failed = new Set(saved?.failed);
     this.seq = saved?.seq ?? 0;
   }
 
@@ -165,6 +166,7 @@ class RunMonitor implements Monitor {
     return {
       seq: this.seq,
       reported: [...this.reported],
+      failed: [...this.failed],
       disks: this.disks.save(),
       packets: [...this.packets],
       facts: this.checkers.map((checker, i) => checker.fork(this.facts[i])),

@@ -11,6 +11,12 @@ export const NODES_MAX = 15;
 export const CLIENTS_MAX = 8;
 export const CLIENT_FIRST = NODES_MAX + 1;
 export const ACTORS_MAX = NODES_MAX + CLIENTS_MAX;
+const ID_RANGE = 32;
+
+/** Combines a number and an actor into one key, for maps and sets. Keys sort by the number first. */
+export function keyWithActor(number: number, actor: NodeId): number {
+  return number * ID_RANGE + actor;
+}
 
 export function isClient(node: NodeId): boolean {
   return node >= CLIENT_FIRST;

@@ -1,15 +1,12 @@
-import { Refusal } from '#util/refusal.ts';
+import { FieldError } from '#util/field-error.ts';
 
-/** Invalid input to a protocol. The message starts with the field's path. */
-export class ProtocolError extends Refusal {
-  /** Path of the field, e.g. `config.roles.2`. */
-  readonly field: string;
+/** Invalid input to a protocol. */
+export class ProtocolError extends FieldError {
   /** The error's text in simulator versions up to 3, kept so that old runs replay exactly. */
   readonly ofEngine3: string;
   constructor(field: string, message: string, ofEngine3 = message) {
-    super(`${field}: ${message}`);
+    super(field, message);
     this.name = 'ProtocolError';
-    this.field = field;
     this.ofEngine3 = `${field}: ${ofEngine3}`;
   }
 }

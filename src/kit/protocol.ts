@@ -110,6 +110,10 @@ export interface MessageKind {
   readonly meaning: string;
 }
 
+export function isOfPhase(kind: MessageKind | undefined): boolean {
+  return kind?.family === 'phase1' || kind?.family === 'phase2';
+}
+
 /** Returns the message kinds that diagrams hide by default: heartbeats and announcements of decisions. */
 export function gossipIn(messages: readonly MessageKind[]): Set<number> {
   return new Set(

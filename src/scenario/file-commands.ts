@@ -6,13 +6,12 @@ import {
   actorNamed,
   CLIENTS_MAX,
   NODES_MAX,
-  ProtocolError,
   type AnyProtocol,
   type NodeId,
 } from '#kit/protocol.ts';
 import { completeFault, nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
-import { completeNetwork, presets, SettingsError, type NetworkSettings } from '#engine/network/settings.ts';
+import { completeNetwork, presets, type NetworkSettings } from '#engine/network/settings.ts';
 import { checkGroups, TopologyError } from '#engine/network/topology.ts';
 import { clientSchema } from '#engine/cluster/client/client-settings.ts';
 import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
@@ -26,6 +25,7 @@ import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#engine/network/regions.ts';
 import { STOP_STANDS_ALONE } from '#engine/cluster/commands/stop.ts';
+import { FieldError } from '#util/field-error.ts';
 
 export const nodeSchema = z
   .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8])$/)])
@@ -281,10 +281,9 @@ export function withIssueOnError<T>(
   try {
     return check();
   } catch (error) {
-    if (error instanceof SettingsError || error instanceof ProtocolError) {
-      const field = error.field.split('.').map((key) => (/^\d+$/.test(key) ? Number(key) : key));
-      const inner = field[0] === root ? field.slice(1) : field;
-      const message = error.message.replace(`${error.field}: `, '');
+    if (error instanceof FieldError) {
+      const { keys, problem: message } = error;
+      const inner = keys[0] === root ? keys.slice(1) : keys;
       context.addIssue({ code: 'custom', path: [...path, ...inner], message });
       return null;
     }

@@ -52,6 +52,6 @@ export function validateDraft(
       return { ...place, title: `Impossible, by the rule ${error.rule}`, text: `${capital(error.why)}.` };
     const title = path === '' ? `Check ${name}` : `Check “${form.columns[columns[0]!]!.title}” of ${name}`;
     const subject = form.log && /\.\d+$/.test(path) ? `${form.log.item} ${Number(rest.at(-1)) + 1}` : 'It';
-    return { ...place, title, text: `${error.message.replace(`${error.field}:`, subject)}.` };
+    return { ...place, title, text: `${subject} ${error.problem}.` };
   }
 }

@@ -154,7 +154,7 @@ export class HistoryRecorder {
 
   /** A crashed client's operations are never answered, and the client uses new sessions after a restart. */
   #crash(client: string): void {
-    for (const name of [...this.#open.keys()]) if (name.startsWith(`${client} `)) this.#open.delete(name);
+    for (const [name, index] of this.#open) if (this.#calls[index]!.client === client) this.#open.delete(name);
   }
 }
 

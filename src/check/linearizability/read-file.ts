@@ -150,7 +150,7 @@ function attempt<T>(problems: FieldProblem[], read: () => T): T | null {
     return read();
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    problems.push({ field: error.field.replace(/^\./, ''), message: error.message.slice(`${error.field}: `.length) });
+    problems.push({ field: error.field.replace(/^\./, ''), message: error.problem });
     return null;
   }
 }

@@ -1,5 +1,5 @@
 import { frozenUntil, leadershipIn } from '#check/service/leadership.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { requestTypeOf, type RunEvent } from '#engine/cluster/events/events.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 
@@ -27,7 +27,7 @@ export class NeedlessElections {
       }
       case 'request':
         // An operator may have asked for another leader or other members.
-        if (!isClient(event.node) && !event.body.includes('"type":"configure"')) this.healthy = null;
+        if (!isClient(event.node) && requestTypeOf(event) !== 'configure') this.healthy = null;
         return;
       case 'crash':
       case 'partition':

@@ -1,6 +1,9 @@
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { STDIO, UsageError } from '../options/values.ts';
 
+/** Its message suggests a command line. */
+export class WrongFileKind extends UsageError {}
+
 const uses = {
   run: (file: string) => `a saved run; to replay it: synod replay ${file}`,
   scenario: (file: string) => `a scenario; to run it: synod run ${file} --out my.synod, then use my.synod here`,
@@ -17,5 +20,5 @@ export function assertFileKind(
 ): void {
   const kind = kindOf(text);
   if (kind === null || (kind !== 'journal' && taken.includes(kind))) return;
-  throw new UsageError(`${file === STDIO ? 'standard input' : file} is ${uses[kind](file)}`);
+  throw new WrongFileKind(`${file === STDIO ? 'standard input' : file} is ${uses[kind](file)}`);
 }

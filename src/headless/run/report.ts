@@ -1,6 +1,6 @@
 import { knownTo, votersFor } from '#engine/cluster/world/credits.ts';
 import { applyEvent, createUnshownWorld, type World } from '#engine/cluster/world/world.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { requestTypeOf, type RunEvent } from '#engine/cluster/events/events.ts';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
 import type { PackedEvents } from '#engine/cluster/events/frames.ts';
 import { givenReach } from '#engine/cluster/given.ts';
@@ -167,7 +167,8 @@ export class RunReport {
       this.#program?.take(event);
       this.#history?.take(event);
       this.#warnings.take(event);
-      this.#proposed ||= event.type === 'invoke' || (event.type === 'request' && this.#isProposal(event.body));
+      this.#proposed ||=
+        event.type === 'invoke' || (event.type === 'request' && this.#isProposal(requestTypeOf(event)));
     }
     for (const record of this.#service.drain()) this.#tally.add(record);
     if (text !== '') this.#options.write(text);
@@ -353,9 +354,9 @@ export class RunReport {
     return eventLine(this.#protocol, event, text);
   }
 
-  #isProposal(body: string): boolean {
+  #isProposal(type: unknown): boolean {
     const proposal = this.#protocol.propose?.(1, '') as { readonly type?: unknown } | undefined;
-    return proposal !== undefined && (JSON.parse(body) as { readonly type?: unknown }).type === proposal.type;
+    return proposal !== undefined && type === proposal.type;
   }
 
   #object(value: unknown): void {

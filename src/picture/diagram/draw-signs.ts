@@ -1,6 +1,6 @@
 import { countBelow } from '#util/bisect.ts';
 import type { ChosenWorld } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { isOfPhase, type NodeId } from '#kit/protocol.ts';
 import { textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
 import { shortened } from '#util/graphemes.ts';
@@ -136,13 +136,13 @@ function broadcastLabels(
   return flights.flatMap((flight) => {
     const { kind, from, owner, sentBy, sentAt, sentSeq } = flight;
     const key = `${sentBy?.seq} ${kind}`;
-    if (owner !== from || sentBy === null || seen.has(key) || !messages[kind]?.family.startsWith('phase')) return [];
+    if (owner !== from || sentBy === null || seen.has(key) || !isOfPhase(messages[kind])) return [];
     seen.add(key);
     // A node's reply to its own request is no request.
     if (
       trace.answers.has(kind) ||
       (sentBy.took?.from === from &&
-        messages[sentBy.took.kind]?.family === messages[kind].family &&
+        messages[sentBy.took.kind]?.family === messages[kind]!.family &&
         sentBy.took.kind < kind)
     )
       return [];

@@ -131,7 +131,7 @@ function missingVote(packets: readonly SlotPacket[], node: NodeId): MissingVote 
 
 function whyDecided({ servers }: FaceCluster, { slot, value, learnedFirst, packets = [] }: SlotOutcome): Statement {
   const [node, ...participants] = servers.map((server) => server.node) as [NodeId, ...NodeId[]];
-  if (value.startsWith('commit')) return allSaid({ slot, nodes: participants, to: [node], kind: 'yes' });
+  if (outcome(value).fate === 'committed') return allSaid({ slot, nodes: participants, to: [node], kind: 'yes' });
   // Only a participant that says no knows the outcome before the coordinator.
   if (learnedFirst !== null && learnedFirst !== node) return refused({ slot, node: learnedFirst });
   const causes = participants.map((one) => missingVote(packets, one));
@@ -204,7 +204,7 @@ export const twophaseFace: Face = {
   outcome,
   whyDecided,
   whyFinal: (decided) =>
-    decided.startsWith('commit')
+    outcome(decided).fate === 'committed'
       ? 'The coordinator has saved the commit, and a participant that said yes never aborts by itself.'
       : 'A commit needs the consent of every server, and one of them has saved the abort.',
   now,

@@ -204,3 +204,8 @@ export function isStep(type: EventType): boolean {
     type === 'broken'
   );
 }
+
+/** The type of the request that a `request` event carries, such as `configure`. */
+export function requestTypeOf({ body }: Extract<RunEvent, { type: 'request' }>): unknown {
+  return (JSON.parse(body) as { readonly type?: unknown }).type;
+}

@@ -1,6 +1,5 @@
 import type * as z from 'zod';
-import { SettingsError } from '../../network/settings.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { FieldError } from '#util/field-error.ts';
 import { schemaProblems, fieldText } from '../commands/schema-problems.ts';
 import { PROBLEMS_MAX, RunFileError } from './error.ts';
 
@@ -55,10 +54,9 @@ export class FileChecker {
     try {
       return check();
     } catch (error) {
-      if (!(error instanceof ProtocolError || error instanceof SettingsError)) throw error;
-      const keys = error.field.split('.').map((key) => (/^\d+$/.test(key) ? Number(key) : key));
+      if (!(error instanceof FieldError)) throw error;
       // The field's first key names the checked value itself, which `path` already includes.
-      return this.addProblem([...path, ...keys.slice(1)], error.message.replace(`${error.field}: `, ''));
+      return this.addProblem([...path, ...error.keys.slice(1)], error.problem);
     }
   }
 

@@ -68,8 +68,8 @@ export interface ObserverState {
   readonly pledged: Pledged;
   /** The disks, from which `pledged` is rebuilt when a restart loses records. */
   readonly disks: Map<NodeId, NodeDisk>;
-  /** The faults that make a disk lie, as `node fault`. */
-  readonly lies: Set<string>;
+  /** The faults that make a disk lie. */
+  lies: readonly { readonly node: NodeId; readonly fault: string }[];
   /** The `seq` at which a slot or a node's promise or vote was counted, keyed by condition, slot or node, and pattern. */
   readonly counted: Map<string, number>;
 }
@@ -100,8 +100,8 @@ export class Observer {
   private readonly protocol: AnyProtocol;
   private readonly state: ObserverState;
   private readonly refusing: ReadonlySet<number>;
-  /** The message kind that asks for votes; -1 if the protocol emits `lead` events. */
-  private readonly leading: number;
+  /** The message kind that asks for votes; null if the protocol emits `lead` events. */
+  private readonly leading: number | null;
   private readonly usesLooksSame: boolean;
   private readonly reader: VoteReader<unknown> | null;
   private readonly isExact: boolean;
@@ -129,7 +129,7 @@ export class Observer {
     const { messages } = protocol;
     this.protocol = protocol;
     this.refusing = new Set(messages.flatMap(({ family }, kind) => (family === 'refuse' ? [kind] : [])));
-    this.leading = protocol.leaders ? -1 : messages.findIndex(({ family }) => family === 'phase2');
+    this.leading = protocol.leaders ? null : messages.findIndex(({ family }) => family === 'phase2');
     this.usesLooksSame = run.engine >= ENGINE_LOOKS_SAME;
     this.same = this.usesLooksSame ? looksSame : (a, b) => a === b;
     this.isExact = !drivesRun || run.engine >= ENGINE_EXACT_CONDITIONS;
@@ -187,9 +187,9 @@ export class Observer {
         if (this.isExact) this.changeTopology(() => (state.islands = event.groups.length));
         break;
       case 'fault': {
-        const key = `${event.node} ${event.fault}`;
-        if (conditionsOf({ [event.fault]: event.settings }).diskLies) state.lies.add(key);
-        else state.lies.delete(key);
+        const { node, fault, settings } = event;
+        const others = state.lies.filter((lie) => lie.node !== node || lie.fault !== fault);
+        state.lies = conditionsOf({ [fault]: settings }).diskLies ? [...others, { node, fault }] : others;
         break;
       }
       case 'duplicate': {
@@ -429,7 +429,7 @@ export class Observer {
   private writeDisk(node: NodeId, records: readonly Saved[], isGiven: boolean): void {
     const { disks, lies } = this.state;
     if (!disks.has(node)) disks.set(node, createNodeDisk());
-    const isLying = lies.size > 0 && [...lies].some((key) => key.startsWith(`${node} `));
+    const isLying = lies.some((lie) => lie.node === node);
     writeNodeDisk(disks.get(node)!, this.reader!.slotOf, records, isLying);
     // A restart cannot lose the initial records as the last save.
     if (isGiven) writeNodeDisk(disks.get(node)!, this.reader!.slotOf, [], false);
@@ -452,7 +452,7 @@ export class Observer {
     state.started.delete(node);
     state.disks.delete(node);
     forgetPledges(state.pledged, node);
-    for (const key of state.lies) if (key.startsWith(`${node} `)) state.lies.delete(key);
+    state.lies = state.lies.filter((lie) => lie.node !== node);
     this.changeTopology(() => {
       state.islands = islands;
       for (const key of state.cuts) if (Object.values(directionOf(key)).includes(node)) state.cuts.delete(key);
@@ -524,7 +524,7 @@ function emptyState(run: ObservedRun, nodes: readonly NodeId[] | null): Observer
     leading: new Map(),
     pledged: new Map(),
     disks: new Map(),
-    lies: new Set(),
+    lies: [],
     counted: new Map(),
   };
 }
@@ -542,7 +542,6 @@ function copyOf(state: ObserverState): ObserverState {
     leading: new Map(state.leading),
     pledged: new Map(state.pledged),
     disks: new Map([...state.disks].map(([node, disk]) => [node, forkNodeDisk(disk)])),
-    lies: new Set(state.lies),
     counted: new Map(state.counted),
   };
 }

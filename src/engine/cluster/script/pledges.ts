@@ -9,7 +9,7 @@ export type Pledge = { readonly rank: Rank } & (
 );
 
 /** The rank (such as a term) of each node's latest promise or vote, keyed by node, type and slot. */
-export type Pledged = Map<string, string>;
+export type Pledged = Map<string, { readonly node: NodeId; readonly text: string }>;
 
 /** The number of promises and votes remembered. The oldest are evicted first. */
 const PLEDGED_MAX = 4_096;
@@ -30,8 +30,8 @@ export function takePledges(
     const key = `${node} ${pledge.type} ${slot}`;
     const subject = 'to' in pledge ? pledge.to : 'command' in pledge && comparesValues ? pledge.command : '';
     const text = `${formatRank(pledge.rank)} ${JSON.stringify(subject)}`;
-    if (!isRank(pledge.rank) || pledged.get(key) === text) return;
-    pledged.set(key, text);
+    if (!isRank(pledge.rank) || pledged.get(key)?.text === text) return;
+    pledged.set(key, { node, text });
     if (pledged.size > PLEDGED_MAX) pledged.delete(pledged.keys().next().value!);
     news.push(pledge);
   };
@@ -55,5 +55,5 @@ export function takePledges(
 
 /** Forgets a node's promises and votes, because its disk has lost some. */
 export function forgetPledges(pledged: Pledged, node: NodeId): void {
-  for (const key of pledged.keys()) if (key.startsWith(`${node} `)) pledged.delete(key);
+  for (const [key, pledge] of pledged) if (pledge.node === node) pledged.delete(key);
 }

@@ -1,6 +1,6 @@
 /** Folds the packets and saves of a protocol with two phases into the world's log of attempts. */
 import type { PhasePromise, PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import { keyWithActor, type NodeId, type Saved } from '#kit/protocol.ts';
 import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
@@ -233,7 +233,7 @@ function savedLate(log: AttemptLog, slot: number, rank: Rank, voter: NodeId, val
 /** Returns the place of a promise, or of a vote for `value`, that was on a disk before the run began. */
 function givenPlace(world: World, log: AttemptLog, slot: number, rank: Rank, voter: NodeId, value: string | null) {
   // Given attempts have no event of their own, so their IDs are negative and follow from the rank.
-  const id = -(rank.round * 32 + rank.node);
+  const id = -keyWithActor(rank.round, rank.node);
   if (latestAttempt(log, slot, rank) === undefined)
     addAttempt(log, slot, { id, rank, incarnation: 0, first: 1, wanted: null, proposal: null, phases: [[], []] }, null);
   if (value === null) return { slot, id, phase: 1, voter } as const;

@@ -1,15 +1,9 @@
 import { show } from '#kit/fields.ts';
-import { Refusal } from '#util/refusal.ts';
+import { FieldError } from '#util/field-error.ts';
 import type { FaultField, FaultSettings, FieldValue, FaultNumberField, Unit } from './fault.ts';
 
-export class SettingsError extends Refusal {
-  /** Path of the field, e.g. `network.loss.probability`. */
-  readonly field: string;
-  constructor(field: string, message: string) {
-    super(`${field}: ${message}`);
-    this.name = 'SettingsError';
-    this.field = field;
-  }
+export class SettingsError extends FieldError {
+  override name = 'SettingsError';
 }
 
 const wholeUnits: readonly Unit[] = ['µs', 'bytes/s', 'packets', 'count'];

@@ -11,6 +11,12 @@ export function action(type: number, server = 0, round = 0, argument = 0): numbe
   return ((argument * ACTION_BASE + round) * ACTION_BASE + server) * ACTION_BASE + type;
 }
 
+/** The inverse of `action`. */
+export function partsOfAction(packed: number): [type: number, server: number, round: number, argument: number] {
+  const from = (place: number): number => Math.floor(packed / ACTION_BASE ** place);
+  return [from(0) % ACTION_BASE, from(1) % ACTION_BASE, from(2) % ACTION_BASE, from(3)];
+}
+
 export function lengthOf(state: PackedState, log: LogFields): number {
   let length = 0;
   while (length < log.length && read(state, log[length]!) !== 0) length++;

@@ -12,7 +12,7 @@ import type { Database } from '#service/database/database.ts';
 import { createPaged, deletePaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
 import { ENGINE_VOTES } from '#kit/engine.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { keyWithActor, type NodeId } from '#kit/protocol.ts';
 import { NO_EVENT } from '#kit/proofs/violation.ts';
 import type { LogCommand, Member } from '#service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
@@ -150,7 +150,7 @@ export function forkFacts(facts: MultiPaxosFacts): MultiPaxosFacts {
 }
 
 export function ballotKey({ round, node }: Ballot): number {
-  return round * 32 + node;
+  return keyWithActor(round, node);
 }
 
 export function serverOf(facts: MultiPaxosFacts, node: NodeId): MultiPaxosServerFacts {

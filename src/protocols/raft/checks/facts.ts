@@ -1,4 +1,4 @@
-import type { NodeId } from '#kit/protocol.ts';
+import { keyWithActor, type NodeId } from '#kit/protocol.ts';
 import { NO_EVENT } from '#kit/proofs/violation.ts';
 import { createBounded, forkBounded, type Bounded } from '#util/bounded.ts';
 import {
@@ -64,7 +64,7 @@ const DISK_IDS = 1_024;
 
 /** Packs a term, a server and its disk ID into one map key. */
 export function voterKey(term: number, node: NodeId, diskId: number): number {
-  return (term * DISK_IDS + (diskId % DISK_IDS)) * 32 + node;
+  return keyWithActor(term * DISK_IDS + (diskId % DISK_IDS), node);
 }
 
 export function serverOf(facts: RaftFacts, node: NodeId): RaftServerFacts {

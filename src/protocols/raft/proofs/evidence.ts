@@ -3,6 +3,7 @@ import type { NodeId, Saved } from '#kit/protocol.ts';
 import { textOf } from '#service/command.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import { readRecord } from '../machine/records.ts';
+import { indexOf } from '../../log-family/machine/records.ts';
 
 export interface SentEntry {
   readonly index: number;
@@ -90,7 +91,7 @@ export function emptyDisk(): RaftDiskFacts {
 export function readInto(disk: RaftDiskFacts, records: readonly Saved[]): void {
   for (const record of records) {
     const fact = readRecord(record);
-    if (fact === null) disk.log.delete(Number(record.key.split('.')[1]));
+    if (fact === null) disk.log.delete(indexOf(record));
     else if (fact.type === 'term') [disk.term, disk.vote] = [fact.term, fact.vote?.node ?? 0];
     else if (fact.type === 'entry') disk.log.set(fact.index, fact.entry.term);
     else if (fact.type === 'snapshot') disk.compacted = fact.snapshot.upTo;

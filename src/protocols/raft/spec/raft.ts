@@ -24,9 +24,9 @@ import {
   formatTable,
   leadersComplete,
   lengthOf,
-  ACTION_BASE,
   roundOf,
   samePrefix,
+  partsOfAction,
   type LogFields,
 } from '../../log-family/spec/logs.ts';
 import { copyLog, raftLayout, type RaftLayout, type RaftScope } from './layout.ts';
@@ -162,12 +162,7 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
   }
 
   function describe(taken: number): string {
-    const [type, server, at, what] = [
-      taken % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE) % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE ** 2) % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE ** 3),
-    ];
+    const [type, server, at, what] = partsOfAction(taken);
     const name = `s${server + 1}`;
     switch (type) {
       case TIMEOUT:

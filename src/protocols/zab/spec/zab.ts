@@ -23,10 +23,14 @@ import {
   lengthOf,
   ACTION_BASE,
   roundOf,
+  partsOfAction,
   type LogFields,
 } from '../../log-family/spec/logs.ts';
 import { copyHistory, packRecency, zabLayout, type ZabLayout, type ZabScope } from './layout.ts';
 import { ZABS_RULES, type ZabRules } from './rules.ts';
+
+/** In place of a history's length: the follower takes only the epoch. */
+const EPOCH_ONLY = ACTION_BASE - 1;
 
 const ACCEPT = 0;
 const BEGIN_EPOCH = 1;
@@ -97,7 +101,7 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
     if (!rules.historyWithEpoch && read(state, current[server]!) < epoch) {
       copy(state, sink.next);
       write(sink.next, current[server]!, epoch);
-      sink.step(action(TAKE_HISTORY, server, epoch, ACTION_BASE - 1), 1);
+      sink.step(action(TAKE_HISTORY, server, epoch, EPOCH_ONLY), 1);
     }
     const there = lengthOf(state, sent[epoch - 1]!);
     const least = rules.keepsOrder ? Math.max(0, read(state, acknowledged[epoch - 1]![server]!) - 1) : 0;
@@ -147,12 +151,7 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
   }
 
   function describe(taken: number): string {
-    const [type, server, epoch, what] = [
-      taken % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE) % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE ** 2) % ACTION_BASE,
-      Math.floor(taken / ACTION_BASE ** 3),
-    ];
+    const [type, server, epoch, what] = partsOfAction(taken);
     const name = `s${server + 1}`;
     switch (type) {
       case ACCEPT:
@@ -160,7 +159,7 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
       case BEGIN_EPOCH:
         return `BeginEpoch(${name}, ${epoch})`;
       case TAKE_HISTORY:
-        return what === ACTION_BASE - 1 ? `TakeEpoch(${name}, ${epoch})` : `TakeHistory(${name}, ${epoch}, ${what})`;
+        return what === EPOCH_ONLY ? `TakeEpoch(${name}, ${epoch})` : `TakeHistory(${name}, ${epoch}, ${what})`;
       case PROPOSE:
         return `Propose(${epoch}, v${what + 1})`;
       default:

@@ -7,7 +7,7 @@ import { connected } from '#engine/network/topology.ts';
 import { joined, phrase, say, type ReplyState, type Statement } from '#kit/face/claim.ts';
 import type { Face } from '#kit/face/face.ts';
 import { haveStatus } from '#kit/face/phrases.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { isClient, nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { sameRank } from '#kit/votes/rank.ts';
 import type { Flight } from '#picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
@@ -165,7 +165,7 @@ function questionOf({ trace, world, protocol }: WhyContext, node: NodeId, slot: 
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
   const isQuestion = (flight: Flight): boolean => {
     const { kind, body } = flight;
-    if (!messages[kind]!.family.startsWith('phase')) return false;
+    if (!isOfPhase(messages[kind])) return false;
     if (!decoded.has(flight)) decoded.set(flight, protocol.decode(kind, new Reader(body)));
     const message = decoded.get(flight) as { readonly slot?: number };
     return asks?.(message, slot) ?? (questions.includes(kind) && (message.slot ?? slot) === slot);

@@ -4,6 +4,7 @@ import type { Face } from '#kit/face/face.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { graphemesOf } from '#util/graphemes.ts';
 import { widthBound } from '#picture/shapes.ts';
+import { sortOf } from '#service/command.ts';
 import { readable, withoutClient } from '../../model/words.ts';
 
 /** No cell has room for more characters. */
@@ -17,7 +18,7 @@ function briefOf(face: Face, value: string): string {
   const command = withoutClient(face, value);
   if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
   if (command === 'begin') return readable(face, value).replace(': ', ' ');
-  if (value.startsWith('members '))
+  if (sortOf(value) === 'members')
     return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
   return command
     .replace(/^(?:put|cas) /, '')
