@@ -1,11 +1,12 @@
 /** The operations that a compared cluster's stores delegate to the comparison. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
+import type { FoundFuture } from '#contract/index.ts';
 
 export interface ComparisonHost {
   /** Seeks all clusters to the time at which this one had `seq` events. */
   seek(seq: number): void;
   /** Opens the run in which this cluster chooses `value`, and plays it from event `from`. */
-  play(value: string, from: number): Promise<void>;
+  play(value: FoundFuture, from: number): Promise<void>;
   showTab(tab: string): void;
 }
 

@@ -108,11 +108,7 @@ function crashText({ node, error }: NodeCard): string {
 }
 
 function troubles(card: NodeCard): string[] {
-  return [
-    card.frozen ? 'frozen' : '',
-    ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
-    card.diskText,
-  ];
+  return [card.frozen ? 'frozen' : '', ...card.faults.map(({ text }) => text), card.diskText];
 }
 
 const standings: Record<NodeCard['standing'], string> = {

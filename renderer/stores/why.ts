@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DisagreementForecast, FutureAnswer } from '#contract/index.ts';
+import type { DisagreementForecast, FutureAnswer, FoundFuture } from '#contract/index.ts';
 import type { ViolationWorld } from '#engine/cluster/world/world.ts';
 import type { Flight } from '#picture/diagram/trace.ts';
 import { useBridge } from '../run/bridge.ts';
@@ -160,7 +160,7 @@ export const useWhy = defineStore('why', () => {
    * @param from the event count to start at; by default the shown moment
    * @param cluster the compared cluster to branch from
    */
-  async function play(value: string, from = timeline.position, cluster?: number): Promise<void> {
+  async function play(value: FoundFuture, from = timeline.position, cluster?: number): Promise<void> {
     if (host !== null) return host.play(value, from);
     const slot = future.value?.answer?.outcomes.some(({ id }) => id === value) ? future.value.slot : null;
     if (
@@ -217,7 +217,7 @@ export const useWhy = defineStore('why', () => {
       ? 'After that, no order of packets was found that keeps it open.'
       : 'No protocol can prevent this in a network with unbounded delays.';
     ui.toast({ tone: 'done', title: `The choice stayed open for ${steps} steps`, detail });
-    await play(' adversary');
+    await play({ type: 'adversary' });
   }
 
   // A search result is valid only for the moment at which it was requested.

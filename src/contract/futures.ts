@@ -17,6 +17,14 @@ const count = z.int().min(0);
 const cluster = clusterSchema.optional();
 const placeSchema = z.strictObject({ at: count, seq: count });
 
+/** The `id` of an outcome, or what another search found. */
+const foundFuture = z.union([
+  z.string().max(TEXT_LENGTH_MAX),
+  z.strictObject({ type: z.enum(['disaster', 'adversary']) }),
+  z.strictObject({ type: z.literal('otherwise'), slot: z.int().min(1) }),
+]);
+export type FoundFuture = z.output<typeof foundFuture>;
+
 export const futureRequests = {
   /** Finds the values that can still be chosen in a slot, starting from `place` (`null`: now). */
   'future:ask': z.strictObject({
@@ -31,8 +39,8 @@ export const futureRequests = {
   /** Searches for a packet delivery order that keeps several outcomes possible. */
   'future:adversary': z.strictObject({ cluster, place: placeSchema.nullable(), slot: z.int().min(1) }),
   'future:cancel': z.undefined(),
-  /** Opens a continuation found by a search as the current run; `value` is the `id` of its outcome. */
-  'future:open': z.strictObject({ cluster, value: z.string().max(TEXT_LENGTH_MAX) }),
+  /** Opens a continuation found by a search as the current run. */
+  'future:open': z.strictObject({ cluster, value: foundFuture }),
 } as const;
 
 export type FutureQuestion = z.output<(typeof futureRequests)['future:ask']>;
@@ -48,10 +56,7 @@ export interface DecisionPoint {
   readonly at: number;
   /** Whether the searches finished within their limits. If not, `seq` is the deciding vote. */
   readonly exact: boolean;
-  /**
-   * Another value that could have been chosen just before, or empty. To open that run, pass ` otherwise SLOT` to
-   * `future:open`.
-   */
+  /** Another value that could have been chosen just before, or empty. `future:open` opens that run. */
   readonly otherwise: string;
   /** Whether `otherwise` stands for any newly proposed value instead of a particular one. */
   readonly free: boolean;

@@ -21,16 +21,13 @@ import { assertSupported } from '../own/recording.ts';
 import { judgeReplay } from '../run/runs.ts';
 import { isHiddenFlaw, assertSearchable } from '#kit/mutants/hidden-flaw.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
+import type { FoundFuture } from '#contract/index.ts';
 
 /** State limits for the background searches: for a slot's decision point, and for two chosen values. */
 const DECISION_STATES_MAX = 200_000;
 const DISASTER_STATES_MAX = 150_000;
 /** The length of the adversary's schedule: about as many steps as a user will watch. */
 const ADVERSARY_STEPS = 30;
-/** Keys that `open` accepts in place of a chosen value. Values are trimmed, so the leading space prevents a clash. */
-const DISASTER = ' disaster';
-const ADVERSARY = ' adversary';
-const OTHERWISE = ' otherwise ';
 
 interface FuturesDeps {
   readonly service: ClusterService;
@@ -53,7 +50,7 @@ export class Futures {
    * The runs that the last `disaster` and `adversary` searches found. They are kept apart from `#outcomes`, because the
    * buttons that open them stay visible after other searches.
    */
-  readonly #found = new Map<string, Finding>();
+  readonly #found = new Map<'disaster' | 'adversary', Finding>();
   /** A run in which the last slot passed to `decision` has a different outcome. */
   #alternative: Finding | undefined;
   #alternativeCluster: number | undefined;
@@ -150,7 +147,7 @@ export class Futures {
     };
     const { result, findings } = await this.#run(request, signal);
     const found = findings[0];
-    if (found !== undefined) this.#found.set(DISASTER, found);
+    if (found !== undefined) this.#found.set('disaster', found);
     return {
       steps: found === undefined ? 0 : Math.max(1, stepsOf(found, from)),
       impossible: found === undefined && result.complete,
@@ -173,7 +170,7 @@ export class Futures {
         steps: ADVERSARY_STEPS,
       };
       const { result, findings } = await this.#run(request, asking.signal, progress);
-      if (findings[0] !== undefined) this.#found.set(ADVERSARY, findings[0]);
+      if (findings[0] !== undefined) this.#found.set('adversary', findings[0]);
       return { steps: result.progress.counts[0]?.value ?? 0, beaten: !result.complete };
     });
   }
@@ -188,10 +185,13 @@ export class Futures {
   }
 
   /** Opens the run in which this value was chosen, paused at its end. */
-  async open(value: string, cluster?: number): Promise<SessionInfo> {
-    const finding = value.startsWith(OTHERWISE)
-      ? await this.#findAlternative(Number(value.slice(OTHERWISE.length)), cluster)
-      : (this.#outcomes.get(value) ?? this.#found.get(value));
+  async open(value: FoundFuture, cluster?: number): Promise<SessionInfo> {
+    const finding =
+      typeof value === 'string'
+        ? this.#outcomes.get(value)
+        : value.type === 'otherwise'
+          ? await this.#findAlternative(value.slot, cluster)
+          : this.#found.get(value.type);
     if (finding === undefined) throw new CommandError('this future is no longer available; ask again');
     const { run, end } = finding;
     const title = titleOf(value, finding);
@@ -242,10 +242,11 @@ export class Futures {
   }
 }
 
-function titleOf(value: string, { run, violation }: Finding): string {
+function titleOf(value: FoundFuture, { run, violation }: Finding): string {
   const { words, readableValue } = faceOf({ name: run.header.protocol });
-  if (value === ADVERSARY) return 'A future that stays open';
-  if (value === DISASTER) return `A future in which two values are ${words.chosen}`;
+  const type = typeof value === 'string' ? 'outcome' : value.type;
+  if (type === 'adversary') return 'A future that stays open';
+  if (type === 'disaster') return `A future in which two values are ${words.chosen}`;
   const what = violation.check === 'free' ? 'something else' : (readableValue?.(violation.text) ?? violation.text);
   return `A future in which ${what} is ${words.chosen}`.slice(0, RUN_TITLE_MAX);
 }

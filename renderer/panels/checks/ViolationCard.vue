@@ -75,7 +75,7 @@ function resume(): void {
     <CorrectionNote :check="violation.check" />
     <template #buttons>
       <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."
-        ><button type="button" class="button" @click="why.play(' disaster')">Show how</button></UiTip
+        ><button type="button" class="button" @click="why.play({ type: 'disaster' })">Show how</button></UiTip
       >
       <UiTip v-if="!run.session?.readOnly && !run.isWallClock" text="Continues the run.">
         <button type="button" class="button" @click="resume"><Play aria-hidden="true" />Continue</button>

@@ -46,7 +46,7 @@ const text = computed(() => {
         v-if="decision.otherwise !== ''"
         type="button"
         class="button ghost"
-        @click="why.play(` otherwise ${decision.slot}`, decision.seq)"
+        @click="why.play({ type: 'otherwise', slot: decision.slot }, decision.seq)"
       >
         <Play aria-hidden="true" />Play it the other way
       </button>

@@ -88,7 +88,15 @@ function newlyDecided(before: ReadonlyMap<NodeId, NodeCard>, cards: readonly Nod
 }
 
 function sameCard(a: NodeCard, b: NodeCard): boolean {
-  return sameFields({ ...a, rows: b.rows }, b) && a.rows.every((row, i) => sameFields(row, b.rows[i]!));
+  return (
+    sameFields({ ...a, rows: b.rows, faults: b.faults }, b) &&
+    sameItems(a.rows, b.rows) &&
+    sameItems(a.faults, b.faults)
+  );
+}
+
+function sameItems<T extends object>(a: readonly T[], b: readonly T[]): boolean {
+  return a.length === b.length && a.every((item, i) => sameFields(item, b[i]!));
 }
 
 function sameFields<T extends object>(a: T, b: T): boolean {

@@ -19,7 +19,7 @@ describe('a frozen node', () => {
     expect(isFrozen(node(on), now + 3_000_000)).toBe(false);
     expect(cardOf(on.run.world!, node(on), { slot: 1, picked: false, now, leaving: new Map() })).toMatchObject({
       frozen: true,
-      faults: '',
+      faults: [],
     });
     expect(cardOf(on.run.world!, node(on), { slot: 1, picked: false, now, leaving: new Map() }).name).toContain(
       ', frozen,',
@@ -56,9 +56,9 @@ describe('faults of a node on its disc', () => {
       now: on.bridge.cluster.now,
       leaving: new Map(),
     });
-    expect(card.faults.split('\n')).toEqual([
-      '×0.5 has a clock that runs at 0.5 times normal speed',
-      'LD has a disk that lies about its syncs: unsafe',
+    expect(card.faults).toEqual([
+      { badge: '×0.5', text: 'has a clock that runs at 0.5 times normal speed', unsafe: false },
+      { badge: 'LD', text: 'has a disk that lies about its syncs: unsafe', unsafe: true },
     ]);
     expect(card.name).toContain('has a disk that lies about its syncs: unsafe');
     await on.run.command({ type: 'fault', node: 2, fault: 'clock', settings: { rate: 1 } });

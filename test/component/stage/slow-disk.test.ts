@@ -82,12 +82,13 @@ it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is no
 });
 
 it('a tiny disc merges its faults into one badge, which still marks unsafe ones', () => {
-  const faults = 'SD is slow\nLD lies: unsafe';
+  const slow = { badge: 'SD', text: 'is slow', unsafe: false };
+  const faults = [slow, { badge: 'LD', text: 'lies: unsafe', unsafe: true }];
   expect(faultBadges({ frozen: false, saving: false, faults }, 'full').map(({ text }) => text)).toEqual(['LD', 'SD']);
   expect(faultBadges({ frozen: false, saving: true, faults }, 'tiny')).toEqual([
     { state: 'saving', text: '+', unsafe: true },
   ]);
-  expect(faultBadges({ frozen: false, saving: true, faults: 'SD is slow' }, 'tiny')).toEqual([
+  expect(faultBadges({ frozen: false, saving: true, faults: [slow] }, 'tiny')).toEqual([
     { state: 'saving', text: '', unsafe: false },
   ]);
 });

@@ -118,9 +118,16 @@ export interface NodeCard {
   readonly diskBrief: string;
   readonly frozen: boolean;
   readonly saving: boolean;
-  /** Active faults other than a freeze, one per line: badge text, then description. */
-  readonly faults: string;
+  /** Active faults other than a freeze. */
+  readonly faults: readonly CardFault[];
   readonly name: string;
+}
+
+interface CardFault {
+  /** Letters, or a factor such as `×2`. */
+  readonly badge: string;
+  readonly text: string;
+  readonly unsafe: boolean;
 }
 
 /** A longer value may have to be abbreviated. */
@@ -219,11 +226,14 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     saving,
     faults: activeFaults(node, now)
       .filter(({ fault }) => fault.freeze === undefined)
-      .map(
-        ({ fault, settings }) =>
-          `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe && !withholds ? ': unsafe' : ''}`,
-      )
-      .join('\n'),
+      .map(({ fault, settings }) => {
+        const unsafe = Boolean(fault.unsafe) && !withholds;
+        return {
+          badge: badgeOf(fault, settings),
+          text: `${fault.describe(settings)}${unsafe ? ': unsafe' : ''}`,
+          unsafe,
+        };
+      }),
   };
   if (withholds)
     for (const key of ['proposalText', 'proposalBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
@@ -377,7 +387,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     card.diskText,
     ...(card.frozen ? ['frozen'] : []),
     ...(card.saving ? [SAVING] : []),
-    ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
+    ...card.faults.map(({ text }) => text),
     ...(isClient(card.node)
       ? card.waits.split('\n').map((text) => (text === '' ? card.exchange.split('\n')[0]! : `waits for ${text}`))
       : rowTexts(card)),

@@ -18,12 +18,10 @@ export function faultBadges(
     .filter((state) => card[state])
     .map((state) => ({ state, text: '', unsafe: false }));
   // On the smallest disc, a badge shows only the fault's symbol, without the factor that follows it.
-  const end = form === 'tiny' ? /[\d ]/ : / /;
-  const lettered = card.faults
-    .split('\n')
-    .flatMap((line) =>
-      line === '' ? [] : { text: line.slice(0, line.search(end)), unsafe: line.endsWith(': unsafe') },
-    );
+  const lettered = card.faults.map(({ badge, unsafe }) => ({
+    text: form === 'tiny' ? badge.replace(/\d.*/, '') : badge,
+    unsafe,
+  }));
   const all: FaultBadge[] = [...states, ...lettered.sort((a, b) => Number(b.unsafe) - Number(a.unsafe))];
   const rest = all.splice(BADGES_MAX[form] - 1);
   const [last] = rest;

@@ -78,7 +78,7 @@ test('a decision point comes with a run that has another outcome', async () => {
   expect(decision.at).toBeLessThan(end.at);
   // The built-in client has proposed a third value, "dune", in this slot.
   expect(decision).toMatchObject({ otherwise: 'dune', free: false });
-  expect(await futures.open(' otherwise 1')).toMatchObject({
+  expect(await futures.open({ type: 'otherwise', slot: 1 })).toMatchObject({
     title: `A future in which ${decision.otherwise} is chosen`,
   });
 });
@@ -89,7 +89,9 @@ test('the alternative to a decision still opens after later questions and decisi
   const { otherwise } = await futures.decision({ slot: 1 });
   await futures.decision({ slot: 2 });
   await futures.ask({ place: null, slot: 1 });
-  expect(await futures.open(' otherwise 1')).toMatchObject({ title: `A future in which ${otherwise} is chosen` });
+  expect(await futures.open({ type: 'otherwise', slot: 1 })).toMatchObject({
+    title: `A future in which ${otherwise} is chosen`,
+  });
 });
 
 test('the alternative to a truncated transaction still opens after an outcome search', async () => {
@@ -98,7 +100,9 @@ test('the alternative to a truncated transaction still opens after an outcome se
   await futures.decision({ slot: 1 });
   await futures.ask({ place: null, slot: 1 });
   // Red is lost once the second epoch is established; only a new request can still displace blue.
-  expect(await futures.open(' otherwise 1')).toMatchObject({ title: 'A future in which something else is committed' });
+  expect(await futures.open({ type: 'otherwise', slot: 1 })).toMatchObject({
+    title: 'A future in which something else is committed',
+  });
 });
 
 test('a decided slot is proven without a search, even with nine servers', async () => {
