@@ -6,7 +6,7 @@
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { isHandCommand, type Command } from '../commands/commands.ts';
-import { Observer, type ObserverState } from './conditions.ts';
+import { Observer } from './conditions.ts';
 import { readEvents, type EventLog, type LogMark } from '../events/event-log.ts';
 import { namesRole, resolveRoles } from './leader-placeholder.ts';
 import type { RunEvent } from '../events/events.ts';
@@ -14,6 +14,7 @@ import type { RunHeader } from '../run.ts';
 import type { ConditionalCommand, TimedCommand, Trigger } from './scripted.ts';
 import type { Cluster } from '../cluster.ts';
 import { runningVoters } from '../commands/stop.ts';
+import type { ObserverState } from './observer-state.ts';
 
 export interface RefusedCommand extends TimedCommand {
   readonly error: string;
