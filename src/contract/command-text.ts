@@ -6,6 +6,7 @@ import { FOLLOWER, LEADER } from '#engine/cluster/script/leader.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
 import { listText } from '#kit/face/listing.ts';
 import { LEADERS_REGION } from '#engine/network/regions.ts';
+import { directionText } from '#engine/cluster/events/fault-text.ts';
 
 /** A scripted command may target whichever node leads when it runs. */
 function nameOf(node: NodeId): string {
@@ -51,7 +52,7 @@ export function commandText(command: Command): string {
     case 'network':
       return 'network change';
     case 'link':
-      return `change of the link ${nameOf(command.from)} → ${nameOf(command.to)}`;
+      return `change of the link ${directionText(command)}`;
     case 'cut':
       return cutText(command.links);
     case 'cut-pattern':

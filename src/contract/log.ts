@@ -6,17 +6,15 @@ import { describeOperation, describeResult } from '#service/operation.ts';
 import { Reader } from '#util/codec.ts';
 import { oneLine } from '#util/one-line.ts';
 import { pluralOf } from '#util/plural.ts';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { isTransmissionLoss, type WaitCause } from '#engine/network/tcp/events.ts';
-import type { Direction } from '#engine/network/topology.ts';
 import { rankPhrase, slotWord, type ShownRank } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
-import type { DiskAtStart, LossCause, RunEvent } from '#engine/cluster/events/events.ts';
+import type { LossCause, RunEvent } from '#engine/cluster/events/events.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
 import { latencyText } from '#util/format.ts';
 import { nodesIn, stepText } from '#engine/cluster/hand/step-text.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
+import { faultSentence } from '#engine/cluster/events/fault-text.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -136,8 +134,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const { rank, words } = face;
   const slot = slotWord(face, protocol);
   switch (event.type) {
-    case 'start':
-      return `${nameOf(event.node)} ${startText(event.disk)}`;
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
     case 'deliver':
@@ -187,10 +183,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${nameOf(event.node)} got a reply (${event.session}#${event.sequence}): ${describeResult(JSON.parse(event.result))}`;
     case 'abandon':
       return `${nameOf(event.node)} gave up (${event.session}#${event.sequence}): ${event.why}`;
-    case 'added':
-      return `${nameOf(event.node)} was added`;
-    case 'removed':
-      return `${nameOf(event.node)} was removed`;
     case 'placed':
       return `${nameOf(event.node)} was placed in region ${event.region}`;
     case 'retiring':
@@ -205,29 +197,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${waitText[event.cause]}: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'resent':
       return `${row.packet?.waits === 'backoff' ? 'sent from the queue' : 'resent'}: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
-    case 'tcpEnded':
-      return 'the network no longer uses TCP';
-    case 'powerCut':
-      return `${nameOf(event.node)} lost power`;
-    case 'stopping':
-      return `${nameOf(event.node)} began to shut down`;
-    case 'crash':
-      if (event.point === 'orderly') return `${nameOf(event.node)} stopped`;
-      return event.error === ''
-        ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
-        : `${nameOf(event.node)} crashed with an error: ${event.error.replace(/\s*\n\s*/g, ' | ')}`;
-    case 'partition':
-      return event.groups.length === 1
-        ? 'the network is whole again'
-        : `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
-    case 'network':
-      return 'the network was changed';
-    case 'client':
-      return event.settings.enabled
-        ? `the client proposes about every ${latencyText(event.settings.interval)}`
-        : 'the client stopped proposing';
-    case 'configure':
-      return 'the protocol was reconfigured';
     case 'broken':
       return `${nameOf(event.node)} lost its connection to ${nameOf(event.peer)}`;
     case 'synced':
@@ -240,20 +209,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `held: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'retimed':
       return `${event.due === event.at ? 'delivered by hand' : `now due in ${latencyText(event.due - event.at)}`}: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
-    case 'link':
-      return event.settings === null
-        ? `the link ${nameOf(event.from)} → ${nameOf(event.to)} was reset to the network settings`
-        : `the link ${nameOf(event.from)} → ${nameOf(event.to)} was changed`;
-    case 'cut':
-      return `cut: ${linkList(event.links)}`;
-    case 'mend':
-      return `restored: ${linkList(event.links)}`;
-    case 'fault':
-      return `${nameOf(event.node)} ${faultText(event.fault, event.settings)}`;
-    case 'hold':
-      return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
-    case 'byHand':
-      return event.on ? 'By hand: time stands still, and every message waits' : 'the cluster runs by itself again';
     case 'handStep':
       return `step: ${stepText(event.step, undefined, protocol.slotName)}`;
     case 'handRefused':
@@ -262,6 +217,8 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return 'the nodes wait for the next step';
     case 'standing':
       return `${nameOf(event.node)} ${event.value === null ? `dropped ${event.key} from memory` : `has in memory ${event.key} = ${JSON.stringify(event.value)}`}`;
+    default:
+      return faultSentence(event);
   }
 }
 
@@ -296,29 +253,6 @@ export const waitText: Readonly<Record<WaitCause, string>> = {
   backoff: 'queued until a resend gets through',
   'no-ack': 'the way back was cut, waits for a resend',
 };
-
-const diskText = {
-  kept: 'with its disk intact',
-  'last-lost': 'without its last save: unsafe',
-  'last-torn': 'with its last save torn: unsafe',
-  erased: 'with an erased disk: unsafe',
-} as const;
-
-function startText(disk: DiskAtStart): string {
-  return disk === 'new' ? 'started' : `restarted ${diskText[disk]}`;
-}
-
-function linkList(links: readonly Direction[]): string {
-  const has = (a: NodeId, b: NodeId): boolean => links.some(({ from, to }) => from === a && to === b);
-  return links
-    .filter(({ from, to }) => from < to || !has(to, from))
-    .map(({ from, to }) => `${nameOf(from)} ${has(to, from) ? '↔' : '→'} ${nameOf(to)}`)
-    .join(', ');
-}
-
-function faultText(name: string, settings: FaultSettings): string {
-  return nodeFaults.find((fault) => fault.name === name)?.describe(settings) ?? `has the fault ${name}`;
-}
 
 function packetRow(event: RunEvent, packet: PacketWorld | null): LogRow {
   return { event, group: 'messages', nodes: packet === null ? [] : [packet.from, packet.to], packet };

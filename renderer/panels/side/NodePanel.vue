@@ -20,6 +20,7 @@ import ReplicaFacts from './ReplicaFacts.vue';
 import StateTree from './StateTree.vue';
 import { useInspection } from './use-inspection.ts';
 import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
+import { diskTexts } from '#engine/cluster/events/fault-text.ts';
 
 const restarts = ['restart', 'restart-last-lost', 'restart-last-torn', 'restart-erased'];
 const crashes = ['crash', 'crash-before-step', 'crash-after-save', 'crash-after-step'];
@@ -71,14 +72,6 @@ const startText = computed(() => {
   return `start ${node.value.incarnation}, ${diskTexts[node.value.disk]}`;
 });
 const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' && node.value.disk !== 'kept');
-
-const diskTexts = {
-  new: 'with a new disk',
-  kept: 'with its disk intact',
-  'last-lost': 'without its last save: unsafe',
-  'last-torn': 'with its last save torn: unsafe',
-  erased: 'with an erased disk: unsafe',
-} as const;
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 /** Records what a client history lacks to explain a failure: which server gave each reply, the faults and the leaders. */
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
-import { faultsOf, isFaultEvent, type FaultEvent } from '../linearizability/faults.ts';
+import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '../linearizability/faults.ts';
 import { CALLS_MAX } from '../linearizability/history.ts';
 import { secondsText, type IncidentStep } from './incident.ts';
 
@@ -48,8 +48,7 @@ export class Trail {
     const recent = this.#changes.filter((event) => event.at >= from && event.seq < seq);
     const faults = this.#faults(seq).flatMap((span) => {
       if ((span.to ?? Infinity) <= Math.max(from, span.from) || (span.kind === 'down' && span.to !== null)) return [];
-      const text = spanText(span.from, span.to, `${span.kind === 'partition' ? 'partition ' : ''}${span.text}`);
-      return [{ seq: span.seq, at: span.from, text }];
+      return [stepOfSpan(span)];
     });
     const leaders = recent.flatMap((event) =>
       event.type === 'lead' && event.on ? [stepOf(event, `${nameOf(event.node)} became leader`)] : [],
@@ -66,6 +65,10 @@ export class Trail {
 
 export function spanText(from: number, to: number | null, what: string): string {
   return `From ${secondsText(from)} ${to === null ? 'on' : `to ${secondsText(to)}`}: ${what}.`;
+}
+
+export function stepOfSpan({ seq, from, to, kind, text }: FaultSpan): IncidentStep {
+  return { seq, at: from, text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text) };
 }
 
 function stepOf({ seq, at }: RunEvent, what: string): IncidentStep {

@@ -1,6 +1,7 @@
 import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { nameOf } from '#kit/protocol.ts';
+import { directionText, faultState } from '#engine/cluster/events/fault-text.ts';
+import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 
 export interface FaultSpan {
   readonly kind: 'down' | 'partition' | 'cut' | 'fault';
@@ -59,13 +60,13 @@ class Spans {
     switch (event.type) {
       case 'crash': {
         const node = nameOf(event.node);
-        return this.#begin(`down ${node}`, event, { kind: 'down', node, text: `${node} is down` });
+        return this.#begin(`down ${node}`, event, { kind: 'down', node, text: faultState(event) });
       }
       case 'start':
       case 'removed':
         return this.#end(`down ${nameOf(event.node)}`, at);
       case 'partition': {
-        const text = event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
+        const text = faultState(event);
         if (event.groups.length > 1) this.#begin('partition', event, { kind: 'partition', node: null, text });
         else this.#end('partition', at);
         return;
@@ -79,8 +80,8 @@ class Spans {
   }
 
   #links(event: FaultEvent & { type: 'cut' | 'mend' }): void {
-    for (const { from, to } of event.links) {
-      const name = `${nameOf(from)} → ${nameOf(to)}`;
+    for (const link of event.links) {
+      const name = directionText(link);
       if (event.type === 'cut') this.#cut.add(name);
       else this.#cut.delete(name);
     }
@@ -91,11 +92,11 @@ class Spans {
   }
 
   #fault(event: FaultEvent & { type: 'fault' }): void {
-    const fault = nodeFaults.find(({ name }) => name === event.fault);
+    const fault = nodeFaultNamed(event.fault);
     const node = nameOf(event.node);
     const name = `${event.fault} ${node}`;
     if (fault?.active(event.settings) !== true) return this.#end(name, event.at);
-    this.#begin(name, event, { kind: 'fault', node, text: `${node} ${fault.describe(event.settings)}` });
+    this.#begin(name, event, { kind: 'fault', node, text: faultState(event) });
     const frozen = fault.freeze?.(event.settings);
     if (frozen !== undefined) this.#end(name, event.at + frozen);
   }

@@ -3,13 +3,13 @@ import { chosenValues } from '#engine/cluster/world/credits.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { cutOff, serverCountOf } from '#engine/network/topology.ts';
 import { pluralOf } from '#util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#kit/protocol.ts';
 import { rankPhrase, slotWord } from '#kit/face/face.ts';
 import { withoutCheckName } from '#kit/proofs/harm.ts';
 import { faceOf } from '#protocols/kits.ts';
+import { briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
@@ -64,50 +64,28 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     case 'violation':
       return mark('violation', null, `a rule is broken: ${withoutCheckName(event.text)}`, 'rule broken');
     case 'added':
-      return mark('command', event.node, `${nameOf(event.node)} was added`);
     case 'removed':
-      return mark('command', event.node, `${nameOf(event.node)} was removed`);
+      return mark('command', event.node, briefFaultSentence(event));
     case 'crash':
-      return mark(
-        'crash',
-        event.node,
-        `${nameOf(event.node)} ${event.point === 'orderly' ? 'stopped' : 'crashed'}${event.error === '' ? '' : `: ${event.error}`}`,
-        `${nameOf(event.node)} down`,
-      );
+      return mark('crash', event.node, briefFaultSentence(event), faultLabel(event));
     case 'start':
-      return event.disk === 'new'
-        ? null
-        : mark('restart', event.node, `${nameOf(event.node)} restarted`, `${nameOf(event.node)} restarts`);
-    case 'partition':
-      return event.groups.length > 1
-        ? mark(
-            'cut',
-            null,
-            `the network is partitioned into ${event.groups.length} groups`,
-            `${cutOff(event.groups, serverCountOf).flat().map(nameOf).join(', ')} cut off`,
-          )
-        : mark('heal', null, 'the network is whole again', 'healed');
-    case 'cut':
-      return mark('cut', null, `${directions(event.links.length)} cut`, 'links cut');
-    case 'mend':
-      return mark('heal', null, `${directions(event.links.length)} mended`, 'mended');
-    case 'fault': {
-      const fault = nodeFaults.find(({ name }) => name === event.fault);
-      const what = fault?.describe(event.settings) ?? `has the fault ${event.fault}`;
-      return mark('fault', event.node, `${nameOf(event.node)} ${what}`);
+      return event.disk === 'new' ? null : mark('restart', event.node, briefFaultSentence(event), faultLabel(event));
+    case 'partition': {
+      const names = cutOff(event.groups, serverCountOf).flat().map(nameOf).join(', ');
+      return mark(event.groups.length > 1 ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event, names));
     }
+    case 'cut':
+    case 'mend':
+      return mark(event.type === 'cut' ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
+    case 'fault':
+      return mark('fault', event.node, briefFaultSentence(event));
     case 'network':
-      return mark('command', null, 'the network was changed');
     case 'link':
-      return mark('command', null, `the link ${nameOf(event.from)} → ${nameOf(event.to)} was changed`);
     case 'hold':
-      return mark('command', null, event.on ? 'every packet was held' : 'every packet was released');
     case 'byHand':
-      return mark('command', null, event.on ? 'the run was switched to By hand' : 'the cluster runs by itself again');
     case 'client':
-      return mark('command', null, `the client was ${event.settings.enabled ? 'changed' : 'turned off'}`);
     case 'configure':
-      return mark('command', null, 'the protocol was reconfigured');
+      return mark('command', null, briefFaultSentence(event));
     default:
       return null;
   }
@@ -181,7 +159,3 @@ const actionText = {
   duplicate: 'duplicated',
   delay: 'delayed',
 } as const;
-
-function directions(count: number): string {
-  return count === 1 ? 'one link direction was' : `${count} link directions were`;
-}

@@ -1,32 +1,23 @@
 /** Tells every fault of a finding's run. */
 import { secondsText, type IncidentStep } from '#check/incident/incident.ts';
-import { restartsIn, spanText } from '#check/incident/trail.ts';
+import { restartsIn, spanText, stepOfSpan } from '#check/incident/trail.ts';
 import { faultsOf, isFaultEvent } from '#check/linearizability/faults.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { NetworkSettings } from '#engine/network/settings.ts';
 import { nameOf } from '#kit/protocol.ts';
+import { directionText } from '#engine/cluster/events/fault-text.ts';
 import type { FindingRecording } from './recording.ts';
 
 export function faultSteps(recording: FindingRecording): IncidentStep[] {
   // A process that ended by itself is the failure, not a fault.
   const events = recording.events.filter(isFaultEvent).filter((one) => one.type !== 'crash' || one.error === '');
   const spans = faultsOf(events, Infinity).filter(({ from, to }) => from !== to);
-  return [
-    ...spans.map(({ seq, from, to, kind, text }) => ({
-      seq,
-      at: from,
-      text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text),
-    })),
-    ...restartsIn(events),
-    ...linkSteps(recording),
-    ...packetSteps(recording),
-  ];
+  return [...spans.map(stepOfSpan), ...restartsIn(events), ...linkSteps(recording), ...packetSteps(recording)];
 }
 
 function linkSteps({ events, run }: FindingRecording): IncidentStep[] {
   const changes = events.filter((event) => event.type === 'link' || event.type === 'network');
-  const linkOf = (event: RunEvent): string =>
-    event.type === 'link' ? `${nameOf(event.from)} → ${nameOf(event.to)}` : 'every link';
+  const linkOf = (event: RunEvent): string => (event.type === 'link' ? directionText(event) : 'every link');
   const together = new Map<string, { seq: number; at: number; to: number | null; what: string; links: string[] }>();
   for (const event of changes) {
     const { seq, at, settings } = event;

@@ -1,0 +1,137 @@
+/** The words for faults and other interventions, from a full sentence down to a label. */
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
+import { nodeFaultNamed } from '../../network/faults/conditions.ts';
+import type { Direction } from '../../network/topology.ts';
+import type { DiskAtStart, RunEvent } from './events.ts';
+
+type EventOf<Type> = Extract<RunEvent, { type: Type }>;
+type Fault = EventOf<'start' | 'crash' | 'partition' | 'cut' | 'mend' | 'fault' | 'hold' | 'network' | 'link'>;
+type Intervention =
+  | Fault
+  | EventOf<'added' | 'removed' | 'powerCut' | 'stopping' | 'byHand' | 'client' | 'configure' | 'tcpEnded'>;
+
+export const diskTexts: Readonly<Record<DiskAtStart, string>> = {
+  new: 'with a new disk',
+  kept: 'with its disk intact',
+  'last-lost': 'without its last save: unsafe',
+  'last-torn': 'with its last save torn: unsafe',
+  erased: 'with an erased disk: unsafe',
+};
+
+/** The sentence of the log: `n2 restarted with its disk intact`. */
+export function faultSentence(event: Intervention): string {
+  switch (event.type) {
+    case 'start':
+      return `${nameOf(event.node)} ${event.disk === 'new' ? 'started' : `restarted ${diskTexts[event.disk]}`}`;
+    case 'added':
+      return `${nameOf(event.node)} was added`;
+    case 'removed':
+      return `${nameOf(event.node)} was removed`;
+    case 'powerCut':
+      return `${nameOf(event.node)} lost power`;
+    case 'stopping':
+      return `${nameOf(event.node)} began to shut down`;
+    case 'crash':
+      if (event.point === 'orderly') return `${nameOf(event.node)} stopped`;
+      return event.error === ''
+        ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
+        : `${nameOf(event.node)} crashed with an error: ${event.error.replace(/\s*\n\s*/g, ' | ')}`;
+    case 'partition':
+      return event.groups.length === 1
+        ? 'the network is whole again'
+        : `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
+    case 'network':
+      return 'the network was changed';
+    case 'link':
+      return event.settings === null
+        ? `the link ${directionText(event)} was reset to the network settings`
+        : `the link ${directionText(event)} was changed`;
+    case 'cut':
+      return `cut: ${linkList(event.links)}`;
+    case 'mend':
+      return `restored: ${linkList(event.links)}`;
+    case 'fault':
+      return `${nameOf(event.node)} ${nodeFaultNamed(event.fault)?.describe(event.settings) ?? `has the fault ${event.fault}`}`;
+    case 'hold':
+      return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
+    case 'byHand':
+      return event.on ? 'By hand: time stands still, and every message waits' : 'the cluster runs by itself again';
+    case 'client':
+      return event.settings.enabled
+        ? `the client proposes about every ${latencyText(event.settings.interval)}`
+        : 'the client stopped proposing';
+    case 'configure':
+      return 'the protocol was reconfigured';
+    case 'tcpEnded':
+      return 'the network no longer uses TCP';
+  }
+}
+
+/** The sentence without its details, for a mark on the timeline: `n2 restarted`. */
+export function briefFaultSentence(event: Intervention): string {
+  switch (event.type) {
+    case 'start':
+      return `${nameOf(event.node)} restarted`;
+    case 'crash':
+      return `${nameOf(event.node)} ${event.point === 'orderly' ? 'stopped' : 'crashed'}${event.error === '' ? '' : `: ${event.error}`}`;
+    case 'partition':
+      return event.groups.length > 1
+        ? `the network is partitioned into ${event.groups.length} groups`
+        : faultSentence(event);
+    case 'cut':
+    case 'mend': {
+      const { length } = event.links;
+      return `${length === 1 ? 'one link direction was' : `${length} link directions were`} ${event.type === 'cut' ? 'cut' : 'mended'}`;
+    }
+    default:
+      return faultSentence(event);
+  }
+}
+
+/**
+ * A label on an axis of time: `n2 restarts`.
+ * @param cutOff the names of the nodes that a partition cuts off; empty if it heals the network
+ */
+export function faultLabel(event: Fault, cutOff = ''): string {
+  switch (event.type) {
+    case 'crash':
+      return `${nameOf(event.node)} down`;
+    case 'start':
+      return `${nameOf(event.node)} restarts`;
+    case 'partition':
+      return cutOff === '' ? 'healed' : `${cutOff} cut off`;
+    case 'cut':
+      return 'links cut';
+    case 'mend':
+      return 'mended';
+    case 'fault':
+      return `${nameOf(event.node)}: ${nodeFaultNamed(event.fault)?.label.toLowerCase() ?? event.fault}`;
+    case 'hold':
+      return event.on ? 'packets held' : 'packets released';
+    case 'network':
+    case 'link':
+      return 'network changed';
+  }
+}
+
+/** The state that a fault begins, for a span of time: `n2 is down`. */
+export function faultState(event: EventOf<'crash' | 'partition' | 'fault'>): string {
+  if (event.type === 'crash') return `${nameOf(event.node)} is down`;
+  return event.type === 'fault'
+    ? faultSentence(event)
+    : event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
+}
+
+export function directionText({ from, to }: Direction): string {
+  return `${nameOf(from)} → ${nameOf(to)}`;
+}
+
+function linkList(links: readonly Direction[]): string {
+  const has = (a: NodeId, b: NodeId): boolean => links.some(({ from, to }) => from === a && to === b);
+  return links
+    .filter(({ from, to }) => from < to || !has(to, from))
+    .map(({ from, to }) => `${nameOf(from)} ${has(to, from) ? '↔' : '→'} ${nameOf(to)}`)
+    .join(', ');
+}
