@@ -94,8 +94,3 @@ export function fitted(text: string, size: number, room: number, widthOf = textW
   const count = letters.findIndex((letter) => (left -= widthOf(letter, size)) < 0);
   return count < 2 ? '' : `${letters.slice(0, count).join('').trimEnd()}…`;
 }
-
-/** Like `fitted`, but safe in any font, for exported files. */
-export function clipped(text: string, size: number, room: number): string {
-  return fitted(text, size, room, widthBound);
-}

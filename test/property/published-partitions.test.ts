@@ -5,10 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { rowNamed } from '#experiments/atlas/atlas.ts';
 import type { OutcomeClassName } from '#experiments/atlas/classes.ts';
-import { allGraphs, directedGraphs, graphWith, reaches } from '#experiments/atlas/graphs.ts';
+import { allGraphs, directedGraphs, reaches } from '#experiments/atlas/graphs.ts';
 import { allRows } from '#experiments/atlas/rows.ts';
 import { playTrial, type AtlasTrial, type AtlasTrialResult } from '#experiments/atlas/trial.ts';
 import { startInline } from '#experiments/atlas/inline-host.ts';
+import { graphWith } from '../support/graphs.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 

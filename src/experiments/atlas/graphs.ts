@@ -4,8 +4,8 @@
  */
 
 /** A server by its role in a graph: 0 is the leader, the others are interchangeable. */
-type GraphVertex = number;
-type GraphEdge = readonly [from: GraphVertex, to: GraphVertex];
+export type GraphVertex = number;
+export type GraphEdge = readonly [from: GraphVertex, to: GraphVertex];
 
 /** Who has two-way links to a majority: the original leader, only another server, or no server. */
 type Capable = 'another' | 'nobody' | 'leader';
@@ -31,22 +31,6 @@ export const directedGraphs: readonly Graph[] = graphsOf(3, 'd', directedPairs(3
 
 export const allGraphs: readonly Graph[] = [...undirectedGraphs, ...directedGraphs];
 
-/** Builds a graph of two-way links. @param links pairs of roles, such as `0-1 1-2` */
-export function graphWith(servers: number, links: string): Graph {
-  const pairs = links
-    .split(' ')
-    .filter((pair) => pair !== '')
-    .map((pair) => pair.split('-').map(Number) as [GraphVertex, GraphVertex]);
-  return graphOf(
-    links,
-    servers,
-    pairs.flatMap(([a, b]): GraphEdge[] => [
-      [a, b],
-      [b, a],
-    ]),
-  );
-}
-
 export function reaches({ links }: Graph, from: GraphVertex, to: GraphVertex): boolean {
   return links.some(([a, b]) => a === from && b === to);
 }
@@ -58,7 +42,7 @@ export function canLead(graph: Graph, server: GraphVertex): boolean {
   return 2 * (partners.length + 1) > graph.servers;
 }
 
-function graphOf(name: string, servers: number, links: readonly GraphEdge[]): Graph {
+export function graphOf(name: string, servers: number, links: readonly GraphEdge[]): Graph {
   const graph = { name, servers, links, capable: 'nobody' as Capable };
   const able = rolesOf(servers).filter((server) => canLead(graph, server));
   return { ...graph, capable: able.includes(0) ? 'leader' : able.length > 0 ? 'another' : 'nobody' };

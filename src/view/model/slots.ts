@@ -64,20 +64,6 @@ export function tallyAt(world: World, node: NodeWorld, slot: number): ReplyTally
   return view === null ? null : (faceIn(world).attempt(clusterOf(world), view, node.node)?.tally ?? null);
 }
 
-/** Returns the slots that a leader has proposed and does not know to be chosen; null if there are none. */
-export function inFlight(world: World): { readonly node: NodeId; readonly slots: readonly number[] } | null {
-  const face = faceIn(world);
-  let most: { readonly node: NodeId; readonly slots: readonly number[] } | null = null;
-  for (const { node, up, view } of world.nodes.values()) {
-    if (!up || view === null || view.replica === undefined) continue;
-    const slots = view.slots
-      .filter((slot) => slot.chosen === null && face.trying(slot) !== null)
-      .map(({ slot }) => slot);
-    if (slots.length > 0 && (most === null || slots.at(-1)! > most.slots.at(-1)!)) most = { node, slots };
-  }
-  return most;
-}
-
 /** Returns the highest undecided slot with an attempt in progress, and its status text; null if there is none. */
 export function latestAttempt(
   world: World,

@@ -1,12 +1,12 @@
 import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
 import { abridged, shortened } from '#view/model/words.ts';
-import { clipped, fitted } from '#picture/shapes.ts';
+import { fitted } from '#picture/shapes.ts';
 import { columnsOf } from '#util/graphemes.ts';
 
 it.each(['🎉', '👨‍👩‍👧', '🇳🇿', 'e\u0301'])('text is never cut inside %s', (letter) => {
   const text = letter.repeat(40);
-  for (const cut of [shortened(text, 8), abridged(text, 8), fitted(text, 10, 90), clipped(text, 10, 90)])
+  for (const cut of [shortened(text, 8), abridged(text, 8), fitted(text, 10, 90)])
     expect(cut.replaceAll(letter, '')).toBe('…');
 });
 

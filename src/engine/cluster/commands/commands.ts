@@ -165,11 +165,6 @@ export interface JournalEntry {
   readonly refused?: true;
 }
 
-/** Returns the node that a command targets; `null` for the whole cluster. */
-export function subjectOf(command: Command): NodeId | null {
-  return 'node' in command ? (command.node ?? null) : null;
-}
-
 function orRole(node: z.ZodType<NodeId>): z.ZodType<NodeId> {
   return z.union([node, z.custom<NodeId>(isRole)]);
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { canLead, directedGraphs, graphWith, undirectedGraphs, type Graph } from '#experiments/atlas/graphs.ts';
+import { canLead, directedGraphs, undirectedGraphs, type Graph } from '#experiments/atlas/graphs.ts';
+import { graphWith } from '#test/support/graphs.ts';
 
 function renamingsOf(servers: number): number[][] {
   const orders = (rest: readonly number[]): number[][] =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clientDefaults, clientSchema } from '#engine/cluster/client/client-settings.ts';
-import { commandSchema, subjectOf } from '#engine/cluster/commands/commands.ts';
+import { commandSchema } from '#engine/cluster/commands/commands.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
 import { speedSchema } from '#contract/contract.ts';
@@ -106,11 +106,6 @@ describe('commands', () => {
       const command = randomCommand(random, header);
       expect(commandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(command);
     }
-  });
-
-  it('commands have a subject only if they concern one node', () => {
-    expect(subjectOf({ type: 'crash', node: 3, point: 'now' })).toBe(3);
-    expect(subjectOf({ type: 'partition', groups: [[1]] })).toBeNull();
   });
 });
 
