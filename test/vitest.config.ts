@@ -41,7 +41,9 @@ const OTHER_TIER = globSync('test/**/*.test.ts', { cwd: root }).filter(
  */
 const native = process.argv.includes('run') && {
   server: {
-    deps: { external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!cli/|api/|index)`)] },
+    deps: {
+      external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!headless/|cli/|api/|index)`)],
+    },
   },
 };
 
