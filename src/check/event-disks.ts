@@ -74,7 +74,7 @@ export class EventDisks {
     return true;
   }
 
-  isSlow(node: NodeId): boolean {
+  private isSlow(node: NodeId): boolean {
     const { slow, waiting } = this.storageOf(node);
     return slow || waiting.length > 0;
   }

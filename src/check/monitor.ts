@@ -7,14 +7,14 @@ import type { Monitor } from '#engine/cluster/scheduler/monitor.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { eventTypes, type RunEvent } from '#engine/cluster/events/events.ts';
 import { readEvent } from '#engine/cluster/events/packed-events.ts';
-import type { AnyChecker, AnyShortcut, Fact, Violation } from '#kit/proofs/checker.ts';
+import type { AnyChecker, Fact, Violation } from '#kit/proofs/checker.ts';
 import { Reader } from '#util/codec.ts';
 import { textIn } from '#util/packed.ts';
 import { messageOf } from '#kit/protocol.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
 import { eachOf } from '#kit/proofs/violation.ts';
-import { checkersOf, disasterOf, shortcutOf, wellFormed } from '#protocols/proofs.ts';
+import { checkersOf, disasterOf, wellFormed } from '#protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
 import { FactReader, recordsIn } from './fact-reader.ts';
 import {
@@ -53,20 +53,18 @@ interface MonitorData {
 /**
  * Creates a run's monitor, or returns null if the protocol has no checkers.
  * @param saved a result of `save` to resume from; omit at the start of a run
- * @param shortcut `null` passes every fact to every checker, which is slower but finds the same violations
  * @param reportsAll false keeps only the violations that released engines record
  */
 export function createMonitor(
   header: Omit<RunHeader, 'script'>,
   protocol: AnyProtocol,
   saved?: unknown,
-  shortcut: AnyShortcut | null = shortcutOf(protocol.name),
   reportsAll = header.engine >= ENGINE_ALL_VIOLATIONS,
 ): Monitor | null {
   const checkers = checkersOf(protocol.name);
   return checkers.length === 0
     ? null
-    : new RunMonitor(header, protocol, checkers, shortcut, reportsAll, saved as MonitorData | undefined);
+    : new RunMonitor(header, protocol, checkers, reportsAll, saved as MonitorData | undefined);
 }
 
 class RunMonitor implements Monitor {
@@ -75,7 +73,6 @@ class RunMonitor implements Monitor {
   private readonly reportsAll: boolean;
   private readonly disaster: string;
   private readonly checkers: readonly AnyChecker[];
-  private readonly shortcut: AnyShortcut | null;
   private readonly facts: unknown[];
   private readonly disks: EventDisks;
   private readonly checksSend: readonly boolean[];
@@ -100,7 +97,6 @@ class RunMonitor implements Monitor {
     header: Omit<RunHeader, 'script'>,
     protocol: AnyProtocol,
     checkers: readonly AnyChecker[],
-    shortcut: AnyShortcut | null,
     reportsAll: boolean,
     saved?: MonitorData,
   ) {
@@ -108,7 +104,6 @@ class RunMonitor implements Monitor {
     this.disaster = disasterOf(protocol.name);
     this.engine = header.engine;
     this.checkers = checkers;
-    this.shortcut = shortcut;
     this.facts = checkers.map((checker, i) => {
       return saved === undefined
         ? checker.create(foundersOf(header), header.config, header.engine)
@@ -225,18 +220,8 @@ class RunMonitor implements Monitor {
 
   private saveRecords(seq: number, node: NodeId, reader: Reader): void {
     const { bytes, at: from, end: to } = reader;
-    const { disks, shortcut } = this;
-    if (
-      shortcut !== null &&
-      !disks.isSlow(node) &&
-      reader.uint() === 1 &&
-      shortcut.acceptsRecord(this.facts, seq, node, reader)
-    ) {
-      disks.saved(node, bytes, from, to);
-      return;
-    }
     const records = this.read.records(bytes, from, to);
-    if (disks.saved(node, bytes, from, to)) this.observe({ seq, node, effect: { type: 'save', records } });
+    if (this.disks.saved(node, bytes, from, to)) this.observe({ seq, node, effect: { type: 'save', records } });
   }
 
   private request(seq: number, node: NodeId, reader: Reader): void {
@@ -251,9 +236,6 @@ class RunMonitor implements Monitor {
   }
 
   private chosen(seq: number, node: NodeId, reader: Reader): void {
-    const { at } = reader;
-    if (this.shortcut?.acceptsChosen(this.facts, node, reader)) return;
-    reader.at = at;
     const slot = reader.uint();
     const value = this.read.text(reader);
     const rank = { round: reader.uint(), node: reader.byte() };
@@ -326,7 +308,6 @@ class RunMonitor implements Monitor {
   }
 
   private observe(fact: Fact<unknown, unknown>): void {
-    if (this.shortcut !== null && this.isAccepted(this.shortcut, fact)) return;
     for (let i = 0; i < this.checkers.length; i++) {
       try {
         const violation = this.checkers[i]!.observe(this.facts[i], fact);
@@ -335,16 +316,6 @@ class RunMonitor implements Monitor {
         // Report this checker's error and carry on, because the other checkers may still be able to read the event.
         this.reportUnreadable(fact.seq, error);
       }
-    }
-  }
-
-  private isAccepted(shortcut: AnyShortcut, fact: Fact<unknown, unknown>): boolean {
-    try {
-      return shortcut.accepts(this.facts, fact);
-    } catch {
-      // The fast path could not read the event. Pass the event to the full checkers, which report the problem.
-      shortcut.expand(this.facts);
-      return false;
     }
   }
 

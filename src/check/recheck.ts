@@ -11,7 +11,6 @@ import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '#kit/engine.ts';
 import type { Violation } from '#kit/proofs/checker.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
-import { shortcutOf } from '#protocols/proofs.ts';
 import { createMonitor } from './monitor.ts';
 
 type CheckedRun = Omit<RunHeader, 'script'>;
@@ -34,7 +33,7 @@ export function createRecheck(run: CheckedRun, protocol: AnyProtocol, from?: Rec
   if (run.engine >= ENGINE_ALL_VIOLATIONS || protocol.name === PROGRAM) return null;
   // Servers of the oldest engines follow other rules, which today's checks would wrongly blame.
   const engine = run.engine < ENGINE_LOG_RULES ? run.engine : ENGINE_ALL_VIOLATIONS;
-  const monitor = createMonitor({ ...run, engine }, protocol, from?.monitor, shortcutOf(protocol.name), true);
+  const monitor = createMonitor({ ...run, engine }, protocol, from?.monitor, true);
   return monitor && new Recheck(monitor, from);
 }
 

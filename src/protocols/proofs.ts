@@ -1,4 +1,4 @@
-import type { AnyChecker, AnyShortcut, Check } from '#kit/proofs/checker.ts';
+import type { AnyChecker, Check } from '#kit/proofs/checker.ts';
 import type { AnyExactKit } from '#kit/proofs/exact.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import type { Outlook } from '#kit/proofs/outlook.ts';
@@ -61,10 +61,6 @@ export function proofSummaryOf(protocol: string): ProofSummary {
 
 export function checkersOf(protocol: string): readonly AnyChecker[] {
   return proofs[protocol]?.checkers ?? [];
-}
-
-export function shortcutOf(protocol: string): AnyShortcut | null {
-  return proofs[protocol]?.shortcut ?? null;
 }
 
 /** @throws ProtocolError when the protocol cannot be searched. */

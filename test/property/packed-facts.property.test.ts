@@ -8,11 +8,8 @@ import { readEvents } from '#engine/cluster/events/event-log.ts';
 import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { Reader, Writer } from '#util/codec.ts';
-import { numberedKeyIn, skipText } from '#util/packed.ts';
+import { skipText } from '#util/packed.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { numberOf } from '#protocols/paxos-family/conformance/state.ts';
-import { recordKindIn, roundIn } from '#protocols/paxos/checks/packed-records.ts';
-import { readRecord, roundRecord, slotRecord } from '#protocols/paxos/machine/state.ts';
 import { packedSave } from '../support/packed-save.ts';
 import { breadth } from '../support/breadth.ts';
 
@@ -20,16 +17,6 @@ function packed(...texts: string[]): Reader {
   const writer = new Writer();
   for (const text of texts) writer.text(text);
   return new Reader(writer.view());
-}
-
-function* neighboursOf(text: string): Generator<string> {
-  for (let at = 0; at <= text.length; at++) {
-    if (at < text.length) yield text.slice(0, at) + text.slice(at + 1);
-    for (const character of '019"\\ ,}é') {
-      yield text.slice(0, at) + character + text.slice(at);
-      if (character !== text[at]) yield text.slice(0, at) + character + text.slice(at + 1);
-    }
-  }
 }
 
 describe('a journal of saves', () => {
@@ -63,7 +50,7 @@ describe('a journal of saves', () => {
   });
 });
 
-describe('packed texts and keys', () => {
+describe('packed texts', () => {
   it('skipText skips only an exact match', () => {
     const texts = ['', 'a', 'ab', 'é', 'Ã©', 'e', '→', 'x'.repeat(200), '😀'];
     for (const written of texts) {
@@ -73,48 +60,6 @@ describe('packed texts and keys', () => {
         expect(reader.at).toBe(written === asked ? reader.end : 0);
       }
     }
-  });
-
-  it('numberedKeyIn accepts only canonical numbers', () => {
-    for (const key of ['log.0', 'log.120', 'log.', `log.${'9'.repeat(17)}`, ...neighboursOf('log.120')]) {
-      const usual = /^log\.(0|[1-9]\d{0,14})$/.exec(key);
-      // The length byte of the following text is 0x31, the ASCII digit 1, which must not be read as part of the key.
-      const reader = packed(key, 'x'.repeat(0x31));
-      expect(numberedKeyIn(reader, 'log.'), key).toBe(usual === null ? -1 : Number(usual[1]));
-      expect(reader.text()).toBe(usual === null ? key : 'x'.repeat(0x31));
-    }
-  });
-});
-
-describe('a Paxos record matched by its bytes', () => {
-  const ballot = { round: 10, node: 3 };
-
-  it.each(['heron', 'a"b', 'a\\b', 'a\nb', 'é'])(
-    'a record is recognised as a promise or a vote for %j only if its bytes match exactly',
-    (value) => {
-      for (const action of ['promise', 'vote']) {
-        const slot = {
-          promised: ballot,
-          acceptedBallot: action === 'vote' ? ballot : { round: 0, node: 0 },
-          acceptedValue: action === 'vote' ? value : '',
-        };
-        const record = slotRecord(7, slot);
-        const json = JSON.stringify(record.value);
-        expect(readRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'slot', instance: 7, slot });
-        expect(recordKindIn(packed(json), numberOf(ballot), value)).toBe(
-          action === 'promise' || value === 'heron' ? action : null,
-        );
-        for (const other of neighboursOf(json))
-          expect(recordKindIn(packed(other), numberOf(ballot), value), other).toBeNull();
-      }
-    },
-  );
-
-  it('a record is recognised as a round only with the round key and a whole number', () => {
-    const { key } = roundRecord(0);
-    for (const json of ['0', '120', '', '-1', '1.5', '1e3', '01', 'null'])
-      expect(roundIn(packed(key, json))).toBe(['0', '120'].includes(json) ? Number(json) : -1);
-    for (const other of neighboursOf(key)) expect(roundIn(packed(other, '1'))).toBe(-1);
   });
 });
 

@@ -3,7 +3,6 @@
  * fact that contradicts earlier ones. Each protocol has checkers for its invariants and for conformance to its
  * specification.
  */
-import type { Reader } from '#util/codec.ts';
 import type { Effect, Input, NodeId, Saved } from '../protocol.ts';
 
 /** Something that a node received or did, with its event number. Disk writes are reported only once durable. */
@@ -68,28 +67,3 @@ export interface Checker<Facts, Message, Config, Request> {
 }
 
 export type AnyChecker = Checker<any, any, any, any>;
-
-/**
- * A fast path in front of a protocol's checkers. It accepts common facts cheaply and keeps a compact state, which it
- * expands into the checkers' own state when an unusual fact needs the full checks.
- */
-export interface Shortcut<Message, Request> {
-  /**
-   * Records a fact if every checker would accept it.
-   * @param facts the state of each checker, in order
-   * @returns false if the checkers must observe the fact; the state that they need has then been expanded
-   */
-  accepts(facts: readonly unknown[], fact: Fact<Message, Request>): boolean;
-  /**
-   * Like `accepts`, for a durable save of one record, without decoding the record (util/packed.ts). Never throws.
-   * @param record positioned at the key, and ending after the JSON value
-   * @returns false if the save must be decoded and passed to `accepts`; no state has changed
-   */
-  acceptsRecord(facts: readonly unknown[], seq: number, node: NodeId, record: Reader): boolean;
-  /** Checks a report of a chosen value without decoding it. @returns false if the full checks must run */
-  acceptsChosen(facts: readonly unknown[], node: NodeId, fields: Reader): boolean;
-  /** Brings the checkers' state up to date with the events that this fast path handled for them. */
-  expand(facts: readonly unknown[]): void;
-}
-
-export type AnyShortcut = Shortcut<any, any>;

@@ -1,5 +1,5 @@
 /** A protocol's verification tools: live checks, exhaustive search and fuzzing. protocols/proofs.ts lists them all. */
-import type { AnyChecker, AnyShortcut, Check } from './checker.ts';
+import type { AnyChecker, Check } from './checker.ts';
 import type { AnyExactKit } from './exact.ts';
 import type { AnyFuzzProfile } from './fuzz.ts';
 import type { SearchModel, CheckFilter } from './model.ts';
@@ -65,8 +65,6 @@ export interface Searchable {
 
 export interface Proofs {
   readonly checkers: readonly AnyChecker[];
-  /** A fast path that checks common events cheaply. @default every checker observes every event */
-  readonly shortcut?: AnyShortcut;
   /** Name of the check that fails when two different values are decided in one slot. @default `Agreement` */
   readonly disaster?: string;
   /** How to search the possible outcomes of a slot. @default not supported */

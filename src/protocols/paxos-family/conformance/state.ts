@@ -30,10 +30,6 @@ export function proposerOf(ballot: number): NodeId {
   return ballot % NODES;
 }
 
-export function roundOf(ballot: number): number {
-  return Math.floor(ballot / NODES);
-}
-
 /** Packs a server and its disk epoch (src/service/command.ts) into an acceptor number. */
 export function acceptorOf(node: NodeId, epoch: number): number {
   return epoch * NODES + node;

@@ -53,14 +53,14 @@ const INSTANCES_MAX = 2_000;
 /** Paxos has no disk epochs: an acceptor keeps its identity even if it loses its disk. */
 const EPOCH = 1;
 
-export function idOf(node: NodeId): number {
+function idOf(node: NodeId): number {
   return acceptorOf(node, EPOCH);
 }
 
 const language: ValueFormat<string> = { same: (one, other) => one === other, text: quote, place: 'instance' };
 
 /** Copy-on-write: only the fork that matches `owner` (`Paged.owner`) may mutate the instance. */
-export interface InstanceState {
+interface InstanceState {
   readonly owner: object;
   readonly phase1: Phase1;
   readonly phase2: Phase2<string>;
@@ -204,14 +204,14 @@ function changed(instance: number, acceptor: number, was: string, holds: string,
   return violationOf('Stutter', instance, text, events, ofEngine3);
 }
 
-export interface SavedSlot {
+interface SavedSlot {
   readonly instance: number;
   readonly promised: number;
   readonly accepted: number;
   readonly value: string;
 }
 
-export const readSlots = readOnce((records: readonly Saved[]): readonly SavedSlot[] => {
+const readSlots = readOnce((records: readonly Saved[]): readonly SavedSlot[] => {
   const slots: SavedSlot[] = [];
   for (const record of records) {
     const fact = record.value === null ? null : readRecord(record);
@@ -332,7 +332,7 @@ function onPromise({ phase1, phase2 }: InstanceState, seq: number, node: NodeId,
   );
 }
 
-export function configAt({ configs, latest }: PaxosConformance, node: NodeId): NodeConfig {
+function configAt({ configs, latest }: PaxosConformance, node: NodeId): NodeConfig {
   return configs[node] ?? latest;
 }
 
@@ -351,15 +351,15 @@ function instanceOf(facts: PaxosConformance, instance: number): InstanceState | 
   return own;
 }
 
-export function createInstance(owner: object): InstanceState {
+function createInstance(owner: object): InstanceState {
   return { owner, phase1: createPhase1(), phase2: createPhase2() };
 }
 
-export function remember({ instances, forgotten }: PaxosConformance, instance: number, state: InstanceState): void {
+function remember({ instances, forgotten }: PaxosConformance, instance: number, state: InstanceState): void {
   const oldest = setBounded(instances, instance, state, INSTANCES_MAX);
   if (oldest >= 0) setPaged(forgotten, oldest, true);
 }
 
-export function isForgotten({ forgotten }: PaxosConformance, instance: number): boolean {
+function isForgotten({ forgotten }: PaxosConformance, instance: number): boolean {
   return getPaged(forgotten, instance) === true;
 }

@@ -150,11 +150,11 @@ export function instanceOf(facts: PaxosFacts, instance: number): InstanceFacts |
   return fresh;
 }
 
-export function createInstance(owner: object): InstanceFacts {
+function createInstance(owner: object): InstanceFacts {
   return { owner, wanted: [], prepared: [], promises: [], values: [], acceptors: [], tallies: [], chosen: null };
 }
 
-export function remember(facts: PaxosFacts, instance: number, record: InstanceFacts): void {
+function remember(facts: PaxosFacts, instance: number, record: InstanceFacts): void {
   const gone = setBounded(facts.instances, instance, record, INSTANCES_MAX);
   if (gone >= 0) forget(facts, gone);
 }

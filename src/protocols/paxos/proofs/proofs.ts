@@ -2,7 +2,6 @@ import { NEVER_US, type Proofs, type Searchable } from '#kit/proofs/proofs.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { paxosConformance } from '../checks/conformance.ts';
 import { invariants, paxosInvariants } from '../checks/invariants.ts';
-import { singleBallots } from '../checks/single-ballot.ts';
 import type { PaxosRequest, PaxosState } from '../machine/paxos.ts';
 import { paxosModel } from './model.ts';
 import { paxosFuzz } from './fuzz.ts';
@@ -40,7 +39,6 @@ const search: Searchable = {
 
 export const paxosProofs: Proofs = {
   checkers: [paxosInvariants, paxosConformance],
-  shortcut: singleBallots,
   search,
   outlook: paxosOutlook,
   exact: paxosExact,
