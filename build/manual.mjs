@@ -12,6 +12,6 @@ await runCommand(async () => {
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     'run', '--update',
     '--config', join(root, 'test', 'vitest.config.ts'),
-    '--project=tidy', 'test/tidy/manual.test.ts',
+    'test/tidy/manual.test.ts',
   ], { cwd: root });
 });

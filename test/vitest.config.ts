@@ -1,10 +1,11 @@
-// One project per kind of test. `npm test` runs all; `npx vitest --config test/vitest.config.ts --project paper` runs
-// one.
+// The stages of `npm test` are the folders of test/: `npx vitest run --config test/vitest.config.ts test/paper` runs
+// one. Projects differ only in how they run their files, since every project starts its own workers.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import vue from '@vitejs/plugin-vue';
 import { globSync } from 'tinyglobby';
+import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { breadth } from './support/breadth.ts';
 import { hasTestsOf, TIER } from './support/tiers.ts';
@@ -12,69 +13,95 @@ import { STATE_MS, TEST_MS } from './support/timeouts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/**
- * Each of these files gets its own process, because it mocks modules, handles signals or fakes timers. Fake timers
- * would capture the endless loop of a router that an earlier file started.
- */
+/** Each of these files gets its own process, because it mocks modules, handles signals or runs all fake timers. */
 const ISOLATED = [
   'test/unit/cli/{atlas/atlas,interrupted}.test.ts',
-  'test/unit/engine/network/own-fault.test.ts',
-  'test/unit/explore/small-batches.test.ts',
-  'test/unit/kit/config/own-setting.test.ts',
   'test/unit/build/frames.test.ts',
   'test/unit/build/setup/electron-retry.test.ts',
-  'test/unit/host/program/windows.test.ts',
-  'test/unit/electron/main/{lab/lab,tasks}.test.ts',
-  'test/unit/host/thread/router-server.test.ts',
 ];
-const HOOKS = 'test/support/native/register.mjs';
+/** These mock what the engine imports, so vitest must load the engine too, which takes seconds. */
+const MOCKED_ENGINE = [
+  'test/unit/engine/network/own-fault.test.ts',
+  'test/unit/explore/small-batches.test.ts',
+  'test/unit/host/program/windows.test.ts',
+  'test/unit/kit/config/own-setting.test.ts',
+];
+const SET_UP = ['test/support/native/register.mjs', 'test/support/fast-equality.ts'];
 /** For tests that start many processes and use no network: every Node process parses extra CA certificates at start. */
 const OFFLINE = { NODE_EXTRA_CA_CERTS: '' };
+/** The build of Vue that the window ships is faster. The long suite uses the one that prints warnings. */
+const VUE_BUILD = breadth<object>({ env: { NODE_ENV: 'production' }, execArgv: ['--conditions=production'] }, {});
 const LONG_ONLY = breadth(['**/*.long.test.ts'], []);
 const OTHER_TIER = globSync('test/**/*.test.ts', { cwd: root }).filter(
   (file) => !hasTestsOf(TIER, readFileSync(join(root, file), 'utf8')),
 );
 
 /**
- * Let Node load the engine: vitest turns each use of an import into a getter call, which slows hot loops. Not in watch
- * mode, because Node cannot reload a changed module.
+ * Lets Node load the files whose path starts with `pattern`: vitest transforms slowly, and turns each use of an import
+ * into a getter call, which slows hot loops. Not in watch mode, because Node cannot reload a changed module.
  */
-const native = process.argv.includes('run') && {
-  server: {
-    deps: {
-      external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!headless/|cli/|api/|index)`)],
-    },
+function native(pattern: string) {
+  const start = root.replaceAll('\\', '/').replace(/\W/g, '\\$&');
+  return { deps: { external: process.argv.includes('run') ? [new RegExp(`${start}(?:${pattern})`)] : [] } };
+}
+
+/** Tests see no styles anyway, and each block would be compiled and requested as a module. */
+const withoutStyles: Plugin = {
+  name: 'without-styles',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /\.vue$/ },
+    handler: (code) => ({ code: code.replace(/^<style\b[\s\S]*?^<\/style>/gm, ''), map: null }),
   },
 };
 
 /** Files share a process: the engine keeps nothing between runs, and loading it takes longer than most files do. */
-function project(name: string, options: object = {}) {
-  const files = { include: [`test/${name}/**/*.test.ts`], exclude: [...ISOLATED, ...LONG_ONLY, ...OTHER_TIER] };
+function project(name: string, options: object = {}, plugins: Plugin[] = []) {
   return {
-    extends: true as const,
-    test: { name, ...files, isolate: false, setupFiles: [HOOKS], ...native, ...options },
+    root,
+    plugins,
+    test: {
+      name,
+      include: [`test/${name}/**/*.test.ts`],
+      exclude: [...ISOLATED, ...MOCKED_ENGINE, ...LONG_ONLY, ...OTHER_TIER],
+      isolate: false,
+      setupFiles: SET_UP,
+      server: native('src/|electron/'),
+      testTimeout: TEST_MS,
+      hookTimeout: TEST_MS,
+      expect: { poll: { timeout: STATE_MS } },
+      allowOnly: false,
+      tags: [{ name: 'slow', description: 'Left to npm run test:slow.' }],
+      ...options,
+    },
   };
 }
 
 export default defineConfig({
   root,
-  plugins: [vue()],
   test: {
-    testTimeout: TEST_MS,
-    hookTimeout: TEST_MS,
-    expect: { poll: { timeout: STATE_MS } },
-    allowOnly: false,
-    tags: [{ name: 'slow', description: 'Left to npm run test:slow.' }],
     // By default vitest leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
     projects: [
-      ...['tidy', 'unit', 'paper', 'interaction', 'property', 'packaging'].map((name) => project(name)),
-      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: OTHER_TIER } },
+      project('source', { include: ['test/{tidy,unit,paper,interaction,property}/**/*.test.ts'] }),
+      // A mock reaches only the importers that vitest loads.
+      project('isolated', {
+        include: ISOLATED,
+        exclude: OTHER_TIER,
+        isolate: true,
+        server: native('src/(?!cli/)'),
+      }),
+      project('mocked-engine', { include: MOCKED_ENGINE, exclude: OTHER_TIER, isolate: true, server: {} }),
+      project('packaging'),
       project('threads', { env: OFFLINE, globalSetup: ['test/support/build-threads.ts'] }),
       project('released', { env: OFFLINE, globalSetup: ['test/released/build.ts'] }),
       project('windows', { globalSetup: ['test/released/build.ts'] }),
       project('go', { env: OFFLINE, globalSetup: ['test/released/build.ts'] }),
-      project('component', { environment: 'happy-dom', setupFiles: [HOOKS, 'test/component/setup.ts'] }),
+      project(
+        'component',
+        { environment: 'happy-dom', setupFiles: [...SET_UP, 'test/component/setup.ts'], ...VUE_BUILD },
+        [withoutStyles, vue()],
+      ),
     ],
   },
 });

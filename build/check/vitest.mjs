@@ -8,8 +8,10 @@ import { say } from '../setup/steps.mjs';
 import { changedTests } from './changed.mjs';
 import { startRunner } from './runner.mjs';
 
-/** The projects that need no packaged application, in the order they run. */
+/** The stages that need no packaged application. Each is a folder of test/. */
 export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'property', 'threads', 'released', 'component'];
+
+const folderOf = (stage) => `test/${stage}/`;
 
 /**
  * @param {string[]} projects
@@ -20,8 +22,9 @@ export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'propert
 export async function runVitest(projects, tally, { grep, changed, env = process.env }) {
   say(`\nvitest: ${projects.join(', ')}`);
   const tier = env.SYNOD_TIER ?? 'both';
-  const files = changed ? changedTests() : [];
-  if (changed && files.length === 0) return say('No test imports a file that has changed.');
+  const folders = projects.map(folderOf);
+  const files = changed ? changedTests().filter((file) => folders.some((folder) => file.startsWith(folder))) : folders;
+  if (files.length === 0) return say('No test imports a file that has changed.');
   // A single stage may have no slow test.
   const narrowed = Boolean(grep || changed) || (tier === 'slow' && projects.length === 1);
   const report = join(outDir, '.report', `vitest-${projects[0]}-${tier}.json`);
@@ -32,7 +35,6 @@ export async function runVitest(projects, tally, { grep, changed, env = process.
     'run',
     '--config', join(root, 'test', 'vitest.config.ts'),
     '--reporter=default', '--reporter=json', `--outputFile.json=${report}`,
-    ...projects.map((name) => `--project=${name}*`),
     // These wait for other programs and the network, most of the time.
     ...(projects.includes('packaging') ? ['--maxWorkers=3'] : []),
     ...(tier === 'both' ? [] : [`--tagsFilter=${tier === 'slow' ? '' : '!'}slow`]),
@@ -61,7 +63,7 @@ export async function watchTests(projects, grep) {
   return runShown(process.execPath, [
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     '--config', join(root, 'test', 'vitest.config.ts'), '--watch', '--changed',
-    ...projects.map((name) => `--project=${name}*`),
+    ...projects.map(folderOf),
     ...(grep ? ['--testNamePattern', grep] : []),
   ], { cwd: root });
 }

@@ -328,7 +328,6 @@ describe('toasts', () => {
   });
 
   it('toasts stay until closed, except for confirmations and hints', async () => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     on.ui.problem({ title: 'The disk is full', detail: 'n1 cannot save.' });
     on.ui.problem({ title: 'Warning', detail: 'line 3: 30 µs', warning: true });
     error('Save failed');
@@ -336,7 +335,6 @@ describe('toasts', () => {
     on.ui.toast({ tone: 'hint', title: 'This is live.', detail: '' });
     await nextTick();
     vi.advanceTimersByTime(3_600_000);
-    vi.useRealTimers();
     expect(on.ui.toasts.map(({ title }) => title)).toEqual(['The disk is full', 'Warning', 'Save failed']);
     await settled();
     document.querySelector<HTMLButtonElement>('button[aria-label="Close this message"]')!.click();

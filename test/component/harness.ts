@@ -50,15 +50,23 @@ export interface BridgeOptions {
   readonly client?: object;
 }
 
-const scratch = mkdtempSync(join(tmpdir(), 'synod-component-'));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+/** Holds the folders of the current test file's bridges. */
+let scratch: string | undefined;
 
 /** Errors that the main process would log. A test that expects an error must remove it from this list. */
 export const mainErrors: unknown[] = [];
 const report = (error: unknown): void => void mainErrors.push(error);
-afterEach(() => {
-  if (mainErrors.length > 0) throw new Error('the main process logged an error', { cause: mainErrors.splice(0)[0] });
-});
+
+/** Registers the bridge's hooks for one test file. The set-up of component tests calls it. */
+export function useBridges(): void {
+  afterAll(() => {
+    if (scratch !== undefined) rmSync(scratch, { recursive: true, force: true });
+    scratch = undefined;
+  });
+  afterEach(() => {
+    if (mainErrors.length > 0) throw new Error('the main process logged an error', { cause: mainErrors.splice(0)[0] });
+  });
+}
 
 const inFlight = new Set<Promise<unknown>>();
 
@@ -72,7 +80,7 @@ export class InlineBridge implements SynodBridge {
   /** Tests can spy on a handler to fake its reply. */
   readonly handlers: RequestHandlers;
   /** Holds saved files and the journals of recent runs. */
-  readonly folder = mkdtempSync(join(scratch, 'files-'));
+  readonly folder = mkdtempSync(join((scratch ??= mkdtempSync(join(tmpdir(), 'synod-component-'))), 'files-'));
   /** Every request in order, except acknowledgements. */
   readonly requests: { channel: WindowChannel; argument: unknown }[] = [];
   readonly acknowledged: number[] = [];

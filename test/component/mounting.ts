@@ -22,10 +22,6 @@ export interface TestScene {
   readonly files: ReturnType<typeof useFiles>;
 }
 
-/** Height of every scrolling list: happy-dom lays nothing out. */
-const LIST_HEIGHT = 480;
-Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => LIST_HEIGHT });
-
 const FRAME_MS = 16;
 
 const scenes: TestScene[] = [];

@@ -1,7 +1,25 @@
-/** Component test files share a process, so each reloads the window's modules and restores its mocks. */
-import { afterAll, vi } from 'vitest';
+/** Component test files share a process and the window's modules, so each must leave both as it found them. */
+import { afterAll, beforeEach, vi } from 'vitest';
+import { useBridges } from './harness.ts';
+import { clear } from './mounting.ts';
 
-vi.resetModules();
+useBridges();
+
+// Vue's production build only logs an error in a component.
+beforeEach(() => {
+  const logged = vi.spyOn(console, 'error');
+  logged.mockClear();
+  return () => {
+    if (logged.mock.calls.length > 0) throw new Error('the window logged an error', { cause: logged.mock.calls[0] });
+  };
+});
+
+/** Height of every scrolling list: happy-dom lays nothing out. */
+const LIST_HEIGHT = 480;
+Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => LIST_HEIGHT });
+
+/** Longer than any throttle. */
+const DRAIN_MS = 2000;
 
 // Tests stub sizes and animations on these prototypes, which outlive a test file.
 const prototypes = [HTMLElement, HTMLCanvasElement].map(({ prototype }) => ({
@@ -9,7 +27,10 @@ const prototypes = [HTMLElement, HTMLCanvasElement].map(({ prototype }) => ({
   own: Object.getOwnPropertyDescriptors(prototype),
 }));
 
-afterAll(() => {
+afterAll(async () => {
+  clear();
+  // The window's queues of deferred work would wait forever for a timer that was dropped with the fake clock.
+  if (vi.isFakeTimers()) await vi.advanceTimersByTimeAsync(DRAIN_MS);
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
@@ -18,5 +39,4 @@ afterAll(() => {
     Object.defineProperties(prototype, own);
   }
   localStorage.clear();
-  document.body.innerHTML = '';
 });

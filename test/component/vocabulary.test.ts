@@ -1,9 +1,9 @@
 /** The window uses each protocol's own vocabulary everywhere, including tooltips and accessible names. */
-import { config } from '@vue/test-utils';
-import { defineComponent, h } from 'vue';
+import type { VueWrapper } from '@vue/test-utils';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { actions, useActions } from '#renderer/actions/actions.ts';
 import App from '#renderer/App.vue';
+import UiTip from '#renderer/components/UiTip.vue';
 import { leaderOf } from '#view/model/leader.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import { sentence } from '#contract/index.ts';
@@ -16,7 +16,7 @@ import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
 const SIDE = ['story', 'chosen', 'node', 'messages', 'checks', 'branches'] as const;
-const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'placeholder', 'data-explain', 'data-tip'];
+const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'placeholder', 'data-explain'];
 
 /** For each protocol, the terms of other protocols that must not appear in its views. */
 const foreign: { readonly [protocol: string]: RegExp } = {
@@ -31,40 +31,30 @@ const foreign: { readonly [protocol: string]: RegExp } = {
   zab: /\b(?:paxos|ballots?|acceptors?|proposers?|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|terms?)\b/i,
 };
 
-/** Stubs tooltips as attributes, so that their text is readable without hovering. */
-const tip = defineComponent({
-  props: { text: { type: String, default: '' } },
-  setup:
-    (props, { slots }) =>
-    () =>
-      h('span', { 'data-tip': props.text }, slots.default?.()),
-});
+beforeEach(stubStageLayout);
+afterEach(clearStage);
 
-beforeEach(() => {
-  stubStageLayout();
-  config.global.stubs = { UiTip: tip };
-});
-afterEach(() => {
-  config.global.stubs = {};
-  clearStage();
-});
+let app: VueWrapper;
 
+/** Includes the texts of tooltips, which are in the page only while they are open. */
 function pageTexts(): string[] {
-  return [...document.querySelectorAll('body *')].flatMap((element) => [
+  const tips = app.findAllComponents(UiTip).map((tip) => tip.props('text'));
+  const texts = [...document.querySelectorAll('body *')].flatMap((element) => [
     ...[...element.childNodes].flatMap((node) => (node.nodeType === Node.TEXT_NODE ? [node.textContent!.trim()] : [])),
     ...TEXT_ATTRIBUTES.map((name) => element.getAttribute(name) ?? ''),
   ]);
+  return [...tips, ...texts];
 }
 
 async function eventful(protocol: string): Promise<TestScene> {
   if (protocol === 'program') {
     const on = await opened('lock-step', { role: 'follower', term: 1, commit: 1, log: [{ term: 1, value: 'x' }] });
-    show(App);
+    app = show(App);
     return on;
   }
   const load = protocolNamed(protocol).leaders && { config: { load: { sessions: 2, pause: 300_000 } } };
   const on = await scene({ protocol, seed: 3, ...load, us: 10 * SECOND });
-  show(App);
+  app = show(App);
   const away = [leaderOf(on.run.world!)?.node ?? 5, ...on.run.clients.slice(0, 1)];
   await on.run.command({ type: 'partition', groups: [away, on.run.actors.filter((node) => !away.includes(node))] });
   await play(on, 20 * SECOND);
@@ -135,7 +125,7 @@ it('a crashed ZAB server shows its epoch and zxid but no vote, which is not stor
     config: { load: { sessions: 2, pause: 300_000 } },
     us: 20 * SECOND,
   });
-  show(App);
+  app = show(App);
   await on.run.command({ type: 'crash', node: 2 });
   await play(on, SECOND);
   on.selection.selectNode(2);

@@ -11,11 +11,13 @@ import { challenges } from '#protocols/challenges.ts';
 import { readChallenge } from '#teaching/challenge/library.ts';
 import type { ChallengeHeader } from '#teaching/challenge/setup.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { InlineBridge } from '../component/harness.ts';
+import { InlineBridge, useBridges } from '../component/harness.ts';
 import { breadth } from '../support/breadth.ts';
 import { challengeNamed, gradeText, Player, plays } from '../support/challenges.ts';
 import { eventsOf } from '../support/events.ts';
 import { ReferenceEvaluator } from './claims/sentences.ts';
+
+useBridges();
 
 const SECOND = 1_000_000;
 

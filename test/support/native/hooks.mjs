@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { outDir } from '../../../build/setup/paths.mjs';
 
 const require = createRequire(import.meta.url);
@@ -11,8 +12,13 @@ const cache = join(outDir, '.stripped');
 export function load(url, context, next) {
   if (!url.endsWith('.ts') && !url.endsWith('?raw')) return next(url, context);
   const text = readFileSync(new URL(url), 'utf8');
-  const source = url.endsWith('?raw') ? `export default ${JSON.stringify(text)};` : withoutTypes(text, url);
+  const source = url.endsWith('?raw') ? `export default ${JSON.stringify(text)};` : prelude(text, url) + withoutTypes(text, url);
   return { format: 'module', source, shortCircuit: true };
+}
+
+/** The built program is CommonJS, and finds its other files by `__dirname`. */
+function prelude(text, url) {
+  return text.includes('__dirname') ? `const __dirname = ${JSON.stringify(dirname(fileURLToPath(url)))};` : '';
 }
 
 function withoutTypes(text, filename) {
