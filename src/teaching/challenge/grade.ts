@@ -4,18 +4,18 @@ import type { BranchTree, SessionBranch } from '#engine/cluster/run-file/branche
 import type { Run } from '#engine/cluster/run.ts';
 import { finish } from '#simulator/replay.ts';
 import { headerInEngine } from './engines.ts';
-import { Judge, WORK_MAX } from './judge.ts';
+import { Judge } from './judge.ts';
 import { isChallenge, setupDifference, type ChallengeSetup } from './setup.ts';
 import type { ChallengeVerdict, Grade, GradeOutcome } from './verdict.ts';
 
 /**
  * The work limit (events plus time slices) for replaying the rest of an attempt that has already failed, which is done
- * only to compare digests. Solutions get `WORK_MAX`.
+ * only to compare digests. Solutions get the judge's own limit.
  */
 const TAIL_WORK_MAX = 30_000;
 
-/** Once grading a file has taken this much work, its remaining branches are skipped. */
-const FILE_WORK_MAX = 4 * WORK_MAX;
+/** Once grading a file has taken this many times the judge's limit, its remaining branches are skipped. */
+const FILE_WORK_FACTOR = 4;
 
 export function rejected(outcome: GradeOutcome, reason: string): Grade {
   return { outcome, moves: null, branch: null, reason };
@@ -62,18 +62,18 @@ export class Grader {
     const challenge = headerInEngine(header, engine, stated) ?? header;
     const difference = setupDifference(challenge, open.run.header);
     if (difference !== null) return rejected('other-setup', difference);
-    const first = (this.#open ??= new BranchGrader(new Judge(challenge)));
+    const first = (this.#open ??= new BranchGrader(new Judge(challenge, this.#setup.workMax)));
     let best = yield* first.grade(open, marks);
     if (best.outcome === 'damaged') return best;
     let { work } = first.judge;
     for (const branch of branches.filter((one) => one !== open).reverse()) {
-      if (work > FILE_WORK_MAX) {
+      if (work > FILE_WORK_FACTOR * first.judge.workMax) {
         const reason = 'the file is too long for all of its branches to be replayed';
         return best.outcome === 'solved' ? { ...best, reason } : rejected('too-long', reason);
       }
       let known = this.#parked.get(branch.run);
       if (known === undefined) {
-        const judge = new Judge(challenge);
+        const judge = new Judge(challenge, this.#setup.workMax);
         const grade = yield* new BranchGrader(judge).grade(branch);
         this.#parked.set(branch.run, (known = { grade, work: judge.work }));
       }
@@ -109,7 +109,7 @@ class BranchGrader {
     while (!isWhole && judge.work < this.#limit) {
       isWhole = steps.next().done === true;
       if (this.#limit === Infinity && judge.isDecided)
-        this.#limit = judge.work + (judge.verdict.outcome === 'solved' ? WORK_MAX : TAIL_WORK_MAX);
+        this.#limit = judge.work + (judge.verdict.outcome === 'solved' ? judge.workMax : TAIL_WORK_MAX);
       yield;
     }
     const { outcome, moves, reason } = judge.verdict;

@@ -21,6 +21,7 @@ import type { ChallengeVerdict, GradeOutcome } from './verdict.ts';
 export const WORK_MAX = 500_000;
 
 export class Judge {
+  readonly workMax: number;
   readonly #header: ChallengeHeader;
   readonly #cluster: InlineCluster;
   readonly #goal: GoalTracker;
@@ -37,7 +38,8 @@ export class Judge {
   #isStopped = false;
 
   /** @throws ConditionError if the goal cannot be parsed. */
-  constructor(header: ChallengeHeader) {
+  constructor(header: ChallengeHeader, workMax = WORK_MAX) {
+    this.workMax = workMax;
     this.#header = header;
     this.#goal = new GoalTracker(header);
     this.#cluster = new InlineCluster(header);
@@ -137,7 +139,7 @@ export class Judge {
     if (this.isDecided) return;
     this.#takeEvents();
     this.#goal.advanceTo(this.#cluster.now);
-    if (this.#goal.isDecided || this.work > WORK_MAX) this.#decide();
+    if (this.#goal.isDecided || this.work > this.workMax) this.#decide();
   }
 
   #decide(): void {
@@ -145,7 +147,7 @@ export class Judge {
     this.#goal.checkReplies();
     const { failure, isDecided } = this.#goal;
     if (isDecided) this.#final = this.#verdictOf(failure === null ? 'solved' : 'failed', failure ?? '');
-    else if (this.work > WORK_MAX)
+    else if (this.work > this.workMax)
       this.#final = this.#verdictOf('too-long', `the judge gave up at ${this.#time}: too many events`);
   }
 

@@ -9,6 +9,8 @@ export interface ChallengeSetup {
   readonly header: ChallengeHeader;
   /** The settings that the file states. All others are defaults, which can differ between engines. */
   readonly stated: SettingsTree;
+  /** Lowers the judge's work limit, for tests. */
+  readonly workMax?: number;
 }
 
 export function isChallenge(header: RunHeader): header is ChallengeHeader {

@@ -139,14 +139,15 @@ describe('the grader does not trust a submitted file', () => {
   });
 
   test('the grader does not trust a submitted file to end in a reasonable time', () => {
+    const limited = (header: typeof homework) => ({ header, stated: {}, workMax: 5000 });
     const endless = ({ file }: Player) => runFileText({ ...file, end: { at: 1e15, seq: 1e9 } });
-    expect(gradeText(homework, endless(solution()))).toMatchObject({
+    expect(gradeText(limited(homework), endless(solution()))).toMatchObject({
       outcome: 'solved',
       reason: expect.stringContaining('not replayed'),
     });
     // With all nodes down, the built-in client keeps running without producing events.
     const day = headerOf(HOMEWORK.replace('10 s', '24 h\nclient: { interval: 100 ms }').replace('mend', 'crash'));
-    expect(gradeText(day, endless(new Player(day).crash(1).crash(2).crash(3).at(2))).outcome).toBe('too-long');
+    expect(gradeText(limited(day), endless(new Player(day).crash(1).crash(2).crash(3).at(2))).outcome).toBe('too-long');
   });
 });
 
