@@ -6,10 +6,10 @@ import { completeNetwork } from '#engine/network/settings.ts';
 import { scriptedRun } from './scripted-run.ts';
 
 /**
- * Returns a run of a few thousand events: three nodes on a fast network, with a proposal, a crash, a partition and a
+ * Returns a run of three nodes on a fast network, with a proposal, a crash, a partition and a
  * restart.
  */
-export function shortRunFile(seed = 7): RunFile {
+export function shortRunFile(seed = 7, until = 60_000_000): RunFile {
   const header = createHeader(protocolNamed('paxos'), {
     nodes: 3,
     seed,
@@ -26,7 +26,7 @@ export function shortRunFile(seed = 7): RunFile {
   cluster.command({ type: 'restart', node: 2, disk: 'kept' });
   cluster.command({ type: 'network', settings: { loss: { probability: 0.05 } } });
   cluster.command({ type: 'client', settings: { interval: 40_000 } });
-  cluster.runUntil(60_000_000);
+  cluster.runUntil(until);
   const { log, now } = cluster.scheduler;
   return {
     title: 'A short run',

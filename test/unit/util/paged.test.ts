@@ -29,7 +29,7 @@ function expectMatchesModel({ paged, model }: Pair): void {
       .reverse()
       .slice(0, 20),
   );
-  for (const instance of instances) expect(getPaged(paged, instance)).toBe(model.get(instance));
+  expect(instances.map((instance) => getPaged(paged, instance))).toEqual(instances.map((one) => model.get(one)));
 }
 
 describe('paged maps', () => {

@@ -84,13 +84,12 @@ describe('placeOrder', () => {
     if (verdict.type !== 'linearizable') throw new Error('it is linearizable');
     const picture = layOut(long);
     const { calls, places, positions } = placeOrder(picture, verdict.order);
-    for (const [i, place] of places.entries()) {
+    const misplaced = [...places].filter((place, i) => {
       const bar = picture.bars[calls[i]!]!;
-      expect(place).toBeGreaterThanOrEqual(bar.from);
-      expect(place).toBeLessThanOrEqual(bar.open ? picture.to : bar.to);
-      if (i > 0) expect(place).toBeGreaterThanOrEqual(places[i - 1]!);
-      expect(positions.get(calls[i]!)).toBe(i);
-    }
+      const isInBar = place >= bar.from && place <= (bar.open ? picture.to : bar.to);
+      return !isInBar || (i > 0 && place < places[i - 1]!) || positions.get(calls[i]!) !== i;
+    });
+    expect(misplaced).toEqual([]);
   });
 
   it('placeOrder spaces points evenly when their bounds are equal', () => {

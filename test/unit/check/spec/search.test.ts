@@ -101,11 +101,12 @@ describe('the visited set', () => {
     const visited = new Visited(3);
     const state = new Int32Array(3);
     const many = 100_000;
+    let storedOnce = 0;
     for (let i = 0; i < many; i++) {
       state.set([i % 7, i, i & 1]);
-      expect(visited.add(state, i - 1) && !visited.add(state, -1)).toBe(true);
+      if (visited.add(state, i - 1) && !visited.add(state, -1)) storedOnce++;
     }
-    expect(visited.size).toBe(many);
+    expect([storedOnce, visited.size]).toEqual([many, many]);
     visited.read(70_001, state);
     expect([...state, visited.parent(70_001)]).toEqual([70_001 % 7, 70_001, 1, 70_000]);
   });

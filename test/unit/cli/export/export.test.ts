@@ -13,7 +13,8 @@ import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { logGroups } from '#contract/log.ts';
 import { shortRunFile } from '#test/support/run-files.ts';
 
-const run = shortRunFile();
+const UNTIL = 10_000_000;
+const run = shortRunFile(7, UNTIL);
 let folder = '';
 let file = '';
 beforeAll(() => {
@@ -152,11 +153,12 @@ describe('ShiViz vector clocks', () => {
     const counts = new Map<string, number>();
     const all = await events(...args);
     expect(all.length).toBeGreaterThan(20);
-    for (const { host, clock } of all) {
+    const wrong = all.filter(({ host, clock }) => {
       counts.set(host, (counts.get(host) ?? 0) + 1);
-      expect(clock[host]).toBe(counts.get(host));
-      for (const [other, time] of Object.entries(clock)) expect(time).toBeLessThanOrEqual(counts.get(other) ?? 0);
-    }
+      const isKnown = Object.entries(clock).every(([other, time]) => time <= (counts.get(other) ?? 0));
+      return clock[host] !== counts.get(host) || !isKnown;
+    });
+    expect(wrong).toEqual([]);
   });
 
   it("a learner's clock follows the clocks of the votes that it learned from", async () => {
@@ -185,7 +187,7 @@ describe('sequence diagrams', () => {
   });
 
   it('diagram syntax in values is escaped', async () => {
-    const odd = shortRunFile(9);
+    const odd = shortRunFile(9, UNTIL);
     const value = 'a; b #1 <b>%%{init}%% **bold** [[x]] style:#a;';
     const journal = odd.run.journal.map((entry) =>
       'value' in entry.command && entry.command.type === 'propose'

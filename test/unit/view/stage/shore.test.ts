@@ -94,13 +94,13 @@ describe('spring', () => {
       fc.property(fc.double({ min: 0.001, max: 0.05, noNaN: true }), (seconds) => {
         const spring = springAt(0);
         spring.target = 100;
-        let before = 0;
+        const strays: number[] = [];
         for (let time = 0; time < 2; time += seconds) {
+          const before = spring.position;
           advance(spring, seconds);
-          expect(spring.position).toBeGreaterThanOrEqual(before - 1e-9);
-          expect(spring.position).toBeLessThanOrEqual(100 + 1e-9);
-          before = spring.position;
+          if (!(spring.position >= before - 1e-9 && spring.position <= 100 + 1e-9)) strays.push(spring.position);
         }
+        expect(strays).toEqual([]);
         expect(spring.position).toBe(100);
         expect(advance(spring, seconds)).toBe(false);
       }),

@@ -147,6 +147,7 @@ describe('a disk snapshot', () => {
       let layers = new LayeredMap();
       const map = new Map<string, string>();
       const moments: { readonly layers: readonly DiskLayer[]; readonly map: ReadonlyMap<string, string> }[] = [];
+      const misread: number[] = [];
       for (let i = 0; i < 300; i++) {
         const key = `k${nextInteger(random, 0, 40)}`;
         if (nextFloat(random) < 0.3) {
@@ -156,12 +157,13 @@ describe('a disk snapshot', () => {
           layers.set(key, String(i));
           map.set(key, String(i));
         }
-        expect(layers.get(key)).toBe(map.get(key) ?? null);
+        if (layers.get(key) !== (map.get(key) ?? null)) misread.push(i);
         if (nextFloat(random) < 0.1) {
           moments.push({ layers: layers.freeze(), map: new Map(map) });
           if (nextFloat(random) < 0.3) layers = new LayeredMap(moments.at(-1)!.layers);
         }
       }
+      expect(misread, `seed ${seed}`).toEqual([]);
       const sorted = (one: ReadonlyMap<string, string>) => [...one].sort();
       for (const moment of moments)
         expect(sorted(new LayeredMap(moment.layers).all()), `seed ${seed}`).toEqual(sorted(moment.map));
