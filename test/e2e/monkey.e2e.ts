@@ -2,13 +2,13 @@
  * Monkey tests: seeded random clicks and key presses in the window, for each protocol. CONTRIBUTING.md says what they
  * check.
  */
-import { breadth, sample } from '../support/breadth.ts';
+import { breadth } from '../support/breadth.ts';
 import { TEST_MS } from '../support/timeouts.ts';
 import { expect, test } from './fixtures.ts';
 import { Driver } from './monkey/driver.ts';
 import { protocolFolders, registry } from './monkey/registry.ts';
 import { allowProgram } from './monkey/tap.ts';
-import { MODES, Walk } from './monkey/walk.ts';
+import { MODES, Walk, type WalkPlan } from './monkey/walk.ts';
 import { copyRaft, RELAY, writeProgram } from './programs.ts';
 
 const seed = setting('SYNOD_MONKEY_SEED', breadth(1, 2));
@@ -53,14 +53,19 @@ for (const mode of ['lock-step', 'wall-clock']) {
   });
 }
 
-for (const name of sample(protocolFolders(), 2)) {
-  const modes = sample(MODES, 0, 1, 2, 3);
-  const checks = [
-    'controls',
-    'text kept',
-    'run reopened',
-    ...(modes.includes('compare') ? ['comparison reopened'] : []),
-  ];
+const byHand = Math.ceil(moves / 4);
+const everyMode = Object.fromEntries(MODES.map((mode) => [mode, moves]));
+const plans = breadth<Record<string, WalkPlan>>(
+  {
+    // A move By hand takes up to eight steps first. Raft's are in the inboxes, and those of Paxos in the ballots.
+    raft: { paused: moves, past: moves, present: moves, hand: byHand },
+    paxos: { hand: byHand },
+  },
+  Object.fromEntries(protocolFolders().map((name) => [name, everyMode])),
+);
+
+for (const [name, plan] of Object.entries(plans)) {
+  const checks = ['controls', 'text kept', 'run reopened', ...('compare' in plan ? ['comparison reopened'] : [])];
 
   test(`the monkey walks through ${name} @slow`, async ({ launch, folder }) => {
     test.setTimeout(TEST_MS * Math.ceil(moves / 10));
@@ -68,9 +73,10 @@ for (const name of sample(protocolFolders(), 2)) {
     const driver = new Driver(await launch({ args: ['--seed', '1'] }));
     try {
       await driver.install(folder, seed);
-      await new Walk(driver, seed, name).through(modes, moves);
-      expect(driver.counts).toMatchObject(Object.fromEntries(modes.map((mode) => [mode, moves])));
+      await new Walk(driver, seed, name).through(plan);
+      expect(driver.counts).toMatchObject(plan);
       for (const check of checks) expect(driver.counts[check] ?? 0, check).toBeGreaterThan(0);
+      if (name === 'paxos') expect(driver.log.join('\n')).toMatch(/click “Prepare”.*^click the cell/ms);
     } catch (error) {
       const again = `SYNOD_MONKEY_SEED=${seed} SYNOD_MONKEY_MOVES=${moves} npm ${breadth('test', 'run test:long')} -- --only e2e --grep "monkey walks through ${name}"`;
       throw new Error(`The steps of the monkey:\n${driver.log.join('\n')}\n\nTo repeat them: ${again}`, {

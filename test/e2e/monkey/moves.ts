@@ -74,6 +74,16 @@ export function controlMoves(driver: Driver, dice: Dice, controls: readonly Page
   });
 }
 
+/** Returns a move for each cell in the table of ballots that offers a step. The cells are drawings, not controls. */
+export async function cellMoves(driver: Driver, gesture: 'click' | 'right-click'): Promise<MonkeyMove[]> {
+  const button = gesture === 'click' ? 'left' : 'right';
+  return (await driver.page.evaluate(() => window.eyes.cells())).map(({ name, x, y }) => ({
+    name,
+    weight: 1,
+    make: () => driver.step(`${gesture} the cell ${name}`, () => driver.page.mouse.click(x, y, { button })),
+  }));
+}
+
 async function operate(driver: Driver, dice: Dice, control: PageControl): Promise<unknown> {
   const { index, kind, name, region } = control;
   const { mouse, keyboard } = driver.page;

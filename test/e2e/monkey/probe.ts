@@ -45,6 +45,8 @@ interface PageProbe {
   survey(): PageControl[];
   /** Scrolls to a control. Returns the point at these fractions of its size, or `null` if that point is covered. */
   reach(index: number, across: number, down: number): ScreenPoint | null;
+  /** The centres of the uncovered cells in the table of ballots whose message is unsent or waits. */
+  cells(): (ScreenPoint & { readonly name: string })[];
   /** The state that saving and reopening must preserve. */
   contents(): unknown;
 }
@@ -173,6 +175,15 @@ export function installProbe(seed: number): void {
         if (control.contains(document.elementFromPoint(point.x, point.y))) return point;
       }
       return null;
+    },
+
+    cells() {
+      return all('[data-attempt-cell]:is([data-state="flying"], [data-state="unsent"])').flatMap((cell) => {
+        const { left, top, width, height } = cell.getBoundingClientRect();
+        const [x, y] = [left + width / 2, top + height / 2];
+        const isUncovered = document.elementFromPoint(x, y)?.closest('[role="grid"]') != null;
+        return isUncovered ? { name: cell.dataset.attemptCell!, x, y } : [];
+      });
     },
 
     contents() {

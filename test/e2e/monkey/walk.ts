@@ -6,14 +6,15 @@ import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
 import type { PageControl, WindowSnapshot } from './probe.ts';
 import { MARK } from './judge.ts';
-import { actionMoves, controlMoves, makeOne, survey, type, scaleWeights, type MonkeyMove } from './moves.ts';
+import { actionMoves, cellMoves, controlMoves, makeOne, survey, type, scaleWeights, type MonkeyMove } from './moves.ts';
 import { registry } from './registry.ts';
 import { saveAndReopen } from './reopen.ts';
 import { setSaving } from './tap.ts';
 import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
 
 export const MODES = ['paused', 'past', 'present', 'hand', 'live', 'compare'] as const;
-export type WalkMode = (typeof MODES)[number];
+type WalkMode = (typeof MODES)[number];
+export type WalkPlan = Partial<Record<WalkMode, number>>;
 
 /** Limit of moves within a dialog or menu. */
 const DEPTH_MAX = 8;
@@ -26,6 +27,8 @@ const FRAME_US = 2000;
 const ATTEMPTS_MAX = 10;
 const STEP_CONTROLS =
   /^(Deliver |Read, drop|Fire the timer|learns|crashes|restarts|Edit as text|Play the steps|Waiting messages|\d+ (gossip|timer))/;
+/** Enough clicks in the table of ballots for a quorum of three. */
+const CELL_GESTURES = ['click', 'click', 'click', 'right-click'] as const;
 
 function modeOf({ comparing, presenting, past, playing, byHand }: WindowSnapshot): WalkMode {
   return comparing ? 'compare' : presenting ? 'present' : past ? 'past' : byHand ? 'hand' : playing ? 'live' : 'paused';
@@ -55,13 +58,15 @@ export class Walk {
 
   /**
    * Makes random moves in each of the modes.
-   * @param length the number of moves per mode; actions in a dialog or menu count as part of the move that opened it
+   * @param plan the number of moves per mode; actions in a dialog or menu count as part of the move that opened it
    */
-  async through(modes: readonly WalkMode[], length: number): Promise<void> {
+  async through(plan: WalkPlan): Promise<void> {
     const [driver, dice] = [this.#driver, this.#dice];
+    const modes = MODES.filter((mode) => mode in plan);
     dice.turn = this.#protocol;
     await this.#beginRun();
     for (const mode of modes) {
+      const length = plan[mode]!;
       dice.turn = `${this.#protocol} ${mode}`;
       if (mode === 'compare') await this.#compareByDialog();
       for (let move = 1; move <= length; move++) {
@@ -319,6 +324,11 @@ export class Walk {
     for (const [i, name] of [/^(n\d|Cancel)$/, /^(Prepare|Propose|times out)$/, /^Deliver /, STEP_CONTROLS].entries()) {
       dice.turn = `${turn} step ${i}`;
       await this.#click(name);
+      await this.#finishLayers();
+    }
+    for (const [i, gesture] of CELL_GESTURES.entries()) {
+      dice.turn = `${turn} cell ${i}`;
+      await makeOne(dice, await cellMoves(this.#driver, gesture));
       await this.#finishLayers();
     }
     dice.turn = turn;
