@@ -13,6 +13,15 @@ import { installTap, takeTraffic, type RecordedRequest } from './tap.ts';
 const UNAWAITED =
   /^(timeline:(overview|service)|history:linearize|(node|compare):inspect|(sweep|atlas):state|future:(decision|disaster))$/;
 
+const STOPS_MAX = 1000;
+
+/** A command is answered before its events reach the window, and a stale view of By hand would mislead the walk. */
+function showsByHand({ byHand, comparing }: WindowSnapshot, requests: readonly RecordedRequest[]): boolean {
+  const last = requests.findLast(({ channel, error }) => channel === 'session:command' && error === '');
+  const { type, on } = JSON.parse(last?.argument ?? '{}');
+  return comparing || type !== 'by-hand' || byHand === on;
+}
+
 export class Driver {
   readonly app: SynodApp;
   readonly page: Page;
@@ -89,7 +98,10 @@ export class Driver {
     const end = target(now);
     const work = async () => {
       // Loops because each violation stops the advance early.
-      while (now < end) now = await this.app.request(channel, { by: Math.min(end - now, 60e6) });
+      for (let stops = 0; now < end; stops++) {
+        if (stops === STOPS_MAX) throw new Error(`time stands still at ${now} µs`);
+        now = await this.app.request(channel, { by: Math.min(end - now, 60e6) });
+      }
     };
     await this.step(`advance to ${end / 1e6} s`, work, {
       until: (view) =>
@@ -134,7 +146,11 @@ export class Driver {
         channels.some((channel) => !UNAWAITED.test(channel) && !(after.replaying && channel.startsWith('timeline:')))
       ) {
         patience = Date.now() + STATE_MS;
-      } else if ((!after.busy && until(after)) || this.app.errors.length > 0 || Date.now() > patience) {
+      } else if (
+        (!after.busy && until(after) && showsByHand(after, requests)) ||
+        this.app.errors.length > 0 ||
+        Date.now() > patience
+      ) {
         if (after.busy && this.app.errors.length === 0) throw new Error('the window stays busy');
         return { before: this.view, after, requests, paths, toasts };
       }
