@@ -1,10 +1,13 @@
-import { sample } from '../support/breadth.ts';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { expect, type Page } from '@playwright/test';
-import axe from 'axe-core';
+import type axe from 'axe-core';
+import { sample } from '../support/breadth.ts';
 import { waitForLazyParts } from './loaded.ts';
 
 /** Maximum number of scans of a page that keeps changing; the last scan's violations are reported. */
 const SCANS_MAX = 3;
+const AXE_PATH = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /** Checks the page, or only the elements that the selector `parts` matches. */
 export async function expectAccessible({ page }: { page: Page }, what: string, parts?: string): Promise<void> {
@@ -14,8 +17,8 @@ export async function expectAccessible({ page }: { page: Page }, what: string, p
 /** Rescans if the page changed during a scan, since axe could then compare new text with an old background. */
 export async function violationsOn(page: Page, parts?: string) {
   await waitForLazyParts(page);
-  // Injects axe only once per page, since it is a megabyte of script.
-  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axe.source);
+  // Injects axe only once per page, since it is half a megabyte of script.
+  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(readFileSync(AXE_PATH, 'utf8'));
   for (let looks = 1; ; looks++) {
     // A new size or theme takes effect with the next frame. Unlike `evaluate`, this wait has a timeout.
     await page.waitForFunction(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));

@@ -2,14 +2,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { _electron, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test';
+import { _electron, type ElectronApplication, type Locator, type Page } from '@playwright/test';
 import type { IpcResult, SynodBridge, WindowArgument, WindowChannel, WindowResults } from '#contract/contract.ts';
+import { expect } from './expect.ts';
 import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { waitForLazyParts } from './loaded.ts';
 import { clockText } from '#util/format.ts';
 import type { Speed } from '#engine/cluster/events/frames.ts';
+import { breadth } from '../support/breadth.ts';
 import { STATE_MS } from '../support/timeouts.ts';
 
 declare global {
@@ -42,12 +44,13 @@ const root = resolve(import.meta.dirname, '../..');
 /** Timeout of Playwright's first attempt to attach; each further attempt gets four times as long. */
 const ATTACH_MS = 10_000;
 const ATTEMPTS_MAX = 4;
-/** The number of pointer moves that make up one drag. */
-const DRAG_MOVES = 12;
 /** Limit of one advance request, in virtual seconds. */
 const ADVANCE_SECONDS_MAX = 60;
 /** Maximum number of times that `advanceUntil` advances the run before it fails. */
 const STRIDES_MAX = 120;
+
+/** The number of pointer moves that make up one drag. Each costs a frame. */
+const DRAG_MOVES = breadth(4, 12);
 
 const MORE_VIEWS = ['Database', 'History', 'Service', 'Stderr'];
 
@@ -127,8 +130,14 @@ export class SynodApp {
   }
 
   async #showAnew<C extends 'session:new' | 'library:open'>(channel: C, argument: WindowArgument<C>): Promise<void> {
-    const { header } = await this.request(channel, argument);
     await this.page.mouse.move(0, 0);
+    // The old page would draw the new run just before it is unloaded, so it gets no more messages.
+    await this.inMain(({ BrowserWindow }) => {
+      const { webContents } = BrowserWindow.getAllWindows()[0]!;
+      webContents.send = () => {};
+      webContents.once('did-navigate', () => Reflect.deleteProperty(webContents, 'send'));
+    });
+    const { header } = await this.request(channel, argument);
     await this.page.evaluate(() => localStorage.clear());
     // An empty change waits for the pending writes.
     await this.request('progress:save', { entries: [], declined: false });
@@ -238,7 +247,8 @@ export class SynodApp {
 
   /** Waits for the panels, which load after the stage. */
   async #whole(): Promise<void> {
-    await this.page.locator('#lower').waitFor({ state: 'attached' });
+    // A locator's wait would look only twice a second by now.
+    await this.page.waitForFunction(() => document.querySelector('#lower') !== null, undefined, { polling: 20 });
     await waitForLazyParts(this.page);
   }
 
@@ -331,7 +341,10 @@ export class SynodApp {
 
   /** Drags a node to a point. `before` runs just before the drop. */
   async drag(node: number, to: ScreenPoint, before?: () => Promise<void>): Promise<void> {
-    const from = await this.centre(node);
+    await this.dragBetween(await this.centre(node), to, before);
+  }
+
+  async dragBetween(from: ScreenPoint, to: ScreenPoint, before?: () => Promise<void>): Promise<void> {
     const { mouse } = this.page;
     await mouse.move(from.x, from.y);
     await mouse.down();

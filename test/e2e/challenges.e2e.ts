@@ -14,7 +14,7 @@ test('a challenge is solved by keyboard, saved, graded and reopened @slow', asyn
     await page.keyboard.press(key);
     await expect(card).toContainText(`Moves ${moves}`);
   };
-  await person.begin({ seed: 1 });
+  await person.begin({ seed: 1, nodes: 1 });
   await press(/^Learn/);
   await press(/Find the flaw in this Paxos/);
   await expect(card).toContainText('Par 4 (best known)');

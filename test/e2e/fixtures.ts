@@ -5,8 +5,9 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test as base, type TestInfo } from '@playwright/test';
+import { test as base, type TestInfo } from '@playwright/test';
 import { removeData, SynodApp, type LaunchOptions } from './app.ts';
+import { expect } from './expect.ts';
 import { Person } from './person.ts';
 import { POSIX } from '../support/system.ts';
 
@@ -42,7 +43,7 @@ export const test = base.extend<Fixtures, { shared: SynodApp }>({
   },
   shared: [
     async ({}, use) => {
-      const app = await SynodApp.launch({ args: ['--seed', '1'] });
+      const app = await SynodApp.launch({ args: ['--seed', '1', '--nodes', '1'] });
       await use(app);
       await app.close();
     },

@@ -53,14 +53,15 @@ test('every listed shortcut works after a click @slow', async ({ person }) => {
   await app.chooseFile(null);
   await person.begin({ seed: 42 });
   await person.openPanels();
+  await app.advance(10);
   // The speed and pause keys need a playing run.
-  await app.playAt(16);
+  await app.playAt(1 / 16);
   const dialog = (name: string | RegExp) => page.getByRole('dialog', { name });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   /** The expected effect of each key. The keys are ordered so that each one changes something when it is pressed. */
   const seen: { readonly [what: string]: () => Promise<unknown> } = {
-    Faster: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(/64|32/),
-    Slower: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(/16/),
+    Faster: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('1/8×'),
+    Slower: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('1/16×'),
     'Select a node': () => expect(person.panel('node')).toBeVisible(),
     Crash: () => person.expectUp(3, false),
     Restart: () => expect(app.node(3)).not.toHaveAccessibleName(/\bcrashed\b/),

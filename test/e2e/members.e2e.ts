@@ -4,8 +4,6 @@ import type { Person } from './person.ts';
 
 const quiet = { load: { sessions: 0 } };
 const C1 = 16;
-/** The number of pointer moves that make up one drag. */
-const MOVES = 12;
 
 test('the spare server is dragged onto the island, learns, and becomes a member @slow', async ({ person }) => {
   const { app, page } = person;
@@ -14,7 +12,7 @@ test('the spare server is dragged onto the island, learns, and becomes a member 
   await person.waitForStillStage();
   const to = await app.centre(1);
   const between = { x: to.x, y: to.y + 90 };
-  await dragBetween(person, await middleOf(person, '[data-spare] .disc'), between, async () => {
+  await app.dragBetween(await middleOf(person, '[data-spare] .disc'), between, async () => {
     await expect(person.preview).toContainText(/^n6 joins and catches up .* 6 members, majority 4$/);
   });
   await expect(app.node(6)).toHaveAccessibleName(/\bup\b/);
@@ -31,7 +29,7 @@ test('a crashed server that is dropped on the bin is removed through the log @lo
   const going = leader === 2 ? 3 : 2;
   await person.crash(going);
   await person.waitForStillStage();
-  await dragBetween(person, await app.centre(going), await middleOf(person, '[data-bin]'), async () => {
+  await app.dragBetween(await app.centre(going), await middleOf(person, '[data-bin]'), async () => {
     await expect(person.preview).toContainText(`n${going} leaves through the log`);
   });
   await person.app.advance(30);
@@ -48,13 +46,13 @@ test('in ZAB, a server joins, and the leader leaves: another is elected @long', 
   const dock = page.getByRole('region', { name: 'Dock' });
   await person.waitForStillStage();
   const to = await app.centre(1);
-  await dragBetween(person, await middleOf(person, '[data-spare] .disc'), { x: to.x, y: to.y + 90 }, async () => {
+  await app.dragBetween(await middleOf(person, '[data-spare] .disc'), { x: to.x, y: to.y + 90 }, async () => {
     await expect(person.preview).toContainText(/^n6 joins and catches up/);
   });
   await person.app.advance(30);
   await expect(dock).toContainText('6 members');
   await person.waitForStillStage();
-  await dragBetween(person, await app.centre(leader), await middleOf(person, '[data-bin]'), async () => {
+  await app.dragBetween(await app.centre(leader), await middleOf(person, '[data-bin]'), async () => {
     await expect(person.preview).toContainText(`n${leader} leaves through the log`);
   });
   await person.app.advance(40);
@@ -112,20 +110,4 @@ async function middleOf({ page }: Person, selector: string): Promise<ScreenPoint
   const box = await page.locator(selector).boundingBox();
   if (box === null) throw new Error(`${selector} is not to be seen`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
-async function dragBetween(
-  { page: { mouse } }: Person,
-  from: ScreenPoint,
-  to: ScreenPoint,
-  before: () => Promise<void>,
-): Promise<void> {
-  await mouse.move(from.x, from.y);
-  await mouse.down();
-  for (let move = 1; move <= MOVES; move++) {
-    const share = move / MOVES;
-    await mouse.move(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
-  }
-  await before();
-  await mouse.up();
 }

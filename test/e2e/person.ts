@@ -2,10 +2,11 @@
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
 import type { MenuAction } from '#contract/index.ts';
 import type { ScreenPoint, RunChoices, SynodApp } from './app.ts';
+import { expect } from './expect.ts';
 import { waitForLazyParts } from './loaded.ts';
 import { clockMs } from './numbers.ts';
 

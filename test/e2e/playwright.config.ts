@@ -1,5 +1,7 @@
 // End-to-end tests in real Electron. `npm test` starts them with SYNOD_DISPLAYS, SYNOD_ELECTRON_PATH,
 // SYNOD_ELECTRON_ARGS and SYNOD_PACKAGED_PATH set; `npm run screenshots` takes pictures instead.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { breadth } from '../support/breadth.ts';
 import { TIER } from '../support/tiers.ts';
@@ -13,10 +15,18 @@ if (display !== undefined) process.env.DISPLAY = display;
 // The app and the command line use no network, and every Node process parses extra CA certificates at start.
 delete process.env.NODE_EXTRA_CA_CERTS;
 
+/** Playwright compiles every file that it is given, with all its imports, before it filters by title. */
+function hasQuickTests(file: string): boolean {
+  const text = readFileSync(join(import.meta.dirname, file), 'utf8');
+  return text.split(/\btest\(/).length > text.split(/ @(?:slow|long)['"`]/).length;
+}
+
+const files = readdirSync(import.meta.dirname).filter((file) => file.endsWith('.e2e.ts'));
+
 export default defineConfig({
   testDir: '.',
   projects: [
-    { name: 'e2e', testMatch: '*.e2e.ts', testIgnore: 'packaged.e2e.ts' },
+    { name: 'e2e', testMatch: TIER === 'quick' ? files.filter(hasQuickTests) : files, testIgnore: 'packaged.e2e.ts' },
     { name: 'packaged', testMatch: 'packaged.e2e.ts' },
     // The timeout is longer because the runs for screenshots play in real time.
     { name: 'screenshots', testMatch: 'screenshots.ts', expect: { timeout: 120_000 } },

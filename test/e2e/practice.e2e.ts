@@ -17,7 +17,7 @@ for (const [protocol, title, mistake, belief] of sample(PROTOCOLS, 0)) {
     const questions = writtenQuestions(execFileSync(process.execPath, args, { encoding: 'utf8' }));
     const { app } = person;
     const { page } = app;
-    await person.begin({ seed: 1 });
+    await person.begin({ seed: 1, nodes: 1 });
     await page.getByRole('button', { name: /^Learn/ }).click();
     const form = page.getByRole('form', { name: 'Practice' });
     await form.getByText(title, { exact: true }).click();

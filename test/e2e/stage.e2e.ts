@@ -1,4 +1,3 @@
-import { checksOf } from '#protocols/proofs.ts';
 import { sample } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
@@ -95,6 +94,8 @@ test('packets move during playback, and stop when it is paused @slow', async ({ 
 });
 
 test('panels, dialogs and proofs are loaded on demand @long', async ({ launch }) => {
+  // Not at the top: Playwright would compile every protocol just to list the tests.
+  const { checksOf } = await import('#protocols/proofs.ts');
   const { page } = await launch();
   await expect(page.getByRole('heading', { name: 'Story' })).toBeAttached();
   const loaded: string[] = [];

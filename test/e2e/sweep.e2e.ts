@@ -16,7 +16,7 @@ sweep: { vary: { loss: [0 %, 10 %] }, seeds: 5, measure: failover }
 test('a sweep opens the runs behind its points, and can be cancelled and saved @slow', async ({ person }, info) => {
   const { app, page } = person;
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
-  await person.begin({ seed: 1 });
+  await person.begin({ seed: 1, nodes: 1 });
   writeFileSync(info.outputPath('lossy.yaml'), SCENARIO);
   await app.chooseFile(info.outputPath('lossy.yaml'));
   await app.request('run:open', undefined);

@@ -18,12 +18,8 @@ async function eventful(person: Person): Promise<void> {
 
 async function dragTo(person: Person, share: number): Promise<void> {
   const box = (await timeline(person).boundingBox())!;
-  const { mouse } = person.page;
   const y = box.y + box.height / 2;
-  await mouse.move(box.x + box.width - 14, y);
-  await mouse.down();
-  for (let step = 1; step <= 20; step++) await mouse.move(box.x + box.width * (1 + ((share - 1) * step) / 20), y);
-  await mouse.up();
+  await person.app.dragBetween({ x: box.x + box.width - 14, y }, { x: box.x + box.width * share, y });
 }
 
 test('dragging the timeline shows the past in the stage, log and panels, and Escape goes live @slow', async ({

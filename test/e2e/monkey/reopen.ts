@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
+import { expect } from '../expect.ts';
 import type { Driver } from './driver.ts';
 import { setSaving } from './tap.ts';
 
