@@ -40,7 +40,7 @@ test('five nodes choose values, and stage, panels and log agree about each of th
   }
 });
 
-test('a drag previews the links that it would cut, and Escape cancels it', async ({ person }) => {
+test('a drag previews the links that it would cut, and Escape cancels it @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 12 });
   await person.app.withMotion();

@@ -223,7 +223,7 @@ test('a past moment can be forked, the branches switched and compared, and every
   await waitForExact(synod, last.run);
 });
 
-test('the menu bar saves, forks, undoes and opens', async ({ synod, folder }) => {
+test('the menu bar saves, forks, undoes and opens @slow', async ({ synod, folder }) => {
   const click = (menu: string, entry: string) =>
     synod.inMain(
       ({ Menu, BrowserWindow }, [outer, inner]) => {
