@@ -5,6 +5,7 @@ import ChallengeCard from '#renderer/learn/ChallengeCard.vue';
 import type { MainProblem } from '#contract/contract.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -68,7 +69,7 @@ it('the card says how far each part of the goal has come, and when one is out of
   expect(await card()).toContain('“Y chosen in instance 1” is out of reach: the cluster has chosen “X” in instance 1');
 });
 
-it('the window warns about a challenge that needs no move, and does not score it', async () => {
+it('the window warns about a challenge that needs no move, and does not score it', SLOW, async () => {
   const on = await openFile('lab.yaml', challenges['fewest-cuts']!.replace('[nothing chosen]', '[red chosen]'));
   expect(on.problems).toMatchObject([{ warning: true, detail: expect.stringContaining('reached without a move') }]);
   await play(on, 5 * SECOND);

@@ -12,6 +12,7 @@ import type { ViolationWorld } from '#engine/cluster/world/world.ts';
 import { checksOf } from '#protocols/proofs.ts';
 import { mutants } from '#protocols/kits.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -188,7 +189,7 @@ describe('the violation card', () => {
     expect(card()!.textContent).toContain('instance 1');
   });
 
-  it('the violation card has buttons to seek, list the events, open the panel and save the run', async () => {
+  it('the violation card has buttons to seek, list the events, open the panel and save the run', SLOW, async () => {
     const { on, violation } = await violated();
     on.ui.tab = 'chosen';
     await settled();
@@ -236,7 +237,7 @@ describe('the violation card', () => {
     expect(card()).toBeNull();
   });
 
-  it('the violation card ignores a violation that a branch inherits, and opens for a new one', async () => {
+  it('the violation card ignores a violation that a branch inherits, and opens for a new one', SLOW, async () => {
     const { on, violation } = await violated();
     useChecks().close();
     await on.run.fork();
@@ -278,7 +279,7 @@ describe('outside the Checks panel', () => {
     expect(alarms.some((text) => text.startsWith('a rule is broken: '))).toBe(true);
   });
 
-  it('a violation is one alarm on the timeline, and Next mark seeks to it', async () => {
+  it('a violation is one alarm on the timeline, and Next mark seeks to it', SLOW, async () => {
     const { on, violation } = await violated();
     on.bridge.flushTimeline();
     await settled();

@@ -6,6 +6,7 @@ import { thumbPositionsOf, mixOf, sharesOf } from '#renderer/panels/settings/loa
 import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import { clear, one, press, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const QUIET = { load: { sessions: 0 } };
@@ -13,7 +14,7 @@ const QUIET = { load: { sessions: 0 } };
 afterEach(clear);
 
 describe('the load settings', () => {
-  it("the load settings replace the proposing client's settings, and show the throughput", async () => {
+  it("the load settings replace the proposing client's settings, and show the throughput", SLOW, async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, us: 60 * SECOND });
     show(SettingsColumn);
     await settled();
@@ -48,7 +49,7 @@ describe('the load settings', () => {
 });
 
 describe('settings of the protocol', () => {
-  it('protocol settings are grouped under collapsible titles, and apply at once', async () => {
+  it('protocol settings are grouped under collapsible titles, and apply at once', SLOW, async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, config: QUIET });
     show(SettingsColumn);
     await settled();
@@ -80,7 +81,7 @@ describe('settings of the protocol', () => {
 describe('a setting that is fixed for a run', () => {
   const window = () => one<HTMLInputElement>('.setting.fixed input');
 
-  it('a fixed setting is read-only during the run, with an explanation', async () => {
+  it('a fixed setting is read-only during the run, with an explanation', SLOW, async () => {
     await scene({ protocol: 'multipaxos', seed: 3, config: { ...QUIET, window: 3 } });
     show(SettingsColumn);
     await settled();
@@ -95,7 +96,7 @@ describe('a setting that is fixed for a run', () => {
     expect(one('[role="slider"][aria-label="Window"]').getAttribute('tabindex')).toBeNull();
   });
 
-  it('a fixed setting can be set in the New run dialog', async () => {
+  it('a fixed setting can be set in the New run dialog', SLOW, async () => {
     const on = await scene();
     show(NewRunDialog, { protocol: 'multipaxos' });
     await settled();
@@ -134,7 +135,7 @@ describe('the New run dialog', () => {
     expect(on.run.protocol.name).toBe('multipaxos');
   });
 
-  it('the New run dialog defaults to the protocol of the current run', async () => {
+  it('the New run dialog defaults to the protocol of the current run', SLOW, async () => {
     await scene();
     show(NewRunDialog);
     await settled();

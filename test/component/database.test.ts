@@ -8,6 +8,7 @@ import { useDatabase } from '#renderer/stores/database.ts';
 import type { Operation } from '#service/operation.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 /** Long enough for a request to be sent, too short for a reply. */
@@ -42,7 +43,7 @@ function cells(node: number): Record<string, HTMLElement> {
 }
 
 describe('database panel', () => {
-  it('the Database panel offers a new run when the protocol has no clients', async () => {
+  it('the Database panel offers a new run when the protocol has no clients', SLOW, async () => {
     const on = await scene();
     show(DatabasePanel);
     expect(document.body.textContent).toContain('No clients in this run');
@@ -85,7 +86,7 @@ describe('database panel', () => {
     ]);
   });
 
-  it('the Database panel aborts a transaction', async () => {
+  it('the Database panel aborts a transaction', SLOW, async () => {
     const on = await quiet();
     click('Begin');
     await play(on, 10 * SECOND);
@@ -140,32 +141,36 @@ describe('database panel', () => {
     expect(document.querySelector('.warning')).toBeNull();
   });
 
-  it('the Database panel explains why operations wait in a minority, and shows the reply after healing', async () => {
-    const on = await quiet();
-    await on.run.command({
-      type: 'partition',
-      groups: [
-        [1, 2, 3, 16],
-        [4, 5, 17],
-      ],
-    });
-    const database = useDatabase();
-    database.client = 17;
-    database.form = 'put';
-    await settled();
-    type(one('input[aria-label="Value"]'), 'minority');
-    submit();
-    submit();
-    await play(on, 20 * SECOND);
-    expect(latest()).toContain('c2 reaches only n4 and n5: no quorum');
-    expect(latest()).toMatch(/attempt [2-9]/);
-    expect(operationsOf(on.run.world!).filter(({ result }) => result === null)).toHaveLength(2);
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5, 16, 17]] });
-    await play(on, 40 * SECOND);
-    expect(latest()).toContain('put x = minoritydone');
-  });
+  it(
+    'the Database panel explains why operations wait in a minority, and shows the reply after healing',
+    SLOW,
+    async () => {
+      const on = await quiet();
+      await on.run.command({
+        type: 'partition',
+        groups: [
+          [1, 2, 3, 16],
+          [4, 5, 17],
+        ],
+      });
+      const database = useDatabase();
+      database.client = 17;
+      database.form = 'put';
+      await settled();
+      type(one('input[aria-label="Value"]'), 'minority');
+      submit();
+      submit();
+      await play(on, 20 * SECOND);
+      expect(latest()).toContain('c2 reaches only n4 and n5: no quorum');
+      expect(latest()).toMatch(/attempt [2-9]/);
+      expect(operationsOf(on.run.world!).filter(({ result }) => result === null)).toHaveLength(2);
+      await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5, 16, 17]] });
+      await play(on, 40 * SECOND);
+      expect(latest()).toContain('put x = minoritydone');
+    },
+  );
 
-  it('the Database panel marks lagging servers, differing cells and a stale read', async () => {
+  it('the Database panel marks lagging servers, differing cells and a stale read', SLOW, async () => {
     const on = await quiet();
     const database = useDatabase();
     const ask = async (operation: Operation, client = 16) => {
@@ -218,7 +223,7 @@ describe('database panel', () => {
     expect(throughput(on.run.world!).underWay).toBe(0);
   });
 
-  it('the Database panel shows the tables as they were at a past moment', async () => {
+  it('the Database panel shows the tables as they were at a past moment', SLOW, async () => {
     const on = await quiet();
     const database = useDatabase();
     const before = on.run.world!.seq;
@@ -232,7 +237,7 @@ describe('database panel', () => {
     expect(document.querySelector('.latest')).toBeNull();
   });
 
-  it('the Database panel lists the operations of all clients, newest first', async () => {
+  it('the Database panel lists the operations of all clients, newest first', SLOW, async () => {
     const on = await scene({
       protocol: 'multipaxos',
       seed: 3,
@@ -272,7 +277,7 @@ describe('database actions', () => {
 });
 
 describe('open transactions', () => {
-  it("the open transactions include only the user's, even under heavy background load", async () => {
+  it("the open transactions include only the user's, even under heavy background load", SLOW, async () => {
     const on = await scene({
       protocol: 'multipaxos',
       seed: 3,

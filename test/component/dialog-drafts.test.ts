@@ -3,6 +3,7 @@ import ComparisonLayer from '#renderer/compare/ComparisonLayer.vue';
 import OpenDialog from '#renderer/dialogs/OpenDialog.vue';
 import { useNotes } from '#renderer/stores/notes.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 let on: TestScene;
 
@@ -35,7 +36,7 @@ it.each([
   ['given', '#given-seed', ''],
   ['protocols', '#compare-seed', ''],
   ['learn', '.seed input', ''],
-] as const)('the %s dialog keeps its draft', async (name, selector, unsaved) => {
+] as const)('the %s dialog keeps its draft', SLOW, async (name, selector, unsaved) => {
   const open = () => on.ui.open({ name, node: 1 });
   await typeAndLeave(await fieldAfter(open, selector), '42');
   expect(on.bridge.draft).toBe(unsaved);

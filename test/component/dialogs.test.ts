@@ -7,6 +7,7 @@ import ShortcutsDialog from '#renderer/dialogs/ShortcutsDialog.vue';
 import { parseSeedText } from '#renderer/dialogs/seed.ts';
 import { presets } from '#engine/network/settings.ts';
 import { clear, one, scene, settled, show } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 function type(input: HTMLInputElement, text: string): void {
   input.value = text;
@@ -39,7 +40,7 @@ describe('the New run dialog', () => {
   it.each([
     ['raft', 'PreVote', { preVote: true, checkQuorum: false }],
     ['etcd', null, { preVote: true, checkQuorum: true }],
-  ])('the New run dialog starts %s, with the switch %s, as %o', async (protocol, label, config) => {
+  ])('the New run dialog starts %s, with the switch %s, as %o', SLOW, async (protocol, label, config) => {
     const on = await scene();
     show(NewRunDialog, { protocol });
     await settled();
@@ -62,7 +63,7 @@ describe('the New run dialog', () => {
     expect(on.run.session!.run).toBe(1);
   });
 
-  it('the New run dialog generates a new random seed', async () => {
+  it('the New run dialog generates a new random seed', SLOW, async () => {
     await scene();
     show(NewRunDialog);
     await settled();

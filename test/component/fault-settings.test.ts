@@ -10,11 +10,12 @@ import { defaultNetwork } from '#engine/network/settings.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
+import { SLOW } from '../support/tiers.ts';
 
 afterEach(clear);
 
 describe('network faults', () => {
-  it('network fault controls are collapsed until the fault is active', async () => {
+  it('network fault controls are collapsed until the fault is active', SLOW, async () => {
     const on = await scene();
     show(SettingsColumn);
     expect(document.querySelector('[data-fault="flapping"]')).toBeNull();
@@ -73,7 +74,7 @@ describe('network faults', () => {
 });
 
 describe('the settings of a read-only run', () => {
-  it('the settings of a read-only run are disabled, with the reason in a tooltip', async () => {
+  it('the settings of a read-only run are disabled, with the reason in a tooltip', SLOW, async () => {
     const on = await scene();
     show(SettingsColumn);
     const locked = () =>
@@ -114,7 +115,7 @@ describe('the matrix of links', () => {
     expect(cell(3, 1).getAttribute('aria-label')).toBe('n3 to n1: loses 40 %, about 550 ms, own settings');
   });
 
-  it('arrow keys move through the link matrix, skipping the diagonal', async () => {
+  it('arrow keys move through the link matrix, skipping the diagonal', SLOW, async () => {
     await matrix();
     const chosen = () =>
       document.querySelector('[role="gridcell"][tabindex="0"]')!.getAttribute('aria-label')!.slice(0, 8);
@@ -135,7 +136,7 @@ describe('the matrix of links', () => {
     expect(chosen()).toBe('n3 to n5');
   });
 
-  it('the link matrix includes links between clients and servers, but none between clients', async () => {
+  it('the link matrix includes links between clients and servers, but none between clients', SLOW, async () => {
     await scene({ us: 1000, protocol: 'multipaxos', nodes: 3 });
     useStage().openMatrix();
     show(LinkMatrix);

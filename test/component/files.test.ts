@@ -14,6 +14,7 @@ import { sessionText } from '#engine/cluster/run-file/journal.ts';
 import { library } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { clear, one, play, press, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;
@@ -162,7 +163,7 @@ describe('recovery', () => {
     expect(on.files.recoveryPostponed).toBe(true);
   });
 
-  it('offers closed runs only in the Recent runs menu', async () => {
+  it('offers closed runs only in the Recent runs menu', SLOW, async () => {
     expect(one('[aria-label="Recovery"]').textContent).not.toContain('Closed');
     show(RunMenu);
     const enter = (element: HTMLElement) =>

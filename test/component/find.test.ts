@@ -8,6 +8,7 @@ import { presets } from '#engine/network/settings.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
 import { opened } from './headline.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -75,7 +76,7 @@ it.each([
   ['take a picture', 'Copy picture of the stage'],
   ['full height', 'Full height for Ballots'],
   ['exponential', 'Latency'],
-])('Find locates “%s” in a menu or panel', async (typed, title) => {
+])('Find locates “%s” in a menu or panel', SLOW, async (typed, title) => {
   await scene({ seed: 3 });
   show(StageTools);
   show(LowerPanel);
@@ -87,7 +88,7 @@ it.each([
   );
 });
 
-it('Find applies a network preset, and focuses a field of a fault', async () => {
+it('Find applies a network preset, and focuses a field of a fault', SLOW, async () => {
   const on = await scene({ seed: 3 });
   show(SettingsColumn);
   const dialog = show(FindDialog);
@@ -108,7 +109,7 @@ it('Find applies a network preset, and focuses a field of a fault', async () => 
   await eventually(() => expect(document.activeElement?.closest('.setting')?.textContent).toContain('Longest'));
 });
 
-it('Find seeks to a sentence of the story, and to a typed time', async () => {
+it('Find seeks to a sentence of the story, and to a typed time', SLOW, async () => {
   const on = await opened('adopted-value');
   await play(on, 8 * SECOND);
   show(FindDialog);
@@ -131,7 +132,7 @@ it('Find seeks to a sentence of the story, and to a typed time', async () => {
   expect(one('[role="option"]').title).toBe('The run has not reached this time yet.');
 });
 
-it('seeking by time works before the oldest retained row', async () => {
+it('seeking by time works before the oldest retained row', SLOW, async () => {
   const on = await scene({ seed: 3, us: 90 * SECOND });
   const rows = on.run.liveRows();
   const events = Array.from({ length: rows.length }, (_, i) => rows.at(i)!.event).filter(
@@ -143,7 +144,7 @@ it('seeking by time works before the oldest retained row', async () => {
   await eventually(() => expect(on.run.past?.seq).toBe(events));
 });
 
-it('Find matches decisions and story headings, and ranks adjacent words higher', async () => {
+it('Find matches decisions and story headings, and ranks adjacent words higher', SLOW, async () => {
   const on = await scene();
   await on.run.switchRun('New', on.bridge.request('session:new', { protocol: 'raft', nodes: 5, seed: 7 }));
   await play(on, 12 * SECOND);
@@ -180,7 +181,7 @@ it.each([
   ['latency', { presenting: false, settingsOpen: true }],
   ['checks', { presenting: false, sideOpen: true, tab: 'checks' }],
   ['n3', { presenting: true }],
-])('Find ends a presentation only to show a panel: %s', async (typed, then) => {
+])('Find ends a presentation only to show a panel: %s', SLOW, async (typed, then) => {
   const { ui } = await scene();
   ui.present(true);
   show(FindDialog);

@@ -8,6 +8,7 @@ import { useColumn } from '#renderer/stores/column.ts';
 import { useLesson } from '#renderer/stores/lesson.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 import { advanceClock, clear, one, play, scene, settled, show } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -60,7 +61,7 @@ describe('the right column', () => {
   it.each([
     ['lesson-13', true],
     ['lesson-7', false],
-  ])('%s stays in sight when presenting, and shows the members: %s', async (name, members) => {
+  ])('%s stays in sight when presenting, and shows the members: %s', SLOW, async (name, members) => {
     const { ui } = await scene();
     show(SidePanel);
     await useLesson().open(name);

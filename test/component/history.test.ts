@@ -5,6 +5,7 @@ import { useLinearizability } from '#renderer/stores/linearizability.ts';
 import { readHistory } from '#check/linearizability/read-file.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -50,24 +51,28 @@ describe('the History panel', () => {
     expect(verdict()).toBe('No requests yet');
   });
 
-  it('the History panel shows a linearizable history, including operations that the world has dropped', async () => {
-    const on = await scene({
-      protocol: 'multipaxos',
-      seed: 3,
-      config: { load: { sessions: 4, pause: 0 } },
-      us: 80 * SECOND,
-    });
-    show(HistoryPanel);
-    const { picture, calls } = await judged(on);
-    await settled();
-    expect(calls().length).toBeGreaterThan(250);
-    expect(picture!.bars).toHaveLength(calls().length);
-    expect(picture!.lanes.length).toBeGreaterThan(1);
-    expect(verdict()).toBe('Linearizable');
-    expect(document.body.textContent).toMatch(/\d+ operations · database model/);
-  });
+  it(
+    'the History panel shows a linearizable history, including operations that the world has dropped',
+    SLOW,
+    async () => {
+      const on = await scene({
+        protocol: 'multipaxos',
+        seed: 3,
+        config: { load: { sessions: 4, pause: 0 } },
+        us: 80 * SECOND,
+      });
+      show(HistoryPanel);
+      const { picture, calls } = await judged(on);
+      await settled();
+      expect(calls().length).toBeGreaterThan(250);
+      expect(picture!.bars).toHaveLength(calls().length);
+      expect(picture!.lanes.length).toBeGreaterThan(1);
+      expect(verdict()).toBe('Linearizable');
+      expect(document.body.textContent).toMatch(/\d+ operations · database model/);
+    },
+  );
 
-  it('the History panel does not flash "No requests yet" when opened after a verdict', async () => {
+  it('the History panel does not flash "No requests yet" when opened after a verdict', SLOW, async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 1 } }, us: 20 * SECOND });
     on.ui.showBelow('log');
     show(LowerPanel);
@@ -139,7 +144,7 @@ describe('the History panel', () => {
     );
   });
 
-  it('the History panel saves the chart as SVG and the history as JSON', async () => {
+  it('the History panel saves the chart as SVG and the history as JSON', SLOW, async () => {
     const on = await staleRead();
     show(HistoryPanel);
     await judged(on);

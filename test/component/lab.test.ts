@@ -9,6 +9,7 @@ import { mutantsOf } from '#protocols/kits.ts';
 import { LAB_UPDATE_INTERVAL_MS } from '#electron/main/lab/lab.ts';
 import { mainErrors } from './harness.ts';
 import { clear, one, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 let on: TestScene;
 let lab: ReturnType<typeof useLab>;
@@ -61,7 +62,7 @@ const count = (name: string) =>
     .querySelector('dd')!.textContent;
 
 describe('the fuzzer', () => {
-  it("the fuzzer starts with the form's values, and reports when it finds no violation", async () => {
+  it("the fuzzer starts with the form's values, and reports when it finds no violation", SLOW, async () => {
     await open();
     expect(document.body.textContent).toContain('No results yet');
     await type('Runs', '3');
@@ -77,7 +78,7 @@ describe('the fuzzer', () => {
     );
   });
 
-  it('the fuzzer form rejects an invalid number, and restores a stored one', async () => {
+  it('the fuzzer form rejects an invalid number, and restores a stored one', SLOW, async () => {
     await open();
     await type('Runs', 'many');
     expect(document.body.textContent).toContain('A whole number from 1 to 1,000,000.');
@@ -91,7 +92,7 @@ describe('the fuzzer', () => {
     expect([...document.querySelectorAll('input')].map(({ value }) => value)).toContain('40');
   });
 
-  it('a cancelled fuzzer reports its partial result', async () => {
+  it('a cancelled fuzzer reports its partial result', SLOW, async () => {
     await open();
     await type('Runs', '5000');
     await start();
@@ -128,7 +129,7 @@ describe('the fuzzer', () => {
     expect(on.run.playing).toBe(false);
   });
 
-  it('the fuzzer reports the error when its thread dies', async () => {
+  it('the fuzzer reports the error when its thread dies', SLOW, async () => {
     await open();
     await start();
     on.bridge.lab.die(new Error('a thread of the job ended by itself, with code 1'));
@@ -168,7 +169,7 @@ describe('the search', () => {
     });
   });
 
-  it('the exhaustive search reports an incomplete result at the state limit', async () => {
+  it('the exhaustive search reports an incomplete result at the state limit', SLOW, async () => {
     await open();
     await type('Maximum states', '1000');
     await type('Highest round', '2');
@@ -178,7 +179,7 @@ describe('the search', () => {
     expect(verdict()).toContain('the limit is 1,000');
   });
 
-  it('the exhaustive search refuses more proposers than nodes', async () => {
+  it('the exhaustive search refuses more proposers than nodes', SLOW, async () => {
     await open();
     await type('Nodes', '2');
     await type('Proposers', '3');
@@ -234,7 +235,7 @@ describe('a background job of the lab', () => {
     expect(on.ui.dialog).toEqual({ name: 'lab' });
   });
 
-  it('a running lab job blocks a second one, and the other tab explains why', async () => {
+  it('a running lab job blocks a second one, and the other tab explains why', SLOW, async () => {
     await open();
     await start();
     lab.tab = 'explore';
@@ -245,7 +246,7 @@ describe('a background job of the lab', () => {
   });
 });
 
-it('the lab describes the selected mutant', async () => {
+it('the lab describes the selected mutant', SLOW, async () => {
   await open();
   for (const mutant of mutantsOf('paxos').slice(0, 2)) {
     localStorage.setItem('synod.lab.fuzz.mutant', JSON.stringify(mutant.name));

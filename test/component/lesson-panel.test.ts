@@ -13,6 +13,7 @@ import { situationOf } from '#view/model/situation.ts';
 import { LONG, sample } from '../support/breadth.ts';
 import { advanceClock, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'data-explain'];
 
@@ -76,7 +77,7 @@ async function openOwn(on: TestScene, steps: readonly string[], fields = 'protoc
   await advanceClock(700);
 }
 
-it('after an answer, a Multi-Paxos cell shows the ballot of its server’s own vote', async () => {
+it('after an answer, a Multi-Paxos cell shows the ballot of its server’s own vote', SLOW, async () => {
   const on = await windowWithLogs();
   const given = 'given: { n1: { accepted: [A@1.1] }, n2: { accepted: [A@1.1] }, n3: {} }';
   const commands = '[{ type: crash, node: n1 }, { type: request, node: n3, request: { type: campaign } }]';
@@ -94,6 +95,7 @@ describe('while a question is open', () => {
 
   it.each(sample([...practice, ...Object.keys(lessonTexts)], 0, 3))(
     'the window states no verdict in %s',
+    SLOW,
     async (name) => {
       const on = await windowWithLogs();
       const lesson = useLesson();
@@ -136,7 +138,7 @@ describe('while a question is open', () => {
     ['lesson-13', 4, ['1 server up', '2 servers up']],
     ['lesson-13', 6, ['2 servers up', '3 servers up']],
     ['lesson-13', 12, ['2 servers up']],
-  ])('the islands of %s, step %i, count against no membership', async (name, step, expected) => {
+  ])('the islands of %s, step %i, count against no membership', SLOW, async (name, step, expected) => {
     await windowWithLogs();
     await useLesson().open(name);
     await advanceClock(700);
@@ -188,7 +190,7 @@ describe('a question about a given state', () => {
   const question = (point: string) =>
     `{ say: Can n3 win?, point: ${point}, answers: [{ text: It can, expect: n3 can be elected }, { text: It cannot, expect: n3 cannot be elected }] }`;
 
-  it('keeps the stage on its slot, also when its run is loaded again, and no longer', async () => {
+  it('keeps the stage on its slot, also when its run is loaded again, and no longer', SLOW, async () => {
     const on = await windowWithLogs();
     await openOwn(on, [question('entry 1'), '{ say: Done. }'], cluster);
     expect(on.selection.slot).toBe(1);
@@ -201,7 +203,7 @@ describe('a question about a given state', () => {
     expect(on.selection.slot).toBeNull();
   });
 
-  it('can withhold its slot until the answer, and does not blame the run for a wrong one', async () => {
+  it('can withhold its slot until the answer, and does not blame the run for a wrong one', SLOW, async () => {
     const on = await windowWithLogs();
     await openOwn(on, [question('entry 1 after the answer')], cluster);
     expect(on.selection.slot).toBeNull();
@@ -227,7 +229,7 @@ describe('saved progress', () => {
     expect(useLesson().view).toMatchObject({ say });
   });
 
-  it('of a practice set outlasts another set, and the first question is not shown on the way back', async () => {
+  it('of a practice set outlasts another set, and the first question is not shown on the way back', SLOW, async () => {
     const on = await scene();
     show(App);
     const lesson = useLesson();
@@ -258,7 +260,7 @@ describe('saved progress', () => {
     expect(on.run.session?.title).toContain('seed 5');
   });
 
-  it('of a set that an older version drew is dropped, and first answers then make the result', async () => {
+  it('of a set that an older version drew is dropped, and first answers then make the result', SLOW, async () => {
     await scene();
     localStorage.setItem('synod.progress', '[{"id":"practice paxos 7","step":1,"key":"2fd2a868","finished":false}]');
     show(App);

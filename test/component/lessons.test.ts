@@ -13,6 +13,7 @@ import { tallyIn } from '#service/members/joint.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -265,7 +266,7 @@ it('a violation that arrives just as playback starts is still shown', async () =
   expect(checks.undismissed).toHaveLength(1);
 });
 
-it('the screen reader status is cleared for a new run', async () => {
+it('the screen reader status is cleared for a new run', SLOW, async () => {
   const on = await playedTo('majority', 0.1);
   show(StageNews);
   await play(on, 4 * SECOND);

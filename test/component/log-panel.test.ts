@@ -3,6 +3,7 @@ import { nextTick } from 'vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const texts = (): string[] => [...document.querySelectorAll('.row .sentence')].map((each) => each.textContent);
@@ -65,7 +66,7 @@ describe('the Events panel', () => {
     expect(texts().every((text) => /\bn4\b/.test(text))).toBe(true);
   });
 
-  it('the Events panel filters by regular expression, and reports an invalid one', async () => {
+  it('the Events panel filters by regular expression, and reports an invalid one', SLOW, async () => {
     await scene({ us: 20 * SECOND });
     show(LogPanel);
     const input = one<HTMLInputElement>('.search input');
@@ -160,7 +161,7 @@ describe('the Events panel', () => {
     expect(document.querySelector('.pill')).toBeNull();
   });
 
-  it('the Events panel marks a gap where events came too fast to be shown', async () => {
+  it('the Events panel marks a gap where events came too fast to be shown', SLOW, async () => {
     const on = await scene({ us: 5 * SECOND });
     show(LogPanel);
     on.bridge.cluster.runUntil(20 * SECOND);

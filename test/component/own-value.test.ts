@@ -6,6 +6,7 @@ import { leaderOf } from '#view/model/leader.ts';
 import { eventually } from '../support/eventually.ts';
 import { opened } from './headline.ts';
 import { play, scene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -33,20 +34,24 @@ describe("the user's own value", () => {
     await eventually(() => expect(own.current).toMatchObject({ text: 'kiwi', slot: 1, fate: 'open' }));
   });
 
-  it.each(['raft', 'zab', 'multipaxos'])('stays open at a cut-off leader of %s until the heal', async (protocol) => {
-    const on = await scene({ protocol, seed: 3, us: 12 * SECOND });
-    const own = useOwnValue();
-    const away = [leaderOf(on.run.world!)!.node, on.run.clients[0]!];
-    await on.run.command({ type: 'partition', groups: [away, on.run.actors.filter((one) => !away.includes(one))] });
-    const request = { type: 'operate', operation: { type: 'put', key: 'x', value: '42' }, server: away[0] };
-    await on.run.command({ type: 'request', node: away[1]!, request });
-    await play(on, SECOND);
-    expect(own.current!.sentence).toMatch(new RegExp(`^x = 42 is [a-z ]+ ${own.current!.slot} on n${away[0]}, not `));
-    await on.run.command({ type: 'partition', groups: [[...on.run.actors]] });
-    await play(on, 25 * SECOND);
-    expect(own.current!.fate).toBe('chosen');
-    expect(on.run.world!.chosen.get(own.current!.slot!)!.value).toContain('x = 42');
-  });
+  it.each(['raft', 'zab', 'multipaxos'])(
+    'stays open at a cut-off leader of %s until the heal',
+    SLOW,
+    async (protocol) => {
+      const on = await scene({ protocol, seed: 3, us: 12 * SECOND });
+      const own = useOwnValue();
+      const away = [leaderOf(on.run.world!)!.node, on.run.clients[0]!];
+      await on.run.command({ type: 'partition', groups: [away, on.run.actors.filter((one) => !away.includes(one))] });
+      const request = { type: 'operate', operation: { type: 'put', key: 'x', value: '42' }, server: away[0] };
+      await on.run.command({ type: 'request', node: away[1]!, request });
+      await play(on, SECOND);
+      expect(own.current!.sentence).toMatch(new RegExp(`^x = 42 is [a-z ]+ ${own.current!.slot} on n${away[0]}, not `));
+      await on.run.command({ type: 'partition', groups: [[...on.run.actors]] });
+      await play(on, 25 * SECOND);
+      expect(own.current!.fate).toBe('chosen');
+      expect(on.run.world!.chosen.get(own.current!.slot!)!.value).toContain('x = 42');
+    },
+  );
 
   it("is never a lesson's value", async () => {
     const on = await scene();

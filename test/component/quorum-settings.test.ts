@@ -18,6 +18,7 @@ import {
 } from '#renderer/panels/settings/quorum-kinds.ts';
 import { checkQuorum, isSafe, SETS_MAX, type QuorumSystem } from '#kit/votes/quorum.ts';
 import { clear, one, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 afterEach(clear);
 
@@ -190,7 +191,7 @@ describe('the quorum editor', () => {
     expect(document.querySelectorAll('[aria-label="Remove quorum 1 of phase 1"]')).toHaveLength(0);
   });
 
-  it('the quorum editor is available in the New run dialog', async () => {
+  it('the quorum editor is available in the New run dialog', SLOW, async () => {
     const made = await scene();
     const dialog = show(NewRunDialog);
     await settled();

@@ -15,6 +15,7 @@ import { threadsOf } from '#view/stage/paint/paint-threads.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const BUSY = { load: { sessions: 3, pause: 300_000 } };
@@ -108,7 +109,7 @@ describe('entries', () => {
     expect([...seen].sort()).toEqual(['applied', 'chosen', 'held']);
   });
 
-  it('a Raft entry that a later leader overwrote still shows its previous content', async () => {
+  it('a Raft entry that a later leader overwrote still shows its previous content', SLOW, async () => {
     const on = await cluster(10 * SECOND);
     const old = await depose(on);
     const first = [...Array(200).keys()].find(
@@ -178,7 +179,7 @@ describe('entries', () => {
     expect(one('.reasons').textContent).toMatch(/became leader in term \d+: n\d.* had voted for it/);
   });
 
-  it('a Raft entry shows the terms in which it was appended and committed', async () => {
+  it('a Raft entry shows the terms in which it was appended and committed', SLOW, async () => {
     const on = await cluster(12 * SECOND);
     show(ServerRows);
     show(DecisionsPanel);

@@ -6,6 +6,7 @@ import { leaderOf } from '#view/model/leader.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '../support/breadth.ts';
 import { clear, one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const cellsOf = (node: number): Element[] => [...document.querySelectorAll(`[data-log-cell^="${node}:"]`)];
@@ -33,6 +34,7 @@ afterEach(clear);
 
 it.each(['raft', 'zab', 'multipaxos'])(
   'the logs of %s show plain writes, and transactions on request',
+  SLOW,
   async (protocol) => {
     const on = await scene({ protocol, seed: 3, config: { load: PLAIN_WRITES }, us: 30 * SECOND });
     show(ServerRows);
@@ -92,6 +94,7 @@ it('the logs show all of figure 7 of the Raft paper in the smallest window', asy
 
 it.each(breadth(['raft'], ['raft', 'zab', 'multipaxos']))(
   'the place where the logs of %s diverge stays in sight until they heal',
+  SLOW,
   async (protocol) => {
     const on = await scene({ protocol, seed: 7, config: { load: PLAIN_WRITES }, us: 60 * SECOND });
     show(ServerRows);

@@ -18,6 +18,7 @@ import { presets } from '#engine/network/settings.ts';
 import { protocols } from '#protocols/kits.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const numberFields = [...linkFaults, ...nodeFaults]
   .flatMap((fault) => Object.values(fault.fields))
@@ -127,7 +128,7 @@ describe('a list of numbers', () => {
     );
   });
 
-  it('a number list sets the latency trace, and stays in the field with an error if invalid', async () => {
+  it('a number list sets the latency trace, and stays in the field with an error if invalid', SLOW, async () => {
     const on = await scene();
     show(SettingsColumn);
     one<HTMLButtonElement>('[data-fault="latency"] button', 'Trace').click();
@@ -146,7 +147,7 @@ describe('a list of numbers', () => {
 });
 
 describe('network panel', () => {
-  it('the network panel shows a control for every setting that applies', async () => {
+  it('the network panel shows a control for every setting that applies', SLOW, async () => {
     await scene();
     show(SettingsColumn);
     one<HTMLButtonElement>('section[aria-label="Network"] .more').click();
@@ -198,7 +199,7 @@ describe('network panel', () => {
     expect(one('[data-fault="latency"] svg').getAttribute('aria-label')).toMatch(/half of the packets below/);
   });
 
-  it('the network panel reflects a change that was made elsewhere', async () => {
+  it('the network panel reflects a change that was made elsewhere', SLOW, async () => {
     const on = await scene();
     show(SettingsColumn);
     on.bridge.cluster.command({ type: 'network', settings: { duplication: { probability: 0.2 } } });
@@ -206,7 +207,7 @@ describe('network panel', () => {
     expect(one<HTMLInputElement>('[data-fault="duplication"] input').value).toBe('20');
   });
 
-  it('a network field restores its old value after invalid input', async () => {
+  it('a network field restores its old value after invalid input', SLOW, async () => {
     const on = await scene();
     show(SettingsColumn);
     const input = one<HTMLInputElement>('[data-fault="loss"] input');
@@ -228,7 +229,7 @@ describe('client panel', () => {
     expect(toggle.getAttribute('aria-checked')).toBe('false');
   });
 
-  it('the client panel selects the proposers, and stores an empty list when all are selected', async () => {
+  it('the client panel selects the proposers, and stores an empty list when all are selected', SLOW, async () => {
     const on = await scene({ us: 1000 });
     show(SettingsColumn);
     one<HTMLButtonElement>('section[aria-label="Client"] button[aria-label="n2"]').click();

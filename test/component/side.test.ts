@@ -8,6 +8,7 @@ import { acceptedBy } from '#engine/cluster/world/votes.ts';
 import { formatRank } from '#kit/votes/rank.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -76,7 +77,7 @@ describe('ballots panel', () => {
     }
   });
 
-  it('the Ballots panel follows the selected instance, and returns to the latest', async () => {
+  it('the Ballots panel follows the selected instance, and returns to the latest', SLOW, async () => {
     const on = await scene({ us: 40 * SECOND });
     show(DecisionsPanel);
     on.selection.selectSlot(2);
@@ -158,7 +159,7 @@ describe('inspector', () => {
     ).toEqual(new Set(['']));
   });
 
-  it('the inspector refreshes after a step of the node, at most four times a second', async () => {
+  it('the inspector refreshes after a step of the node, at most four times a second', SLOW, async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(1);
     show(NodePanel);

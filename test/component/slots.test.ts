@@ -9,6 +9,7 @@ import { logCells } from '../support/log-cells.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { formatRank } from '#kit/votes/rank.ts';
 import { clear, one, play, press, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 /** Eight concurrent sessions without think time. */
@@ -33,7 +34,7 @@ async function playUntil(on: TestScene, wanted: (world: World) => boolean): Prom
 }
 
 describe('rows of servers', () => {
-  it("each row of the slot chart matches its server's replica state", async () => {
+  it("each row of the slot chart matches its server's replica state", SLOW, async () => {
     const on = await busy(200 * SECOND);
     const world = on.run.world!;
     const rows = serverRows(world);
@@ -81,7 +82,7 @@ describe('rows of servers', () => {
 });
 
 describe('facts of a slot', () => {
-  it("a slot's details include the chosen value, its quorum and the servers that applied it", async () => {
+  it("a slot's details include the chosen value, its quorum and the servers that applied it", SLOW, async () => {
     const on = await busy(60 * SECOND);
     const world = on.run.world!;
     const rows = serverRows(world);
@@ -117,30 +118,34 @@ describe('panel of slots', () => {
     );
   });
 
-  it('the slot chart labels each server with its lag, and keeps the DOM size bounded as the log grows', async () => {
-    const on = await busy(60 * SECOND);
-    show(ServerRows);
-    await on.run.command({ type: 'crash', node: 2 });
-    await settled();
-    const before = document.querySelectorAll('*').length;
-    await play(on, 300 * SECOND);
-    await flushThrottled();
-    // The log is six times as long now. How full the visible columns are depends on the followers' lag.
-    expect(document.querySelectorAll('*').length).toBeLessThan(2 * before);
-    expect(one('[data-row="2"]').textContent).toContain('down');
-    findableEntries()
-      .find(({ title }) => title === 'Fit the whole log')!
-      .perform();
-    await settled();
-    expect(one('[data-row="1"]').textContent).toMatch(/snapshot(?! up to)/);
-    expect(document.querySelectorAll('*').length).toBeLessThanOrEqual(before);
-    const labels = [...document.querySelectorAll('.server')].map((each) => each.getAttribute('aria-label'));
-    const lag = logExtent(serverRows(on.run.world!)).applied - serverRows(on.run.world!)[1]!.applied;
-    expect(lag).toBeGreaterThan(500);
-    expect(labels[1]).toMatch(/^n2, down; on its disk: applied up to slot \d+/);
-    expect(labels[1]).toContain(`, ${lag} behind`);
-    expect(labels).toHaveLength(5);
-  });
+  it(
+    'the slot chart labels each server with its lag, and keeps the DOM size bounded as the log grows',
+    SLOW,
+    async () => {
+      const on = await busy(60 * SECOND);
+      show(ServerRows);
+      await on.run.command({ type: 'crash', node: 2 });
+      await settled();
+      const before = document.querySelectorAll('*').length;
+      await play(on, 300 * SECOND);
+      await flushThrottled();
+      // The log is six times as long now. How full the visible columns are depends on the followers' lag.
+      expect(document.querySelectorAll('*').length).toBeLessThan(2 * before);
+      expect(one('[data-row="2"]').textContent).toContain('down');
+      findableEntries()
+        .find(({ title }) => title === 'Fit the whole log')!
+        .perform();
+      await settled();
+      expect(one('[data-row="1"]').textContent).toMatch(/snapshot(?! up to)/);
+      expect(document.querySelectorAll('*').length).toBeLessThanOrEqual(before);
+      const labels = [...document.querySelectorAll('.server')].map((each) => each.getAttribute('aria-label'));
+      const lag = logExtent(serverRows(on.run.world!)).applied - serverRows(on.run.world!)[1]!.applied;
+      expect(lag).toBeGreaterThan(500);
+      expect(labels[1]).toMatch(/^n2, down; on its disk: applied up to slot \d+/);
+      expect(labels[1]).toContain(`, ${lag} behind`);
+      expect(labels).toHaveLength(5);
+    },
+  );
 
   it('the slot chart moves between slots with the keyboard, describes each, and selects one', async () => {
     const on = await busy(60 * SECOND);
@@ -167,21 +172,25 @@ describe('panel of slots', () => {
     expect(on.selection.slot).toBeNull();
   });
 
-  it('the slot chart follows the end of the log until the user scrolls back, and resumes on request', async () => {
-    const on = await busy(120 * SECOND);
-    show(ServerRows);
-    await settled();
-    const follows = () => !document.body.textContent.includes('Back to latest');
-    expect(follows()).toBe(true);
-    grid().dispatchEvent(new WheelEvent('wheel', { deltaY: -900, cancelable: true }));
-    await settled();
-    expect(follows()).toBe(false);
-    one('button', 'Back to latest').click();
-    await play(on, 5 * SECOND);
-    expect(follows()).toBe(true);
-  });
+  it(
+    'the slot chart follows the end of the log until the user scrolls back, and resumes on request',
+    SLOW,
+    async () => {
+      const on = await busy(120 * SECOND);
+      show(ServerRows);
+      await settled();
+      const follows = () => !document.body.textContent.includes('Back to latest');
+      expect(follows()).toBe(true);
+      grid().dispatchEvent(new WheelEvent('wheel', { deltaY: -900, cancelable: true }));
+      await settled();
+      expect(follows()).toBe(false);
+      one('button', 'Back to latest').click();
+      await play(on, 5 * SECOND);
+      expect(follows()).toBe(true);
+    },
+  );
 
-  it('the slot chart shows a slot that is selected elsewhere', async () => {
+  it('the slot chart shows a slot that is selected elsewhere', SLOW, async () => {
     const on = await busy(200 * SECOND);
     show(ServerRows);
     await settled();
@@ -190,7 +199,7 @@ describe('panel of slots', () => {
     expect(one('[data-column="40"]').textContent).toBe('40');
   });
 
-  it('the slot chart shows the logs of a past moment', async () => {
+  it('the slot chart shows the logs of a past moment', SLOW, async () => {
     const on = await busy(60 * SECOND);
     show(ServerRows);
     await settled();

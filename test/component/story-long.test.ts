@@ -5,6 +5,7 @@ import { cardOf } from '#view/stage/nodes/cards.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -24,7 +25,7 @@ const cardsOf = ({ run }: TestScene, slot = 1) =>
   );
 
 describe('the story', () => {
-  it('the story keeps a crash visible after a hundred entries, folds them, and seeks to the crash', async () => {
+  it('the story keeps a crash visible after a hundred entries, folds them, and seeks to the crash', SLOW, async () => {
     const on = await begun('raft', 5);
     await play(on, 9 * SECOND);
     await on.run.command({ type: 'crash', node: 1 });

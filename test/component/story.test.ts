@@ -14,6 +14,7 @@ import { eventually } from '../support/eventually.ts';
 import { one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';
 import { clearStage } from './stage/stage-scene.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -65,7 +66,7 @@ describe('the headline', () => {
     );
   });
 
-  it("the headline counts the votes cast, while the proposer's ring counts those received", async () => {
+  it("the headline counts the votes cast, while the proposer's ring counts those received", SLOW, async () => {
     const on = await quiet();
     await ask(on, 1, 'red');
     const cards = () =>
@@ -164,7 +165,7 @@ describe('the headline', () => {
       expect(isStuck(on.run.world!)).toBe(true);
     });
 
-    it('the headline does not lower the count of decided slots after a change of leader', async () => {
+    it('the headline does not lower the count of decided slots after a change of leader', SLOW, async () => {
       const on = await scene({ protocol, seed: 3, config: { load: { sessions: 3, pause: 0 } }, us: 12 * SECOND });
       const before = on.run.world!.chosenCount;
       await on.run.command({ type: 'crash', node: leaderOf(on.run.world!)!.node, point: 'now' });

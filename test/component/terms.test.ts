@@ -17,6 +17,7 @@ import type { Term } from '#engine/cluster/world/world.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { eventsOf } from '../support/past.ts';
 import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -87,7 +88,7 @@ describe('leader terms', () => {
     ]);
   });
 
-  it('the timeline describes leader terms, including that of an isolated leader', async () => {
+  it('the timeline describes leader terms, including that of an isolated leader', SLOW, async () => {
     const on = await busy(30 * SECOND);
     show(TimelineStrip);
     await settled();
@@ -114,7 +115,7 @@ describe('leader terms', () => {
     expect(document.querySelector('.band')).toBeNull();
   });
 
-  it('Next mark stops at leader terms', async () => {
+  it('Next mark stops at leader terms', SLOW, async () => {
     const on = await busy(30 * SECOND);
     on.bridge.flushTimeline();
     on.timeline.seek(0);
@@ -158,7 +159,7 @@ describe('message counts', () => {
     expect(clients).toEqual(['request', 'response', 'redirect']);
   });
 
-  it('a stable leader needs one round trip per follower and slot, and no phase 1', async () => {
+  it('a stable leader needs one round trip per follower and slot, and no phase 1', SLOW, async () => {
     const on = await busy(300 * SECOND);
     const counters = packetCountsOf(on.run.world!, on.run.protocol);
     expect(counters.recentlyChosen).toBeGreaterThan(500);
@@ -167,7 +168,7 @@ describe('message counts', () => {
     expect(packetsPerValue(counters, 'phase2')).toBeCloseTo(8, 0);
   });
 
-  it('message counts appear in the Messages panel', async () => {
+  it('message counts appear in the Messages panel', SLOW, async () => {
     const on = await busy(60 * SECOND);
     show(MessagesPanel);
     await advanceClock(250);

@@ -19,6 +19,7 @@ import {
   type TestScene,
 } from './mounting.ts';
 import { clusterAt, eventsOf } from '../support/past.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;
@@ -146,18 +147,22 @@ describe('a past moment', () => {
     expect(await on.run.inspect(2)).toEqual(clusterAt({ run: on.bridge.cluster.run() }, 250).inspect(2));
   });
 
-  it('a past moment shows the packet lost in its last event, and does not show the loss again when more log rows load', async () => {
-    await on.run.command({ type: 'network', settings: { loss: { probability: 0.5 } } });
-    await play(on, 20 * SECOND);
-    const lost = [...readEvents(eventsOf(on.bridge.cluster))].find(({ type }) => type === 'lost')!;
-    on.timeline.seek(lost.seq + 1);
-    await settled();
-    expect(on.run.losses).toHaveLength(1);
-    const { losses } = on.run;
-    await advanceClock(250);
-    expect(on.run.rows.length).toBeGreaterThan(120);
-    expect(on.run.losses).toBe(losses);
-  });
+  it(
+    'a past moment shows the packet lost in its last event, and does not show the loss again when more log rows load',
+    SLOW,
+    async () => {
+      await on.run.command({ type: 'network', settings: { loss: { probability: 0.5 } } });
+      await play(on, 20 * SECOND);
+      const lost = [...readEvents(eventsOf(on.bridge.cluster))].find(({ type }) => type === 'lost')!;
+      on.timeline.seek(lost.seq + 1);
+      await settled();
+      expect(on.run.losses).toHaveLength(1);
+      const { losses } = on.run;
+      await advanceClock(250);
+      expect(on.run.rows.length).toBeGreaterThan(120);
+      expect(on.run.losses).toBe(losses);
+    },
+  );
 });
 
 describe('seeking', () => {
@@ -293,7 +298,7 @@ describe('acting in the past', () => {
 describe('timeline', () => {
   const slider = () => one('[aria-label="Moment of the run"]');
 
-  it('the timeline is a keyboard-operable slider over the whole run', async () => {
+  it('the timeline is a keyboard-operable slider over the whole run', SLOW, async () => {
     show(TimelineStrip);
     await settled();
     const { total } = on.timeline;
@@ -335,7 +340,7 @@ describe('timeline', () => {
 });
 
 describe('log in the past', () => {
-  it('the log at a past moment marks the last event of the moment, and fades what came after', async () => {
+  it('the log at a past moment marks the last event of the moment, and fades what came after', SLOW, async () => {
     show(LogPanel);
     await settled();
     // The log normally hides disk writes such as the deciding vote, but shows the one that the user seeks to.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The window uses each protocol's own vocabulary everywhere, including tooltips and accessible names. */
 import type { VueWrapper } from '@vue/test-utils';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -20,6 +20,7 @@ import { eventually } from '../support/eventually.ts';
 import { eventsOf } from '../support/events.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;
@@ -117,7 +118,7 @@ describe('the point of decision', () => {
     expect(mark.title).toContain(`nothing but ${chosen().value} can be chosen`);
   });
 
-  it('the point of decision has no mark when there are too many schedules to search', async () => {
+  it('the point of decision has no mark when there are too many schedules to search', SLOW, async () => {
     decide({ seq: chosen().seq + 1, at: chosen().at, exact: false, otherwise: '', free: false });
     show(DecisionMarks, { total: on.timeline.total, width: 500 });
     show(WhyPanel);

@@ -2,14 +2,18 @@
  * Each run on screen has its own stores. Outside `setup`, Pinia returns the last used stores, which may belong to
  * another run.
  */
-import ts from 'typescript';
+import { createRequire } from 'node:module';
+import type TypeScript from 'typescript';
 import { expect, test } from 'vitest';
 import { read, repositoryFiles } from './files.ts';
+
+// To import CommonJS, Node first scans it for its exports, which takes a second here.
+const ts = createRequire(import.meta.url)('typescript') as typeof TypeScript;
 
 const USE = /^use[A-Z]/;
 const files = repositoryFiles(/^renderer\/.*\.(ts|vue)$/);
 
-function isSetUp(scope: ts.SignatureDeclaration): boolean {
+function isSetUp(scope: TypeScript.SignatureDeclaration): boolean {
   if (ts.isCallExpression(scope.parent)) return /^define(Store|Component)$/.test(scope.parent.expression.getText());
   return USE.test(scope.name?.getText() ?? '') && !scope.getText().match(/^(export )?async /);
 }
@@ -18,7 +22,7 @@ function isSetUp(scope: ts.SignatureDeclaration): boolean {
 function strayCalls(name: string, text: string): string[] {
   const [, script = text, template = ''] = /<script setup.*?>\n(.*?)<\/script>(.*)/s.exec(text) ?? [];
   const stray: string[] = [...(template.match(/\buse[A-Z]\w*(?=\()/g) ?? [])];
-  const visit = (node: ts.Node): void => {
+  const visit = (node: TypeScript.Node): void => {
     if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && USE.test(node.expression.text)) {
       const scope = ts.findAncestor(node, ts.isFunctionLike);
       const isSafe = scope === undefined ? name.endsWith('.vue') : isSetUp(scope);

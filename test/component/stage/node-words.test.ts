@@ -8,6 +8,7 @@ import { fittedValue, widthOf } from '#view/stage/nodes/fit-text.ts';
 import { rolesLine } from '#view/stage/nodes/roles.ts';
 import { one, play, scene, type TestScene } from '../mounting.ts';
 import { clearStage, node, stage, stubStageLayout } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -123,7 +124,7 @@ it.each([
   expect(rolesLine(run.world!, false)).toBe(line);
 });
 
-it('a client shows its pending request, and then the answer', async () => {
+it('a client shows its pending request, and then the answer', SLOW, async () => {
   const on = await stage(20_000_000, { protocol: 'multipaxos', config: IDLE });
   for (const [operation, pending, answer] of [
     [{ type: 'begin' }, 'begin …', 'ID 1'],
@@ -138,7 +139,7 @@ it('a client shows its pending request, and then the answer', async () => {
   }
 });
 
-it('a leader that is cut off offers a write, and a lone follower campaigns', async () => {
+it('a leader that is cut off offers a write, and a lone follower campaigns', SLOW, async () => {
   const on = await stage(20_000_000, { protocol: 'raft', config: { ...IDLE, preVote: false, checkQuorum: false } });
   expect(texts('.stale-write, .plate')).toEqual([]);
   const leader = leaderOf(on.run.world!)!.node;
@@ -174,14 +175,18 @@ it('a change that keeps the number of members says how many it swaps', () => {
   expect(changeText({ from: [1, 2, 3], to: [1, 4, 5] })).toBe('swaps 2 members');
 });
 
-it.each(['raft', 'zab'])('in %s, the stage and its captions agree about a change of members', async (protocol) => {
-  const on = await stage(20_000_000, { protocol, nodes: 3, config: IDLE });
-  await on.run.command({ type: 'add', node: 4 });
-  for (let i = 0; i < 100 && texts('.cast').length === 0; i++) await play(on, 300_000);
-  await on.run.command({ type: 'partition', groups: [[1, 2, 3, 16, 17], [4]] });
-  await play(on, 1000);
-  expect(texts('.cast')).toEqual(['3 → 4 members']);
-  expect(texts('.caption')).toEqual([expect.stringContaining('3 of 4 new'), expect.stringContaining('0 of 3 old')]);
-  await play(on, 5_000_000);
-  expect(texts('.cast')).toEqual([]);
-});
+it.each(['raft', 'zab'])(
+  'in %s, the stage and its captions agree about a change of members',
+  SLOW,
+  async (protocol) => {
+    const on = await stage(20_000_000, { protocol, nodes: 3, config: IDLE });
+    await on.run.command({ type: 'add', node: 4 });
+    for (let i = 0; i < 100 && texts('.cast').length === 0; i++) await play(on, 300_000);
+    await on.run.command({ type: 'partition', groups: [[1, 2, 3, 16, 17], [4]] });
+    await play(on, 1000);
+    expect(texts('.cast')).toEqual(['3 → 4 members']);
+    expect(texts('.caption')).toEqual([expect.stringContaining('3 of 4 new'), expect.stringContaining('0 of 3 old')]);
+    await play(on, 5_000_000);
+    expect(texts('.cast')).toEqual([]);
+  },
+);

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { one, play, settled, advanceClock, type TestScene } from '../mounting.ts';
 import { clearStage, stubStageLayout, placeOf, pointer, stage } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -54,7 +55,7 @@ it('undo restores the positions of islands', async () => {
   expectSame(await settledPlaces(), before);
 });
 
-it('islands keep their positions in the past, and after going live again', async () => {
+it('islands keep their positions in the past, and after going live again', SLOW, async () => {
   const made = await partitionedStage();
   const before = await settledPlaces();
   const seq = made.run.liveSeq;

@@ -8,6 +8,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { one, settled } from '../mounting.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const FIRST = { 1: 0, 2: 0 };
 
@@ -183,7 +184,7 @@ describe('the stage', () => {
     for (const member of first.quorum) expect(marksOn(member)).toContain('2');
   });
 
-  it('the stage updates the quorums after a partition or reconfiguration', async () => {
+  it('the stage updates the quorums after a partition or reconfiguration', SLOW, async () => {
     const made = await stage();
     made.selection.selectNode(1);
     made.ui.tab = 'node';

@@ -4,11 +4,12 @@ import { protocolNamed } from '#protocols/kits.ts';
 import StageLegend from '#renderer/stage/packets/StageLegend.vue';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 afterEach(clear);
 
 describe('the legend', () => {
-  it('the legend counts the packets of each kind', async () => {
+  it('the legend counts the packets of each kind', SLOW, async () => {
     const on = await scene({ seed: 3 });
     await on.run.command({ type: 'client', settings: { enabled: false } });
     show(StageLegend);

@@ -6,6 +6,7 @@ import { cardOf } from '#view/stage/nodes/cards.ts';
 import { play, type TestScene } from '../mounting.ts';
 import { fullHeadline } from '../headline.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
+import { SLOW, slowUnless } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -37,25 +38,29 @@ describe.each([
     return { on, world, slot, leader: leaderOf(world())!.node };
   }
 
-  it('the stage shows a slot from its first vote until shortly after the decision', async () => {
-    const { on, world, slot, leader } = await asked();
-    expect(fullHeadline(on)).toMatch(
-      new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`),
-    );
-    expect(node(leader).getAttribute('aria-label')).toContain(` x = 3, has 1 of 3 ${answers}`);
+  it(
+    'a slot is shown from its first vote until shortly after the decision',
+    slowUnless(protocol === 'raft'),
+    async () => {
+      const { on, world, slot, leader } = await asked();
+      expect(fullHeadline(on)).toMatch(
+        new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`),
+      );
+      expect(node(leader).getAttribute('aria-label')).toContain(` x = 3, has 1 of 3 ${answers}`);
 
-    await until(on, () => world().chosen.has(slot));
-    const { quorum } = world().chosen.get(slot)!;
-    expect(fullHeadline(on)).toContain(`${slot} is ${chosen}: c1 sets x = 3. Nobody knows it yet.`);
-    expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
-    for (const voter of quorum) expect(node(voter).getAttribute('aria-label')).toContain(' x = 3');
+      await until(on, () => world().chosen.has(slot));
+      const { quorum } = world().chosen.get(slot)!;
+      expect(fullHeadline(on)).toContain(`${slot} is ${chosen}: c1 sets x = 3. Nobody knows it yet.`);
+      expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
+      for (const voter of quorum) expect(node(voter).getAttribute('aria-label')).toContain(' x = 3');
 
-    await play(on, 8_000_000);
-    expect(fullHeadline(on)).toMatch(new RegExp(`^n${leader} leads`));
-    expect(all('.decider')).toEqual([]);
-  });
+      await play(on, 8_000_000);
+      expect(fullHeadline(on)).toMatch(new RegExp(`^n${leader} leads`));
+      expect(all('.decider')).toEqual([]);
+    },
+  );
 
-  it('the stage keeps the voters of an unlearned decision marked after the leader crashes', async () => {
+  it('the stage keeps the voters of an unlearned decision marked after the leader crashes', SLOW, async () => {
     const { on, world, slot, leader } = await asked();
     await until(on, () => world().chosen.has(slot));
     await on.run.command({ type: 'partition', groups: [[1, 16, 17], [2], [3], [4], [5]] });
@@ -65,7 +70,7 @@ describe.each([
     expect(fullHeadline(on)).not.toContain('sets x');
   });
 
-  it('the stage shows no individual slots at high speed', async () => {
+  it('the stage shows no individual slots at high speed', SLOW, async () => {
     const { on, world, slot, leader } = await asked();
     await until(on, () => world().chosen.has(slot));
     expect(headlineOf(world(), slot, false, false, true).rest).toMatch(/ leads /);

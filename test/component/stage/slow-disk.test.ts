@@ -10,6 +10,7 @@ import type { NodeView } from '#kit/protocol.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, play, scene, show, type TestScene } from '../mounting.ts';
 import { fullHeadline } from '../headline.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -60,26 +61,30 @@ it('a coordinator shows no outcome that a crash could still undo', async () => {
   await eventually(() => expect(document.body.textContent).toContain('lost what its disk had not synced'));
 });
 
-it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is not on its disk', async (protocol) => {
-  const on = await begun(protocol, true);
-  await play(on, 6 * SECOND);
-  await slow(on, [1, 2, 3], 0.3 * SECOND);
-  const highest = (view: NodeView | null) =>
-    view!.slots.findLast((slot) => faceIn(on.run.world!).held(slot) !== null)?.slot ?? 0;
-  let waits = 0;
-  for (let step = 0; step < 60; step++) {
-    await play(on, 0.2 * SECOND);
-    const world = on.run.world!;
-    for (const node of world.saves.waiting.keys()) {
-      const { view, storage } = world.nodes.get(node)!;
-      expect(highest(view)).toBeLessThanOrEqual(
-        highest(viewOfDisk(world, node, durableRecordsOf(storage, slotReaderOf(protocol)))),
-      );
-      waits++;
+it.each(['multipaxos', 'raft', 'zab'])(
+  'a server of %s shows no entry that is not on its disk',
+  SLOW,
+  async (protocol) => {
+    const on = await begun(protocol, true);
+    await play(on, 6 * SECOND);
+    await slow(on, [1, 2, 3], 0.3 * SECOND);
+    const highest = (view: NodeView | null) =>
+      view!.slots.findLast((slot) => faceIn(on.run.world!).held(slot) !== null)?.slot ?? 0;
+    let waits = 0;
+    for (let step = 0; step < 60; step++) {
+      await play(on, 0.2 * SECOND);
+      const world = on.run.world!;
+      for (const node of world.saves.waiting.keys()) {
+        const { view, storage } = world.nodes.get(node)!;
+        expect(highest(view)).toBeLessThanOrEqual(
+          highest(viewOfDisk(world, node, durableRecordsOf(storage, slotReaderOf(protocol)))),
+        );
+        waits++;
+      }
     }
-  }
-  expect(waits).toBeGreaterThan(5);
-});
+    expect(waits).toBeGreaterThan(5);
+  },
+);
 
 it('a tiny disc merges its faults into one badge, which still marks unsafe ones', () => {
   const slow = { badge: 'SD', text: 'is slow', unsafe: false };

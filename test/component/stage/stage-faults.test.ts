@@ -4,6 +4,7 @@ import { useStage } from '#renderer/stores/stage.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import { one, play, press, settled, advanceClock } from '../mounting.ts';
 import { clearStage, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -95,7 +96,7 @@ describe('the knife', () => {
     expect(useStage().knife).toBe('away');
   });
 
-  it("a node's context menu offers the same cuts as the knife", async () => {
+  it("a node's context menu offers the same cuts as the knife", SLOW, async () => {
     const made = await stage();
     await menuOf(node(2), placeOf(2));
     menuItem('Cut link to').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
@@ -131,7 +132,7 @@ describe('links', () => {
     expect(one('.tip').textContent).toContain('n2 → n1: loses nothing, about 550 ms');
   });
 
-  it("a link's menu cuts it one way, and a node's menu cuts links in patterns", async () => {
+  it("a link's menu cuts it one way, and a node's menu cuts links in patterns", SLOW, async () => {
     const made = await stage();
     await menuOf(one('.stage'), between(1, 2));
     menuItem('Cut only n2 → n1').click();
@@ -212,7 +213,7 @@ describe('faults of nodes on the stage', () => {
     expect(node(2).classList).not.toContain('frozen');
   });
 
-  it('the menu marks a restart without the last save as unsafe', async () => {
+  it('the menu marks a restart without the last save as unsafe', SLOW, async () => {
     const made = await stage();
     await made.run.command({ type: 'crash', node: 3 });
     await settled();
@@ -236,7 +237,7 @@ describe('faults of nodes on the stage', () => {
 });
 
 describe('a popup opened from a context menu', () => {
-  it('a popup opened from a context menu stays open after the menu closes', async () => {
+  it('a popup opened from a context menu stays open after the menu closes', SLOW, async () => {
     const made = await stage();
     await play(made, 5_300_000);
     const packet = [...made.run.world!.packets.values()].find(({ from, to }) => from !== to)!;

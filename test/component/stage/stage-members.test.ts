@@ -3,6 +3,7 @@ import { useActions } from '#renderer/actions/actions.ts';
 import { useMembers } from '#renderer/stores/members.ts';
 import { one, play, settled, type TestScene } from '../mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -141,7 +142,7 @@ describe('members', () => {
     expect(made.run.nodes).toEqual([1, 2, 4, 5]);
   });
 
-  it('servers that are removed together leave one at a time', async () => {
+  it('servers that are removed together leave one at a time', SLOW, async () => {
     const made = await cluster();
     const leader = made.run.world!.terms.at(-1)!.node;
     const [first, second] = [1, 2, 3, 4, 5].filter((one) => one !== leader) as [number, number];
@@ -151,7 +152,7 @@ describe('members', () => {
     expect(made.run.nodes).not.toContain(second);
   });
 
-  it('replacing a member adds the new server before removing the old one', async () => {
+  it('replacing a member adds the new server before removing the old one', SLOW, async () => {
     const made = await cluster();
     const old = made.run.world!.terms.at(-1)!.node === 5 ? 4 : 5;
     await useMembers().replace(old);

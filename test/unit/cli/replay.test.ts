@@ -5,6 +5,7 @@ import type { DriveListener } from '#headless/drive/drive.ts';
 import { firstEvents, splitEvents } from '#engine/cluster/events/packed-events.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { scriptedRunFile, shortRunFile } from '../../support/run-files.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const file = shortRunFile();
 const { run, end } = file;
@@ -78,7 +79,7 @@ describe('incremental digests', () => {
     expect(watch.difference).toEqual({ same: 100, differs: 200 });
   });
 
-  test('a mark is recorded every FILE_MARK_EVENTS events', async () => {
+  test('a mark is recorded every FILE_MARK_EVENTS events', SLOW, async () => {
     const watch = new DigestWatch();
     const { signal } = new AbortController();
     const listener = { ...silent, events: watch.take.bind(watch) };

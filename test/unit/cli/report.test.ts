@@ -9,6 +9,7 @@ import { InlineCluster } from '#simulator/inline.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const scenario = `
 synod: 1
@@ -230,7 +231,7 @@ test.each([
   ['local', 40, 'violation', 'NOT LINEARIZABLE'],
   ['quorum', 40, 'linearizable', 'linearizable (2 answered operations)'],
   ['local', 1, 'none', 'linearizability was not checked: no operation was answered'],
-])('with %s reads, the summary at %i s gives the verdict %s', async (reads, seconds, verdict, line) => {
+])('with %s reads, the summary at %i s gives the verdict %s', SLOW, async (reads, seconds, verdict, line) => {
   const text = challenges['read-the-past']!.replace('reads: local', `reads: ${reads}`).replace(
     'until',
     '  - { at: 6 s, type: partition, groups: [[n1, c1], [n2, n3, c2]] }\nuntil',

@@ -7,6 +7,7 @@ import { mutantsOf } from '#protocols/kits.ts';
 import { ProtocolError } from '#kit/protocol.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { explored as searched } from '../../support/explored.ts';
+import { SLOW, slowUnless } from '../../support/tiers.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -64,27 +65,29 @@ describe('the search finds each mutant, and the live checks confirm it', () => {
   // The search checks only safety, which node-number-first preserves.
   const broken = mutantsOf('paxos').filter(({ control, name }) => control !== true && name !== 'node-number-first');
   test('the table lists every mutant', () => expect(broken.map(({ name }) => name)).toEqual(Object.keys(shortest)));
-  test.each(broken.map(({ name }) => name))('the mutant %s is found', (mutant) => {
-    const { counterexample } = explored(given(mutant));
-    const { finding, steps, check } = counterexample!;
-    expect([check, steps.length]).toEqual(shortest[mutant]);
-    expect(finding.violation.check).toBe(check);
-    expect(finding.run.header.mutant).toBe(mutant);
-    expect(finding.end.seq).toBeGreaterThan(finding.violation.events.at(-1)!);
-    const cluster = new InlineCluster(finding.run.header);
-    const replaying = replayTo(cluster, finding.run.journal, finding.end);
-    let next = replaying.next();
-    while (next.done !== true) next = replaying.next();
-    expect(next.value).toBeNull();
-    expect(cluster.scheduler.violations.map((violation) => violation.check)).toContain(check);
-    if (finding.scenario !== null) expect(parseScenario(finding.scenario, 'found.yaml').mutant).toBe(mutant);
-  });
+  for (const [mutant, [, length]] of Object.entries(shortest)) {
+    test(`the mutant ${mutant} is found`, slowUnless(length <= 3), () => {
+      const { counterexample } = explored(given(mutant));
+      const { finding, steps, check } = counterexample!;
+      expect([check, steps.length]).toEqual(shortest[mutant]);
+      expect(finding.violation.check).toBe(check);
+      expect(finding.run.header.mutant).toBe(mutant);
+      expect(finding.end.seq).toBeGreaterThan(finding.violation.events.at(-1)!);
+      const cluster = new InlineCluster(finding.run.header);
+      const replaying = replayTo(cluster, finding.run.journal, finding.end);
+      let next = replaying.next();
+      while (next.done !== true) next = replaying.next();
+      expect(next.value).toBeNull();
+      expect(cluster.scheduler.violations.map((violation) => violation.check)).toContain(check);
+      if (finding.scenario !== null) expect(parseScenario(finding.scenario, 'found.yaml').mutant).toBe(mutant);
+    });
+  }
 
   test.each(
     mutantsOf('paxos')
       .filter(({ control }) => control === true)
       .map(({ name }) => name),
-  )('the harmless %s has no counterexample', (mutant) => {
+  )('the harmless %s has no counterexample', SLOW, (mutant) => {
     const harmless = explored({ mutant, rounds: 1, values: 1 });
     expect(harmless.complete).toBe(true);
     expect(harmless.counterexample).toBeNull();
@@ -126,7 +129,7 @@ describe('a search that starts from a run', () => {
     expect(steps.length).toBeGreaterThan(0);
   });
 
-  test('a search that starts from a run accounts for earlier events and raises no false alarm', () => {
+  test('a search that starts from a run accounts for earlier events and raises no false alarm', SLOW, () => {
     const { header } = explored({ mutant: 'quorum-of-one' }).counterexample!.finding.run;
     const { mutant: _, ...right } = header;
     const cluster = new InlineCluster({
@@ -148,13 +151,13 @@ describe('a search that starts from a run', () => {
 test.each([
   ['promise-not-stored', 8],
   ['disk-lost-at-restart', 7],
-])('a search for Agreement alone continues past the other violations of %s', (mutant, length) => {
+])('a search for Agreement alone continues past the other violations of %s', SLOW, (mutant, length) => {
   const { counterexample } = explored({ mutant, only: ['Agreement'] });
   const { check, steps, finding } = counterexample!;
   expect([check, steps.length, finding.violation.check]).toEqual(['Agreement', length, 'Agreement']);
 });
 
-test('the job reports progress, its finding and its result', () => {
+test('the job reports progress, its finding and its result', SLOW, () => {
   const news: JobUpdate[] = [];
   const job = exploreJob({ ...usual, mutant: 'ballots-added-up' });
   let next = job.next();

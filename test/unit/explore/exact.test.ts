@@ -9,6 +9,7 @@ import { faceOf } from '#protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const QUIET = { preVote: false, electionMin: '5 min', electionMax: '10 min', load: { sessions: 0 } };
 
@@ -212,7 +213,7 @@ describe('where the paper allows more', () => {
   it.each([
     [3, false],
     [66, true],
-  ])('logs of %i entries end the search before its limit of states: %s', (length, endsEarly) => {
+  ])('logs of %i entries end the search before its limit of states: %s', SLOW, (length, endsEarly) => {
     const log = Array<number>(length).fill(1);
     const cluster = futureFrom(momentIn('raft', 5, logs(log, log, [], [], []), 0));
     const budget = { ...stateBudget(300), bulkLeft: 1 };

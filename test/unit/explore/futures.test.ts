@@ -7,6 +7,7 @@ import { finish, replayTo } from '#simulator/replay.ts';
 import { answerAt } from '../../support/futures.ts';
 import { count, runJobInline } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const propose = (node: number, value: string): Command => ({ type: 'propose', node, value, slot: 1 });
@@ -49,7 +50,7 @@ describe('the adversary', () => {
     ['raft', 4_350_000, 3],
     ['multipaxos', 4_100_000, 1],
     ['zab', 4_440_000, 1],
-  ])('the adversarial scheduler keeps a log slot of %s undecided', (protocol, until, slot) => {
+  ])('the adversarial scheduler keeps a log slot of %s undecided', SLOW, (protocol, until, slot) => {
     const put = (value: string, server: number): Command => ({
       type: 'request',
       node: 16,

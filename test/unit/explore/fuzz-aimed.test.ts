@@ -14,6 +14,7 @@ import { finish, replayTo } from '#simulator/replay.ts';
 import { breadth, sample } from '../../support/breadth.ts';
 import { disguised, edited, inMemory, paxosBugs, raftBugs, WITHOUT_NO_OP } from '../../support/program-bugs.ts';
 import type { Edit } from '../../support/program-bugs.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const raft = (edits: readonly Edit[] = []): string => edited('javascript/raft.mjs', edits);
 
@@ -50,9 +51,13 @@ function fuzz(source: string, runs: number, request = requestOf()) {
 }
 
 describe('aimed faults', () => {
-  it.each(sample(Object.keys(raftBugs), 0, 3, 6, 9))('expose a Raft without reports or telling names: %s', (name) => {
-    expect(fuzz(disguised(raft(raftBugs[name])), 300).found).toBeDefined();
-  });
+  it.each(sample(Object.keys(raftBugs), 0, 3, 6, 9))(
+    'expose a Raft without reports or telling names: %s',
+    SLOW,
+    (name) => {
+      expect(fuzz(disguised(raft(raftBugs[name])), 300).found).toBeDefined();
+    },
+  );
 
   it.each([
     ['as it is', [], requestOf()],
@@ -60,7 +65,7 @@ describe('aimed faults', () => {
     ['with further faults', [], requestOf([...usualFaults, 'duplication', 'clock', 'freeze', 'slow-disk'])],
     ['on one server', [], requestOf(usualFaults, 1)],
     ['on two servers', [], requestOf(usualFaults, 2)],
-  ])('find nothing in the Raft example %s', (_, edits, request) => {
+  ])('find nothing in the Raft example %s', SLOW, (_, edits, request) => {
     expect(fuzz(raft(edits), breadth(6, 100), request).found?.violation).toBeUndefined();
   });
 
@@ -72,7 +77,7 @@ describe('aimed faults', () => {
     expect(commands).toEqual(new Set(['output', 'request', 'configure', ...types]));
   });
 
-  it('give a finding that shrinks to a script, replays without the program, and passes once fixed', () => {
+  it('give a finding that shrinks to a script, replays without the program, and passes once fixed', SLOW, () => {
     const { found, execute } = fuzz(raft(raftBugs['vote not saved']), 100);
     const asScript = finish(shrinkingProgram(found!, { execute, allows: () => false }));
     expect(asScript.fuzzed.aim).toBeUndefined();

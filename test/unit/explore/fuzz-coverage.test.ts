@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that the default fuzz plan covers every scenario feature, except those exempted here. */
 import { expect, it } from 'vitest';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';

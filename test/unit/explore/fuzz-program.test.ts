@@ -8,6 +8,7 @@ import type { Finding, FuzzRequest } from '#explore/job.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '../../support/memory-programs.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const RUNS = 8;
 
@@ -43,7 +44,7 @@ describe('fuzzing a program', () => {
   it.each([
     ['usual', primaryCopy(), usualFaults],
     ['extra', proxyTo('lin-kv'), extraFaults.filter((fault) => fault !== 'erased-disk')],
-  ])('fuzzing a program finds nothing in a program that survives the %s faults', (_, program, faults) => {
+  ])('fuzzing a program finds nothing in a program that survives the %s faults', SLOW, (_, program, faults) => {
     const { finding, progress } = fuzz(program, faults);
     expect(finding?.violation).toBeUndefined();
     expect(countIn(progress, LIVE)).toBe(RUNS);
@@ -56,12 +57,16 @@ describe('fuzzing a program', () => {
     [/^NoException: n\d failed: .*code 3/, afterRestart(exits), 'crash'],
     [/^Liveness: .* after every fault had ended/s, afterRestart(silent), 'crash'],
     [/^Liveness: No operation succeeded/, silent, 'crash'],
-  ] as const)('fuzzing a program finds %s, in a small run that replays without the program', (text, program, fault) => {
-    const { violation, size, run, end } = fuzz(program, [fault]).finding!;
-    expect(`${violation.check}: ${violation.text}`).toMatch(text);
-    expect(size.commands).toBeLessThanOrEqual(2);
-    expect(finish(replayTo(new InlineCluster(run.header), run.journal, end))).toBeNull();
-  });
+  ] as const)(
+    'fuzzing a program finds %s, in a small run that replays without the program',
+    SLOW,
+    (text, program, fault) => {
+      const { violation, size, run, end } = fuzz(program, [fault]).finding!;
+      expect(`${violation.check}: ${violation.text}`).toMatch(text);
+      expect(size.commands).toBeLessThanOrEqual(2);
+      expect(finish(replayTo(new InlineCluster(run.header), run.journal, end))).toBeNull();
+    },
+  );
 
   it('fuzzing a program rejects a nondeterministic program, and a finding that new processes do not confirm', () => {
     let count = 0;

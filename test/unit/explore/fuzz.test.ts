@@ -16,6 +16,7 @@ import { eventsOf } from '../../support/events.ts';
 import { count, runJobInline } from '../../support/jobs.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 import { breadth } from '../../support/breadth.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 function request(some: Partial<FuzzRequest>): FuzzRequest {
   return { type: 'fuzz', protocol: 'paxos', mutant: null, runs: 100, seed: 1, shrink: true, ...some };
@@ -54,17 +55,21 @@ describe('fuzz runs', () => {
     );
   });
 
-  it.each(['paxos', 'multipaxos'])('fuzz runs set exactly the timers that the protocol lists (%s)', (protocol) => {
-    const { timers } = protocolNamed(protocol);
-    const set = new Map<string, NodeId>();
-    for (let seed = 1; seed <= 25; seed++) {
-      for (const event of finish(executing(sampleFuzzRun({ protocol, mutant: null }, seed))).events()) {
-        if (event.type === 'setTimer') set.set(event.name, event.node);
+  it.each(['paxos', 'multipaxos'])(
+    'fuzz runs set exactly the timers that the protocol lists (%s)',
+    SLOW,
+    (protocol) => {
+      const { timers } = protocolNamed(protocol);
+      const set = new Map<string, NodeId>();
+      for (let seed = 1; seed <= 25; seed++) {
+        for (const event of finish(executing(sampleFuzzRun({ protocol, mutant: null }, seed))).events()) {
+          if (event.type === 'setTimer') set.set(event.name, event.node);
+        }
       }
-    }
-    expect([...set].filter(([name, node]) => !timers(node, 10_000).includes(name))).toEqual([]);
-    expect([1, CLIENT_FIRST].flatMap((node) => timers(node, 1)).filter((name) => !set.has(name))).toEqual([]);
-  });
+      expect([...set].filter(([name, node]) => !timers(node, 10_000).includes(name))).toEqual([]);
+      expect([1, CLIENT_FIRST].flatMap((node) => timers(node, 1)).filter((name) => !set.has(name))).toEqual([]);
+    },
+  );
 
   it.each(['paxos', 'multipaxos'])(
     'fuzz runs sometimes heal fully and sometimes leave links cut in one direction (%s)',
@@ -93,7 +98,7 @@ describe('fuzzing a correct protocol', () => {
   it.each([
     ['paxos', breadth(60, 250)],
     ['multipaxos', breadth(40, 150)],
-  ])('%s: no check fails in %i runs, and requests complete after healing', (protocol, runs) => {
+  ])('%s: no check fails in %i runs, and requests complete after healing', SLOW, (protocol, runs) => {
     const { findings, result } = runJobInline(fuzzJob(request({ protocol, runs })));
     expect(findings).toEqual([]);
     expect(result.complete).toBe(true);
@@ -168,6 +173,7 @@ describe("fuzzing for a protocol's main safety property", () => {
     ['twophase', 'no-taken-for-yes', 'Atomicity', 6],
   ])(
     'fuzzing for the main safety property skips other violations and shrinks the finding: %s',
+    SLOW,
     (protocol, mutant, disaster, seed) => {
       expect(disasterOf(protocol)).toBe(disaster);
       const { findings } = runJobInline(fuzzJob(request({ protocol, mutant, seed, runs: 1, only: [disaster] })));
@@ -178,7 +184,7 @@ describe("fuzzing for a protocol's main safety property", () => {
 });
 
 describe('a harmless mutant', () => {
-  it.each(['legal-flexible-quorums', 'disk-read-backwards'])('a harmless mutant is not flagged: %s', (mutant) => {
+  it.each(['legal-flexible-quorums', 'disk-read-backwards'])('a harmless mutant is not flagged: %s', SLOW, (mutant) => {
     expect(runJobInline(fuzzJob(request({ mutant, runs: 60 }))).findings).toEqual([]);
   });
 });

@@ -20,6 +20,7 @@ import type { Programs } from '#kit/programs.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { breadth, LONG, sample } from '../../support/breadth.ts';
 import { snapshotRaft, snapshotRaftBugs, type Edit } from '../../support/program-bugs.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 function requestOf(faults: readonly ProgramFault[] = usualFaults, command = './node'): FuzzRequest {
   const program = { command, firstName: 1, faults } as const;
@@ -67,7 +68,7 @@ describe('a finding', () => {
     ['old snapshot installed', 57, /n2’s image to n3, sent at 0.854 s, was held until 1.165 s.*sent 0.311 s earlier.*commit 63.*after .*commit 20/s],
     ['old heartbeat confirms a read', 10, /have to n\d, sent at .* held until.*100 % loss on.*sent the wrong reply.*"type":"have","term":1.*cause .*"type":"extend"/s],
     ['commit past batch', 4, /^At index 13, n1 decided "no-op" \(an entry of term 16\), but n2 .* term 14\).*failed, on n2.*"prev":11.*after .*commit 13/s],
-  ] as const, 0, 2, 3))('tells the faults and the step that went wrong: %s', (bug, seed, account) => {
+  ] as const, 0, 2, 3))('tells the faults and the step that went wrong: %s', SLOW, (bug, seed, account) => {
     const executed = player(snapshotRaft(snapshotRaftBugs[bug]))(seed);
     const violation = explained(executed.violation!, executed);
     expect(violation.text).toMatch(account);
@@ -203,6 +204,7 @@ describe('recovery', () => {
 describe('the full plan', () => {
   it.each(sample(['snap=3 batch=2', '', 'reports=whole snap=1', 'reports=applied prevote=1', 'reports=none'], 0))(
     'finds nothing in a correct Raft with snapshots: %s',
+    SLOW,
     (settings) => {
       const play = player(snapshotRaft([], settings));
       for (let seed = 1; seed <= breadth(4, 18); seed++)
@@ -210,7 +212,7 @@ describe('the full plan', () => {
     },
   );
 
-  it('builds logs of hundreds of entries, which the deep plan does not', () => {
+  it('builds logs of hundreds of entries, which the deep plan does not', SLOW, () => {
     const programs = snapshotRaft([], 'forward=0 timeout=200');
     expect(player(programs)(19).coverage!.longestLog).toBeGreaterThan(200);
     expect(player(programs, { ...requestOf(), plan: 'deep' })(19).coverage!.longestLog).toBeLessThan(100);

@@ -4,6 +4,7 @@ import { Exploration } from '#explore/search/explore-job.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
 import { sample } from '../../support/breadth.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -41,14 +42,14 @@ test.each<[string, Partial<ExploreRequest>, readonly string[]]>(
     1,
     2,
   ),
-)('a complete search finds no violation: %s', (_, change, unseen) => {
+)('a complete search finds no violation: %s', SLOW, (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
   expect(exploration.counterexample).toBeNull();
   expect(unreached(exploration).filter((name) => !unseen.includes(name))).toEqual([]);
 });
 
-test('with three servers, the search reaches a second leader that takes over slots and fills a gap', () => {
+test('with three servers, the search reaches a second leader that takes over slots and fills a gap', SLOW, () => {
   const exploration = explored({});
   expect(exploration.counterexample).toBeNull();
   expect(unreached(exploration)).toEqual([]);

@@ -12,6 +12,7 @@ import { votes } from '#protocols/zab/machine/stored-votes.ts';
 import { randomFuture } from '../../support/futures.ts';
 import { count, runJobInline, type FinishedJob } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const CLIENT = 16;
@@ -96,7 +97,7 @@ test.each([
   [3, 4],
   [3, 6],
   [5, 5],
-])('random continuations of %i servers reach only predicted outcomes, seed %i', (nodes, seed) => {
+])('random continuations of %i servers reach only predicted outcomes, seed %i', SLOW, (nodes, seed) => {
   const at = loggedAt(1, ASKED, { nodes, seed });
   for (const until of [at + 1000, at + 300_000, at + 600_000]) {
     const from = zabRunUntil(until, ASKED, { nodes, seed });

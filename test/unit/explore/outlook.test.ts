@@ -11,6 +11,7 @@ import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { count, runJobInline, type FinishedJob } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const STATES_MAX = 300_000;
@@ -110,7 +111,7 @@ test.each([
     slot: 2,
     commands: [[4_060_000, put('red')]] as const,
   })),
-])('the restricted search agrees with the unrestricted one: %o', ({ until, slot, ...more }) => {
+])('the restricted search agrees with the unrestricted one: %o', SLOW, ({ until, slot, ...more }) => {
   const from = begun(until, more);
   const outcomes = valuesOf(outlook(from, slot));
   expect(outcomes.length).toBeGreaterThan(0);

@@ -5,6 +5,7 @@ import type { Exploration } from '#explore/search/explore-job.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -31,7 +32,7 @@ test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
   ['three servers, two that can lead, two terms', {}, []],
   ['two servers that crash', { nodes: 2, crashes: 1 }, []],
   ['three servers that crash, one term', { crashes: 1, rounds: 1 }, ['two leaders', 'another log', 'finishes']],
-])('a complete search finds no violation: %s', (_, change, unseen) => {
+])('a complete search finds no violation: %s', SLOW, (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
   expect(exploration.counterexample).toBeNull();
@@ -50,7 +51,7 @@ const shortest: Record<string, readonly [check: string, length: number, live?: s
 };
 
 describe('the search finds each mutant, and the live checks confirm it', () => {
-  test.each(Object.entries(shortest))('the mutant %s is found', (mutant, [check, length, live = check]) => {
+  test.each(Object.entries(shortest))('the mutant %s is found', SLOW, (mutant, [check, length, live = check]) => {
     const { counterexample } = explored({ mutant, crashes: 1 });
     const { steps, finding } = counterexample!;
     expect([counterexample!.check, steps.length, finding.violation.check]).toEqual([check, length, live]);

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** With one entry in a message, real Raft servers repair logs in part all the time. *No* must still hold. */
 import { expect, it, vi } from 'vitest';
 import { raftExact } from '#protocols/raft/exact/exact.ts';

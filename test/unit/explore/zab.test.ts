@@ -6,6 +6,7 @@ import type { Exploration } from '#explore/search/explore-job.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -39,7 +40,7 @@ test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
     { nodes: 2, values: 2, rounds: 2, crashes: 1 },
     ['two leaders', 'another history'],
   ],
-])('a complete search finds no violation: %s', (_, change, unseen) => {
+])('a complete search finds no violation: %s', SLOW, (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
   expect(exploration.counterexample).toBeNull();
@@ -111,7 +112,7 @@ describe('a search that starts from a run', () => {
       ],
     ],
     ['with a server that is down', [put('red'), { type: 'crash', node: 2, point: 'now' }]],
-  ])('a search from a run (%s) finds no violation', (_, commands) => {
+  ])('a search from a run (%s) finds no violation', SLOW, (_, commands) => {
     const exploration = explored({ from: runAfter(undefined, ...commands), statesMax: 20_000 });
     expect(exploration.counterexample).toBeNull();
     expect(exploration.progress.distinct).toBeGreaterThan(500);

@@ -8,6 +8,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import type { Reel } from '#view/stage/film/film.ts';
 import { sample } from '../../support/breadth.ts';
 import { exported } from '../../support/exported.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -49,7 +50,7 @@ it.each(sample(limits, 0, 1))(
   },
 );
 
-it('a handout checks the digest of every branch', async () => {
+it('a handout checks the digest of every branch', SLOW, async () => {
   const tree = { ...short.tree, branches: [branch, { ...branch, id: 99, digest: '0'.repeat(16) }] };
   await expect(exported({ ...short, tree }, { format: 'handout' })).rejects.toThrow(InexactReplay);
 });

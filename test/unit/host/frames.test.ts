@@ -15,6 +15,7 @@ import type { NodeView } from '#kit/protocol.ts';
 import { LOG_START, eventsOf } from '../../support/events.ts';
 import { puppet, puppetHeader, puppetScript } from '../../support/puppet.ts';
 import { randomRun } from '../../support/random-run.ts';
+import { slowUnless } from '../../support/tiers.ts';
 
 const playback = { playing: true, speed: 1 } as const;
 
@@ -205,35 +206,41 @@ describe('a frame source', () => {
 });
 
 describe('applying frames', () => {
-  it('applying frames gives the same world as applying every event, however slow or absent the watcher is', () => {
-    const kinds = new Set<string>();
-    for (let seed = 1; seed <= 40; seed++) {
-      const { header, script, until } = randomRun(seed, 20, { protocol: 'mixed' });
-      const cluster = new InlineCluster({ ...header, script });
-      const frames = new FrameSource(cluster.scheduler, 1);
-      const random = createRandom(seed, 3);
-      let world = createWorld(header);
-      const unacknowledged: number[] = [];
-      const take = () => {
-        const frame = frames.next(cluster.now, playback);
-        if (frame === null) return false;
-        kinds.add(frame.world === null ? 'frame' : 'snapshot');
-        world = fold(world, structuredClone(frame));
-        unacknowledged.push(frame.frame);
-        return true;
-      };
-      while (cluster.now < until) {
-        cluster.runUntil(Math.min(until, cluster.now + nextInteger(random, 1, 400_000)));
-        if (nextInteger(random, 0, 40) === 0) frames.attach();
-        if (!take()) kinds.add('none');
-        while (unacknowledged.length > 0 && nextInteger(random, 0, 2) > 0) frames.acknowledge(unacknowledged.shift()!);
+  for (const [first, last] of [
+    [1, 8],
+    [9, 40],
+  ] as const) {
+    it(`a slow or absent watcher gets the same world: seeds ${first}-${last}`, slowUnless(first === 1), () => {
+      const kinds = new Set<string>();
+      for (let seed = first; seed <= last; seed++) {
+        const { header, script, until } = randomRun(seed, 20, { protocol: 'mixed' });
+        const cluster = new InlineCluster({ ...header, script });
+        const frames = new FrameSource(cluster.scheduler, 1);
+        const random = createRandom(seed, 3);
+        let world = createWorld(header);
+        const unacknowledged: number[] = [];
+        const take = () => {
+          const frame = frames.next(cluster.now, playback);
+          if (frame === null) return false;
+          kinds.add(frame.world === null ? 'frame' : 'snapshot');
+          world = fold(world, structuredClone(frame));
+          unacknowledged.push(frame.frame);
+          return true;
+        };
+        while (cluster.now < until) {
+          cluster.runUntil(Math.min(until, cluster.now + nextInteger(random, 1, 400_000)));
+          if (nextInteger(random, 0, 40) === 0) frames.attach();
+          if (!take()) kinds.add('none');
+          while (unacknowledged.length > 0 && nextInteger(random, 0, 2) > 0)
+            frames.acknowledge(unacknowledged.shift()!);
+        }
+        frames.attach();
+        take();
+        const whole = createWorld(header);
+        for (const event of eventsOf(cluster.scheduler.log)) applyEvent(whole, event);
+        expect(world, `seed ${seed}`).toEqual(whole);
       }
-      frames.attach();
-      take();
-      const whole = createWorld(header);
-      for (const event of eventsOf(cluster.scheduler.log)) applyEvent(whole, event);
-      expect(world, `seed ${seed}`).toEqual(whole);
-    }
-    expect(kinds).toEqual(new Set(['frame', 'snapshot', 'none']));
-  });
+      expect(kinds).toEqual(new Set(['frame', 'snapshot', 'none']));
+    });
+  }
 });

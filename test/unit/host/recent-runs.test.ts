@@ -11,6 +11,7 @@ import { isRunning, ownIdentity } from '#host/process-identity.ts';
 import { discard, RECENT_MAX, recentRuns, recover, supersede } from '#host/recent-runs.ts';
 import { SessionJournal } from '#host/session-journal.ts';
 import { shortRunFile } from '../../support/run-files.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const file = shortRunFile();
 const { header, journal: commands } = file.run;
@@ -193,7 +194,7 @@ describe('recent runs', () => {
 });
 
 describe('a damaged journal', () => {
-  test('a damaged journal with one flipped bit keeps every branch and reports the lost commands', () => {
+  test('a damaged journal with one flipped bit keeps every branch and reports the lost commands', SLOW, () => {
     const text = Buffer.from(sessionText(sessionOf(whole, fork), gone));
     let shortened = 0;
     for (let at = 0; at < text.length; at++) {

@@ -7,6 +7,7 @@ import { finish } from '#simulator/replay.ts';
 import { correctionOf } from '#protocols/kits.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 import released from './cases-engine-4.json';
+import { SLOW } from '../../support/tiers.ts';
 
 const folder = new URL('cases/', import.meta.url);
 const caseRun = (name: string) => runOf(readFileSync(new URL(name, folder), 'utf8'), name);
@@ -53,7 +54,7 @@ it.each([3377001640, 3377001284])('the checks of Raft raise no false alarm for s
   expect(finish(executing(sampleFuzzRun({ protocol: 'raft', mutant: null }, seed))).violation).toBeNull();
 });
 
-it('Paxos need not decide while a rival that cannot reach a quorum keeps preempting', () => {
+it('Paxos need not decide while a rival that cannot reach a quorum keeps preempting', SLOW, () => {
   const run = sampleFuzzRun({ protocol: 'paxos', mutant: null }, 262396086);
   expect(finish(executing(run))).toMatchObject({ violation: null, live: null });
   const { violation } = finish(executing({ ...run, liveness: { ...run.liveness!, rivals: [] } }));

@@ -10,6 +10,7 @@ import { ProtocolError } from '#kit/protocol.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 describe('the mutant registry', () => {
   test.each(protocols.map(({ name }) => name))('the mutant registry has uniquely named mutants of %s', (protocol) => {
@@ -148,6 +149,7 @@ describe('a run of a mutant', () => {
 describe("forks of a mutant's run", () => {
   test.each(mutants.map(({ protocol, name }) => [protocol, name] as const))(
     '%s: %s reaches the same digest in every fork',
+    SLOW,
     (protocol, name) => {
       const header = createHeader(protocolNamed(protocol), { nodes: 3, seed: 3, mutant: name });
       const whole = new InlineCluster(header);

@@ -9,6 +9,7 @@ import { stateOnDisks } from '../../support/given.ts';
 import { libraryRun, played, runOf } from '../../support/scenarios.ts';
 import { jobOf } from '#explore/plan.ts';
 import { runJobInline } from '../../support/jobs.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 /** Server nK is on line 10 + K of the scenario. */
 const given = (protocol: string, servers: readonly string[], more = '') =>
@@ -219,7 +220,7 @@ describe('a run with a given state', () => {
     expect(played(runOf(toScenario(cluster.run(), { title: 'Again', until: now }))).digest).toBe(log.digest);
   });
 
-  it.each(searchable)('%s can be searched from its start', (protocol, servers, reached) => {
+  it.each(searchable)('%s can be searched from its start', SLOW, (protocol, servers, reached) => {
     const config = protocol === 'raft' ? 'config: { preVote: false, load: { sessions: 0 } }' : '';
     const from = momentOf(given(protocol, servers, config).header, 0);
     const scope = { nodes: 3, proposers: 2, values: 2, rounds: 2, crashes: 0, statesMax: 3000 };

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { parseScenario, ScenarioError } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';

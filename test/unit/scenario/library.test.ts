@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { library, libraryText } from '#scenario/library.ts';
 import { libraryRun, outcome, played, runOf } from '../../support/scenarios.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const source = join(import.meta.dirname, '../../../src');
 const folders = readdirSync(join(source, 'protocols')).map((name) => join(source, 'protocols', name, 'stories'));
@@ -326,7 +327,7 @@ describe("a story's outcome depends on its cause", () => {
     expect(without.map(([name]) => name).toSorted()).toEqual(names.toSorted());
   });
 
-  test.each(without)('%s breaks its expectations without %s', (name, _what, found, instead, texts) => {
+  test.each(without)('%s breaks its expectations without %s', SLOW, (name, _what, found, instead, texts) => {
     const text = libraryText(name);
     const changed = text.replace(found, instead);
     expect(changed).not.toBe(text);

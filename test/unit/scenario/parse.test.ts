@@ -3,6 +3,7 @@ import { InlineCluster } from '#simulator/inline.ts';
 import { presets } from '#engine/network/settings.ts';
 import { parseScenario, ScenarioError, SCENARIO_LENGTH_MAX } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 
@@ -301,6 +302,9 @@ describe('hostile input is refused', () => {
     expect(problemsOf(`${head}config: ${'['.repeat(40)}${']'.repeat(40)}\n`).message).toContain(
       'nested more than 32 deep',
     );
+  });
+
+  test('the scenario parser refuses nesting that would overflow the stack', SLOW, () => {
     expect(problemsOf(`${head}config: ${'['.repeat(200_000)}\n`).message).toMatch(/test\.yaml/);
   });
 

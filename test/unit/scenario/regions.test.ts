@@ -9,6 +9,7 @@ import { eventsOf } from '../../support/events.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';
 import { sample } from '../../support/breadth.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const scenario = (rest: string, protocol = 'raft') =>
   runOf(`synod: 1\ntitle: Regions\nprotocol: ${protocol}\nuntil: 8 s\n${rest}`);
@@ -63,7 +64,7 @@ describe('regions', () => {
       [],
     ],
     [['cut-off-region, region: Asia', 'fail-region, region: Europe', 'restore-region'], '1,2,3,4,5,16,17', []],
-  ])('regions apply the commands %j', (list, islands, down) => {
+  ])('regions apply the commands %j', SLOW, (list, islands, down) => {
     const { scheduler } = played(scenario(CONTINENTS + commands(...list)));
     expect(scheduler.refused).toEqual([]);
     expect(scheduler.journal).toHaveLength(list.length);
@@ -71,7 +72,7 @@ describe('regions', () => {
     expect(scheduler.nodeList.filter(({ up }) => !up).map(({ node }) => node)).toEqual(down);
   });
 
-  it('regions include the successor of a replaced server', () => {
+  it('regions include the successor of a replaced server', SLOW, () => {
     const run = scenario(CONTINENTS + commands('retire, node: n5, replace: true'));
     const cluster = new InlineCluster(run.header, { observe: true });
     cluster.runUntil(12_000_000);
@@ -84,7 +85,7 @@ describe('regions', () => {
     CONTINENTS,
     `${TWO}\nroundTrips: 7 ms\nnonVoting: [n2]\ntimers: etcd`,
     'regions: three-zones\nnetwork: classroom',
-  ])('regions survive an export: %j', (rest) => {
+  ])('regions survive an export: %j', SLOW, (rest) => {
     const { header, journal, log } = played(
       scenario(rest + commands('fail-region, region: leader', 'restore-region')),
     ).scheduler;

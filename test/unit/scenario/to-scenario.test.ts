@@ -11,6 +11,7 @@ import { toScenario } from '#scenario/to-scenario.ts';
 import { headerOfEngine } from '../../support/older-run.ts';
 import { randomConditions } from '../../support/random-conditions.ts';
 import { randomRun } from '../../support/random-run.ts';
+import { SLOW, slowUnless } from '../../support/tiers.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 42, client: { enabled: false } });
 const runWith = (...commands: (readonly [number, Command])[]): Run => {
@@ -80,30 +81,35 @@ commands:
     expect(of({ config: { backoff: false } })).toContain('config:\n  backoff: false\n');
   });
 
-  test('a run exported as a scenario replays to the same digest for random timed commands', () => {
-    let commands = 0;
-    for (let seed = 1; seed <= 80; seed++) {
-      const { header: head, script, until } = randomRun(seed, 6, { protocol: 'mixed' });
-      const cluster = new InlineCluster({ ...head, script });
-      cluster.runUntil(until);
-      const run = cluster.run();
-      const again = scenarioRun(parseScenario(toScenario(run, { title: `Seed ${seed}`, until }), 'saved.yaml'), 9);
-      expect({ ...again.header, script: undefined }).toEqual(head);
-      const second = new InlineCluster(again.header);
-      second.runUntil(again.until!);
-      const done = run.journal.filter(({ refused }) => refused === undefined);
-      expect(second.run().journal, `seed ${seed}`).toEqual(
-        done.map(({ at, seq, command }, scripted) => {
-          return { at, seq, command: commandSchema.parse(command), scripted };
-        }),
-      );
-      expect(second.digest, `seed ${seed}`).toBe(cluster.digest);
-      commands += run.journal.length;
-    }
-    expect(commands).toBeGreaterThan(300);
-  });
+  for (const [first, last] of [
+    [1, 10],
+    [11, 80],
+  ] as const) {
+    test(`a random run replays to the same digest: seeds ${first}-${last}`, slowUnless(first === 1), () => {
+      let commands = 0;
+      for (let seed = first; seed <= last; seed++) {
+        const { header: head, script, until } = randomRun(seed, 6, { protocol: 'mixed' });
+        const cluster = new InlineCluster({ ...head, script });
+        cluster.runUntil(until);
+        const run = cluster.run();
+        const again = scenarioRun(parseScenario(toScenario(run, { title: `Seed ${seed}`, until }), 'saved.yaml'), 9);
+        expect({ ...again.header, script: undefined }).toEqual(head);
+        const second = new InlineCluster(again.header);
+        second.runUntil(again.until!);
+        const done = run.journal.filter(({ refused }) => refused === undefined);
+        expect(second.run().journal, `seed ${seed}`).toEqual(
+          done.map(({ at, seq, command }, scripted) => {
+            return { at, seq, command: commandSchema.parse(command), scripted };
+          }),
+        );
+        expect(second.digest, `seed ${seed}`).toBe(cluster.digest);
+        commands += run.journal.length;
+      }
+      expect(commands).toBeGreaterThan(3.75 * (last - first + 1));
+    });
+  }
 
-  test('a run exported as a scenario gives conditional commands the times at which they fired', () => {
+  test('a run exported as a scenario gives conditional commands the times at which they fired', SLOW, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { header: head, script, until } = randomRun(seed, 6, { protocol: 'mixed' });
       const cluster = new InlineCluster({ ...head, script: [...script, ...randomConditions(seed, head)] });

@@ -20,6 +20,7 @@ import { isComplete, newStagingFolder, publish, runtimesDir } from '#build/setup
 import { unzip } from '#build/setup/unzip.mjs';
 import { zipOf } from '../zip-writer.ts';
 import { POSIX } from '#test/support/system.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const setupModule = (name: string) => fileURLToPath(new URL(`../../../../build/setup/${name}.mjs`, import.meta.url));
 let folder = '';
@@ -143,7 +144,7 @@ describe('the set-up lock', () => {
     expect(order).toContain('second waits');
   });
 
-  it('the set-up lock is released when its holder is killed', async () => {
+  it('the set-up lock is released when its holder is killed', SLOW, async () => {
     const script = `import { withLock } from ${JSON.stringify(setupModule('lock'))};
       await withLock(${JSON.stringify(folder)}, () => new Promise(() => setInterval(() => console.log('held'), 20)));`;
     const holder = spawn(process.execPath, ['--input-type=module', '--eval', script]);

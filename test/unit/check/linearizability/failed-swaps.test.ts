@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { checkHistory } from '#check/linearizability/check.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';

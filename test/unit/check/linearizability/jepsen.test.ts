@@ -3,6 +3,7 @@ import { checkFile } from '#check/linearizability/check-file.ts';
 import { readHistory } from '#check/linearizability/read-file.ts';
 import { callText } from '#check/linearizability/sentences.ts';
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** Each entry is `process type f value`, followed by any further fields. */
 const edn = (...entries: string[]): string =>
@@ -83,7 +84,7 @@ describe('the Jepsen history reader', () => {
     });
   });
 
-  it('the Jepsen reader rejects a truncated file, unless the cut falls between entries outside a list', () => {
+  it('the Jepsen reader rejects a truncated file, unless the cut falls between entries outside a list', SLOW, () => {
     for (const text of [plain, plain.replaceAll('{', '#Op{'), `[${plain}]`, lines, array])
       for (let length = 15; length < text.length; length++) {
         const cut = text.slice(0, length).trimEnd();

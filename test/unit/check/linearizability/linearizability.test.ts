@@ -6,6 +6,7 @@ import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
 import { simulatedHistory } from '#test/support/simulated-history.ts';
 import { databaseVerdicts, registerVerdicts } from './verdicts.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const all = [
   ...registerVerdicts.linearizable.map((text) => ['register', true, text] as const),
@@ -110,7 +111,7 @@ describe('the linearizability checker', () => {
   it.each([
     { operations: 3000, clients: 20, keys: 8, unanswered: 0.002, transactions: 0 },
     { operations: 600, clients: 5, keys: 8, unanswered: 0.002, transactions: 0.3 },
-  ])('the linearizability checker visits under two states per operation of a long history: %j', (given) => {
+  ])('the linearizability checker visits under two states per operation of a long history: %j', SLOW, (given) => {
     for (const seed of [1, 2, 3]) {
       const verdict = checkHistory(simulatedHistory(seed, given));
       expect(verdict.type).toBe('linearizable');

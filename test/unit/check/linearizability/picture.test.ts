@@ -13,6 +13,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
 import { runOf } from '#test/support/scenarios.ts';
 import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function eventsOfScenario(name: string) {
   const { header, until } = runOf(libraryText(name));
@@ -182,7 +183,7 @@ describe('a client history picture', () => {
     expect(svg).toContain('&lt;&amp;');
   });
 
-  it('a client history picture shows only part of a long history, and says so', () => {
+  it('a client history picture shows only part of a long history, and says so', SLOW, () => {
     const svg = historySvg(long, [], checkHistory(long), String);
     expect(svg.includes(`400 operations of ${long.calls.length}`)).toBe(true);
     expect(svg.length).toBeLessThan(1_000_000);

@@ -14,6 +14,7 @@ import { sweepIn } from '#experiments/sweep/read.ts';
 import { SweepResults } from '#experiments/sweep/results.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const S = 1_000_000;
 const LOAD = { pause: '500 ms', transactions: 0, reads: 0, swaps: 0 };
@@ -98,7 +99,7 @@ test.each([
   [{ commands: [at(3, 'retire', { node: 'follower' })] }, 'a change of members'],
   [{ commands: [at(3, 'add')] }, 'a change of members'],
   [{ like: 'zookeeper', nodes: 5, nonVoting: [4, 5] }, 'non-voting members'],
-])('%j is unmeasured: %s', (fields, what) => {
+])('%j is unmeasured: %s', SLOW, (fields, what) => {
   const { status, unmeasured } = verdictOn(fields);
   expect([status, unmeasured.join()]).toEqual(['unmeasured', expect.stringContaining(what)]);
 });

@@ -6,6 +6,7 @@ import { search, type SpecSearchOutcome, type SpecSearchOptions } from '#check/s
 import { bitsOf, type Specification } from '#kit/spec/specification.ts';
 import type { QuorumSystem } from '#kit/votes/quorum.ts';
 import { searchNaively } from '#test/support/naive-paxos.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function scope(
   acceptors: number,
@@ -82,7 +83,7 @@ describe('a naive search finds the same state counts', () => {
     ['2 acceptors, 2 slots', scope(2, 2, 1, 2)],
     ['3 acceptors, 2 slots, ballot 0', scope(3, 2, 0, 2)],
     ['2 acceptors, 3 slots, ballot 0', scope(2, 1, 0, 3)],
-  ])('a naive search finds the same state counts: %s', (_, where) => {
+  ])('a naive search finds the same state counts: %s', SLOW, (_, where) => {
     const { distinct, generated, depth } = searchNaively({
       ...where,
       acceptors: where.voters,
@@ -152,13 +153,13 @@ describe('mutant specifications are caught', () => {
     expect(broken('multipaxos')).toEqual(Object.keys(log));
   });
 
-  test.each(Object.entries(paxos))('paxos: %s', (mutant, [steps, ...first]) => {
+  test.each(Object.entries(paxos))('paxos: %s', SLOW, (mutant, [steps, ...first]) => {
     const where = scope(3, 2, mutant === 'any-reported-value' ? 2 : 1);
     expect(found('paxos', where, mutant, { properties: ['Agreement'] })).toEqual(['Agreement', steps]);
     expect(found('paxos', where, mutant)).toEqual(first);
   });
 
-  test.each(Object.entries(log))('multipaxos: %s', (mutant, [steps, ...first]) => {
+  test.each(Object.entries(log))('multipaxos: %s', SLOW, (mutant, [steps, ...first]) => {
     expect(found('multipaxos', scope(3, 2, 1, 2), mutant, { properties: ['Agreement'] })).toEqual(['Agreement', steps]);
     expect(found('multipaxos', scope(3, 2, 1, 2), mutant)).toEqual(first);
   });

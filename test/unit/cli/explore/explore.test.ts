@@ -11,6 +11,7 @@ import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { labRanges } from '#contract/lab.ts';
 import { explorable } from '#protocols/proofs.ts';
 import { sample } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const request = {
   type: 'explore',
@@ -120,7 +121,7 @@ test.each([
   expect(() => exploreCommand.read(args)).toThrow(text);
 });
 
-test.each(sample(explorable, 1))('a --quick search of %s completes', async (protocol) => {
+test.each(sample(explorable, 1))('a --quick search of %s completes', SLOW, async (protocol) => {
   // Uses the lab's default limit, to prove that its default search completes too.
   const limit = `--states=${labRanges.statesMax.first}`;
   expect(await runExplore('--quick', '--protocol', protocol, limit, '--require-complete')).toMatchObject({
@@ -172,7 +173,7 @@ test.each([
   expect(text).toContain(`${protocol}: 3 nodes, ${who}, 2 values, rounds 1 to 2, at most 1 crash\n`);
 });
 
-test('SIGINT stops the search and prints the counts so far', async () => {
+test('SIGINT stops the search and prints the counts so far', SLOW, async () => {
   const before = process.listeners('SIGINT');
   const going = runExplore('--json');
   while (process.listeners('SIGINT').at(-1) === before.at(-1)) await new Promise(setImmediate);

@@ -8,6 +8,7 @@ import { practice } from '#cli/practice/practice.ts';
 import { escaped } from '#picture/svg.ts';
 import { writtenQuestions, type WrittenQuestion } from '#test/support/practice.ts';
 import { stepsOf } from '../../teaching/lesson/learner.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-practice-'));
 
@@ -26,7 +27,7 @@ async function saved(args: string, name: string): Promise<string> {
   return readFileSync(join(folder, name), 'utf8');
 }
 
-it('a seed gives the same bytes in a file and on standard output, and another seed other questions', async () => {
+it('a seed gives the same bytes in a file and on standard output, and another seed other questions', SLOW, async () => {
   const text = await printed('Raft --seed 7 --questions 2');
   expect(await saved('raft --seed 7 --questions 2', 'set.yaml')).toBe(text);
   expect(writtenQuestions(await printed('raft --seed 8 --questions 2'))).not.toEqual(writtenQuestions(text));
@@ -37,7 +38,7 @@ it('a set without --seed names the seed that repeats it', async () => {
   expect(await printed(`paxos --questions 1 --seed ${/^title: .* seed (\d+)$/m.exec(text)![1]}`)).toBe(text);
 });
 
-it.each(['raft', 'paxos', 'multipaxos'])('a %s set fails if a wrong answer is marked right', async (protocol) => {
+it.each(['raft', 'paxos', 'multipaxos'])('a %s set fails if a wrong answer is marked right', SLOW, async (protocol) => {
   const lesson = parse(await printed(`${protocol} --seed 3 --questions 2`));
   for (const step of lesson.steps as WrittenQuestion[]) {
     for (const marked of step.answers.filter(({ right }) => !right)) {
@@ -51,6 +52,7 @@ it.each(['raft', 'paxos', 'multipaxos'])('a %s set fails if a wrong answer is ma
 
 it.each(['raft', 'paxos', 'multipaxos'])(
   'the %s sheet has the lesson’s questions, and answers only in its key',
+  SLOW,
   async (protocol) => {
     const args = `${protocol} --seed 7 --questions 2`;
     const [sheet, key] = (await saved(args, 'SET.HTML')).split('<section class="key">') as [string, string];

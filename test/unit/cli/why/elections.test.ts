@@ -6,6 +6,7 @@ import { runCommand } from '#cli/run/options.ts';
 import { run } from '#cli/run/run.ts';
 import { whyCommand } from '#cli/why/options.ts';
 import { why } from '#cli/why/why.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-elections-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -32,12 +33,16 @@ async function stancesOfN3(protocol: string, faults: readonly string[]): Promise
   return text.match(/(?<=^ {2})(?:n\d and )?n3 (?:refused|was|were|did not|received).*/gm) ?? [];
 }
 
-it.each(['paxos', 'multipaxos', 'raft', 'zab'])('a %s server that nothing reaches was cut off', async (protocol) => {
-  for (const fault of [PARTITION, CUTS]) {
-    const stances = await stancesOfN3(protocol, [fault]);
-    expect(new Set(stances), fault).toEqual(new Set(['n3 was cut off, and did not receive the request.']));
-  }
-});
+it.each(['paxos', 'multipaxos', 'raft', 'zab'])(
+  'a %s server that nothing reaches was cut off',
+  SLOW,
+  async (protocol) => {
+    for (const fault of [PARTITION, CUTS]) {
+      const stances = await stancesOfN3(protocol, [fault]);
+      expect(new Set(stances), fault).toEqual(new Set(['n3 was cut off, and did not receive the request.']));
+    }
+  },
+);
 
 it('a ZAB server that hears of a worse candidate refuses it', async () => {
   expect(await stancesOfN3('zab', [])).toContainEqual(expect.stringMatching(/n3 refused\./));

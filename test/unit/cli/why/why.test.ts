@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, expect, it, vi } from 'vitest';
 import { whyCommand } from '#cli/why/options.ts';
 import { why } from '#cli/why/why.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const FIGURE_8 = fileURLToPath(new URL('../../../released/engine-4/figure-8.synod', import.meta.url));
 
@@ -19,7 +20,7 @@ it.each([
   ['--at 13 --slot 1', false],
   ['--slot 2', false],
   ['--slot 1000', null],
-])('synod why %s says that canChange is %s', async (args, canChange) => {
+])('synod why %s says that canChange is %s', SLOW, async (args, canChange) => {
   expect(JSON.parse(await printed(`${args} --json`))).toMatchObject({ type: 'why', canChange });
 });
 

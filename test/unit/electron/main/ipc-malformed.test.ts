@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A compromised page can send anything. None of 10,000 malformed messages may reach a handler. */
 import { expect, test } from 'vitest';
 import { registerRequestHandlers, type RequestEvent, type RequestHandlers } from '#electron/main/ipc.ts';

@@ -6,6 +6,7 @@ import { Router } from '#engine/network/router.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomNetwork } from '#explore/fuzz/sample-network.ts';
 import { breadth } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const nodes = [1, 2, 3, 4, 5];
 const SEED = 77;
@@ -113,7 +114,7 @@ describe('a saved router', () => {
       expect([bytes.buffer.byteLength, start, end]).toEqual([10, 0, 10]);
   });
 
-  it('a saved router never schedules a packet in the past, after any action', () => {
+  it('a saved router never schedules a packet in the past, after any action', SLOW, () => {
     for (let seed = 0; seed < breadth(15, 60); seed++) {
       const random = createRandom(seed, 0x6b);
       const net = new Router(nodes, SEED, randomNetwork(random));

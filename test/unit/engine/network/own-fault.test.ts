@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that adding a fault takes only one entry in the registry. */
 import { describe, expect, it, vi } from 'vitest';
 import { commandSchema } from '#engine/cluster/commands/commands.ts';

@@ -4,6 +4,7 @@ import { comparisonStartOf } from '#experiments/compare/run/start.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { parseComparison } from '#scenario/comparison.ts';
 import { eventsOf } from '#test/support/events.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** Returns, by cluster title, the number of slots decided between `from` and `to` seconds. */
 function decidedIn(name: string, from: number, to: number): Record<string, number> {
@@ -38,7 +39,7 @@ it('two-phase commit is blocked where Raft survives', () => {
   expect(raft).toBeGreaterThan(5);
 });
 
-it('service resumes after a region fails, sooner with the shorter timeout', () => {
+it('service resumes after a region fails, sooner with the shorter timeout', SLOW, () => {
   expect(decidedIn('region-fails', 10.5, 12.2)['Raft, 2.2–4.4 s']).toBe(0);
   const { 'Raft, 1–2 s (etcd)': short, 'Raft, 2.2–4.4 s': long } = decidedIn('region-fails', 10.5, 14);
   expect(short).toBeGreaterThan(long!);

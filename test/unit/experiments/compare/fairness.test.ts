@@ -6,6 +6,7 @@ import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
 import { measureRun, repeatSeed } from '#experiments/compare/run/repeat.ts';
 import { comparisonStartOf } from '#experiments/compare/run/start.ts';
 import { summariseRepeats } from '#experiments/compare/summary.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const startsOf = (rest: string) =>
   comparisonStartOf(clustersIn(`synod: 1\ntitle: T\nnodes: 3\n${rest}\n`, 'a.yaml'), null, 1).starts;
@@ -46,7 +47,7 @@ test.each([
   [`compare: [raft, zab]\ntimers: etcd\nnetwork: lan\n${at5(CUT)}`, 'transports differ'],
   [`${SYSTEMS}\nregions: three-continents\n${at5('cut-off-region, region: leader')}`, 'different regions'],
   [`${SYSTEMS}\n${at5('crash, node: n3')}`, 'hit the leader more often'],
-])('%j has no winner', (rest, why) => {
+])('%j has no winner', SLOW, (rest, why) => {
   expect(summaryOf(rest)).toMatchObject({ wins: [[], []], unfair: [expect.stringContaining(why)] });
 });
 

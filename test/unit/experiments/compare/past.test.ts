@@ -6,6 +6,7 @@ import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
 import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
 import { replay } from '#simulator/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const script = [{ at: 3_000_000, command: { type: 'crash', node: 4, point: 'now' } as const }];
 const starts = ['paxos', 'raft', 'zab'].map((name) => ({
@@ -180,7 +181,7 @@ test('stepping back and then forward returns to the same event', () => {
   expect(shown().news).toMatchObject({ at: live.now, end: live.now });
 });
 
-test('seeking in a long comparison restores the exact state', () => {
+test('seeking in a long comparison restores the exact state', SLOW, () => {
   ask('playback', { speed: 64 });
   pass(2500);
   ask('playback', { playing: false });

@@ -17,6 +17,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const S = 1_000_000;
 
@@ -52,6 +53,7 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
 
   test.each(breadth([1, 2], [1, 2, 3, 4, 5, 6, 7, 8]))(
     'seed %i: unfinished operations are counted and excluded from latency',
+    SLOW,
     (seed) => {
       const one = play(headerOf(faulty, seed), 200);
       const { service, targets } = one.measured();
@@ -95,7 +97,7 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
     expect(failovers).toEqual([S, undefined]);
   });
 
-  test('the past of a single run has the numbers and faults of that moment, also after a fork', () => {
+  test('the past of a single run has the numbers and faults of that moment, also after a fork', SLOW, () => {
     const [early, whole] = [70, 400].map((seconds) => play(headerOf(faulty), seconds));
     const endOf = ({ cluster }) => ({ at: cluster.now, seq: cluster.scheduler.log.seq });
     const replayer = new Replayer({ protocolOf });
@@ -190,8 +192,11 @@ test.each(['paxos', 'twophase'])('%s: a proposal whose server crashes stays unfi
   });
 });
 
-test("the cluster with the fastest failover wins, even if the clients' timeout hides the difference in latency", () => {
-  const text = `synod: 1
+test(
+  "the cluster with the fastest failover wins, even if the clients' timeout hides the difference in latency",
+  SLOW,
+  () => {
+    const text = `synod: 1
 title: Two servers fail
 compare:
   - { protocol: raft, title: Slow, config: { heartbeat: 200 ms, electionMin: 2 s, electionMax: 3 s } }
@@ -199,18 +204,19 @@ compare:
 nodes: 5
 network: { latency: { distribution: uniform, min: 30 ms, max: 50 ms } }
 commands: [{ at: 8 s, type: crash, node: n1 }, { at: 8 s, type: crash, node: n2 }]`;
-  const { starts } = comparisonStartOf(parseComparison(text, 'a.yaml'), null, 0);
-  const runs = Array.from({ length: 40 }, (_, seed) => starts.map(({ header }) => play({ ...header, seed }, 16)));
-  const results = runs.map((both) => ({ measured: both.map((one) => one.measured()) }));
-  const winners = (some) =>
-    ['failover', 'latency-p99', 'latency'].map((id) => winnerOf(columnNamed(id), spreadsOf(some, 2)));
-  expect(winners(results)).toEqual([1, null, null]);
-  expect(winners(results.slice(0, 8))).toEqual([null, null, null]);
+    const { starts } = comparisonStartOf(parseComparison(text, 'a.yaml'), null, 0);
+    const runs = Array.from({ length: 40 }, (_, seed) => starts.map(({ header }) => play({ ...header, seed }, 16)));
+    const results = runs.map((both) => ({ measured: both.map((one) => one.measured()) }));
+    const winners = (some) =>
+      ['failover', 'latency-p99', 'latency'].map((id) => winnerOf(columnNamed(id), spreadsOf(some, 2)));
+    expect(winners(results)).toEqual([1, null, null]);
+    expect(winners(results.slice(0, 8))).toEqual([null, null, null]);
 
-  const leaderAt8 = ({ cluster }) =>
-    eventsOf(cluster.scheduler.log).findLast((e) => e.type === 'lead' && e.on && e.at < 8 * S)?.node;
-  const [slow, fast] = [0, 1].map((i) => runs.filter((both) => leaderAt8(both[i]) === 2).length);
-  expect(repeatNotes(results, ['Slow', 'Fast'])).toContain(
-    `The crash of n2 at 8 s hit the leader in ${slow} of 40 seeds (Slow), ${fast} of 40 seeds (Fast).`,
-  );
-});
+    const leaderAt8 = ({ cluster }) =>
+      eventsOf(cluster.scheduler.log).findLast((e) => e.type === 'lead' && e.on && e.at < 8 * S)?.node;
+    const [slow, fast] = [0, 1].map((i) => runs.filter((both) => leaderAt8(both[i]) === 2).length);
+    expect(repeatNotes(results, ['Slow', 'Fast'])).toContain(
+      `The crash of n2 at 8 s hit the leader in ${slow} of 40 seeds (Slow), ${fast} of 40 seeds (Fast).`,
+    );
+  },
+);

@@ -18,6 +18,7 @@ import { variablesOf } from '#experiments/sweep/settings.ts';
 import { notesOf, unfinishedText } from '#experiments/sweep/text.ts';
 import { sweepScenario } from '#experiments/sweep/write.ts';
 import { runInline } from '#test/support/inline-jobs.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const file = (protocol: string, more = '') => `synod: 1\ntitle: A <b> & c\nprotocol: ${protocol}\n${more}\n`;
 const headerOf = (text: string) => scenarioRun(parseScenario(text, 'a.yaml'), 1).header;
@@ -63,7 +64,7 @@ test.each([
   );
 });
 
-test.each(protocols.map(({ name }) => name))('every setting of %s suggests values that can run', (protocol) => {
+test.each(protocols.map(({ name }) => name))('every setting of %s suggests values that can run', SLOW, (protocol) => {
   const header = headerOf(file(protocol));
   for (const { name, suggested } of variablesOf(header)) {
     const { cells } = gridOf(
@@ -196,7 +197,7 @@ describe('sweep results', async () => {
   });
 });
 
-test('the bundled experiments show the effects that they describe', async () => {
+test('the bundled experiments show the effects that they describe', SLOW, async () => {
   const medians = (results: SweepResults, id: string) =>
     results.report(columnNamed(id)).points.map(({ statistics }) => statistics.median);
   const timeouts = await swept(experiments['election-timeout'], {
@@ -212,7 +213,7 @@ test('the bundled experiments show the effects that they describe', async () => 
   for (const i of [0, 2, 4]) expect(decisions[i + 1]).toBeLessThan(0.9 * decisions[i]);
 });
 
-test('a short election timeout gives a faster failover and more needless elections', async () => {
+test('a short election timeout gives a faster failover and more needless elections', SLOW, async () => {
   const results = await swept(experiments['etcd-election-timeout'], {
     vary: { 'election-timeout': ['250ms', '4s'] },
     seeds: 1,

@@ -6,6 +6,7 @@ import { DatagramSearch } from '#explore/search/search.ts';
 import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
 import { exploreNaively } from '#test/support/naive-explore.ts';
 import { sample } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -42,7 +43,7 @@ describe('the search counts as many states as a naive search', () => {
       2,
       3,
     ),
-  )('the search counts as many states as a naive search: %o', (change) => {
+  )('the search counts as many states as a naive search: %o', SLOW, (change) => {
     const { progress, complete } = searched(change);
     expect(complete).toBe(true);
     const { model } = scopeOf({ ...usual, ...change });
@@ -88,7 +89,7 @@ describe('symmetry and partial-order reduction lose no state', () => {
   });
 });
 
-test('the default scope has the known state counts', () => {
+test('the default scope has the known state counts', SLOW, () => {
   const search = searched({ rounds: 2, symmetry: true, reduction: true });
   expect(search.complete).toBe(true);
   expect(search.progress).toMatchObject({ distinct: 175_499, generated: 476_567, depth: 23 });

@@ -10,6 +10,7 @@ import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { memoryPrograms, primaryCopy, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** A lock-step round takes this long, so that the number of rounds does not depend on the machine. */
 const ROUND_MS = 1500;
@@ -71,7 +72,7 @@ describe.each(['lock-step', 'wall-clock'] as const)('the test of a %s program', 
     expect(time).toBeLessThanOrEqual(15_000);
   });
 
-  it('a program that saves nothing fails only with restarts, in a run that replays', () => {
+  it('a program that saves nothing fails only with restarts, in a run that replays', SLOW, () => {
     const { verdict, states, text, finding } = tested(mode, forgets);
     expect([verdict, states]).toEqual(['violation', 'passed, passed, passed, failed, undecided']);
     expect(text).toContain('Only restarts failed');
@@ -88,7 +89,7 @@ describe.each(['lock-step', 'wall-clock'] as const)('the test of a %s program', 
     ['No read ever succeeded', ignoring(({ body }) => body.type === 'read')],
     ['No cas ever succeeded', ignoring(({ body }) => body.type === 'cas')],
     ['No operation succeeded', ignoring(() => true)],
-  ])('a lack of service is named: %s', (text, program) => {
+  ])('a lack of service is named: %s', SLOW, (text, program) => {
     const { verdict, states, finding } = tested(mode, program);
     expect([verdict, states]).toEqual(['no-service', 'failed, not run, not run, not run, not run']);
     expect(finding!.violation.text).toContain(text);
@@ -109,7 +110,7 @@ describe.each(['lock-step', 'wall-clock'] as const)('the test of a %s program', 
   });
 });
 
-it('healing fails if a wall-clock program stays silent after a restart', () => {
+it('healing fails if a wall-clock program stays silent after a restart', SLOW, () => {
   let starts = 0;
   const { verdict, states } = tested('wall-clock', (io, init) => (++starts > 3 ? () => {} : good(io, init)), {
     seconds: 24,
@@ -117,20 +118,20 @@ it('healing fails if a wall-clock program stays silent after a restart', () => {
   expect([verdict, states]).toEqual(['no-service', 'passed, passed, passed, failed, failed']);
 });
 
-it('a finding survives cancelling the test before it is shrunk', () => {
+it('a finding survives cancelling the test before it is shrunk', SLOW, () => {
   expect(tested('lock-step', forgets, { cancelsAt: 'draft' })).toMatchObject({
     verdict: 'violation',
     finding: { before: null },
   });
 });
 
-it('a lock-step program that is not deterministic is told so', () => {
+it('a lock-step program that is not deterministic is told so', SLOW, () => {
   let count = 0;
   const counting: MemoryProgram = (io) => (message) => io.reply(message, { type: 'error', code: 11, text: count++ });
   expect(tested('lock-step', counting).verdict).toBe('not-deterministic');
 });
 
-it('a wall-clock server that never catches up after a restart is named', () => {
+it('a wall-clock server that never catches up after a restart is named', SLOW, () => {
   const commits = new Map<string, number>();
   // The servers share their memory. After its restart n3 is idle, and the others serve only while they hear each other.
   const program: MemoryProgram = (io, init) => {

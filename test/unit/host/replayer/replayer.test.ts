@@ -15,6 +15,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { randomRun } from '#test/support/random-run.ts';
 import { traced } from '#test/support/traced.ts';
 import { wildRun } from '#test/support/wild-run.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 interface RecordedRun {
   readonly run: Run;
@@ -60,36 +61,42 @@ const withoutViews = (world: World): World => {
 };
 
 describe('seeking to a moment', () => {
-  it('seeking restores the world, events, views, memory and disks of that moment', () => {
-    for (const seed of [1, 2, 3, 5, 8, 13]) {
-      const real = recordRandomRun(seed);
-      const replayer = replayerOf(real);
-      const random = createRandom(seed, 20);
-      for (let i = 0; i < 12; i++) {
-        const seq = nextInteger(random, 0, real.end.seq);
-        const moment = replayer.seek(seq, 100, 50);
-        const from = Math.max(0, seq - 100);
-        expect([...readEvents(moment.events)]).toEqual(real.events.slice(from, seq));
-        expect([...readEvents(moment.ahead)]).toEqual(real.events.slice(seq, seq + 50));
-        expect(moment.at).toBe(real.events[seq - 1]?.at ?? 0);
-        expect(withoutViews(moment.world)).toEqual(withoutViews(worldAfter(real, from)));
+  for (const seeds of [
+    [1, 2],
+    [3, 5, 8, 13],
+  ]) {
+    it(`seeking restores world, events, views, memory and disks: seeds ${seeds}`, slowUnless(seeds[0] === 1), () => {
+      for (const seed of seeds) {
+        const real = recordRandomRun(seed);
+        const replayer = replayerOf(real);
+        const random = createRandom(seed, 20);
+        for (let i = 0; i < 12; i++) {
+          const seq = nextInteger(random, 0, real.end.seq);
+          const moment = replayer.seek(seq, 100, 50);
+          const from = Math.max(0, seq - 100);
+          expect([...readEvents(moment.events)]).toEqual(real.events.slice(from, seq));
+          expect([...readEvents(moment.ahead)]).toEqual(real.events.slice(seq, seq + 50));
+          expect(moment.at).toBe(real.events[seq - 1]?.at ?? 0);
+          expect(withoutViews(moment.world)).toEqual(withoutViews(worldAfter(real, from)));
 
-        const stepped = new InlineCluster(real.run.header, { observe: true });
-        const place = { at: moment.at, seq: shownAt(real, seq) };
-        const steps = replayTo(
-          stepped,
-          real.run.journal.filter((entry) => entry.seq < place.seq),
-          place,
-        );
-        finish(steps);
-        for (const { node, view } of moment.views) {
-          if (stepped.scheduler.nodes.get(node)?.up === true)
-            expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
+          const stepped = new InlineCluster(real.run.header, { observe: true });
+          const place = { at: moment.at, seq: shownAt(real, seq) };
+          const steps = replayTo(
+            stepped,
+            real.run.journal.filter((entry) => entry.seq < place.seq),
+            place,
+          );
+          finish(steps);
+          for (const { node, view } of moment.views) {
+            if (stepped.scheduler.nodes.get(node)?.up === true)
+              expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
+          }
+          for (const node of stepped.scheduler.actors)
+            expect(replayer.inspect(seq, node)).toEqual(stepped.inspect(node));
         }
-        for (const node of stepped.scheduler.actors) expect(replayer.inspect(seq, node)).toEqual(stepped.inspect(node));
       }
-    }
-  });
+    });
+  }
 
   it('seeking shows a vote or a learned value from the event that records it', () => {
     const { cluster } = traced({
@@ -125,7 +132,7 @@ describe('seeking to a moment', () => {
 });
 
 describe('a checkpoint at a moment', () => {
-  it("a checkpoint at an event resumes at the end of its step and replays to the run's digest", () => {
+  it("a checkpoint at an event resumes at the end of its step and replays to the run's digest", SLOW, () => {
     for (const seed of [4, 6, 9]) {
       const real = recordRandomRun(seed);
       const replayer = replayerOf(real);

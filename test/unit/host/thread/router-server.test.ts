@@ -6,6 +6,7 @@ import { FakeCluster } from '#test/support/fake-nodes.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { puppet, puppetHeader, puppetScript } from '#test/support/puppet.ts';
 import { eventually } from '#test/support/eventually.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const MS = 1000;
 const header = puppetHeader(2);
@@ -173,7 +174,7 @@ describe('virtual time', () => {
     expect((await cluster.status()).now).toBe(now + 100 * MS);
   });
 
-  it('virtual time keeps its pace when all nodes are down and only the built-in client is active', async () => {
+  it('virtual time keeps its pace when all nodes are down and only the built-in client is active', SLOW, async () => {
     const busy = puppetHeader(1, { client: { enabled: true, interval: 1000 } });
     const cluster = new FakeCluster(busy, { playback: { playing: true } });
     const naps = vi.spyOn(globalThis, 'setTimeout');

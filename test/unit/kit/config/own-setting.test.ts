@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that adding a setting takes only one declaration in the protocol's table. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -15,6 +15,7 @@ import { logCells } from '#test/support/log-cells.ts';
 import { cardsOf } from '#view/stage/nodes/cards.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function watch({ cluster, header }: ReturnType<typeof programRun>) {
   const world = createWorld(header);
@@ -28,7 +29,7 @@ function watch({ cluster, header }: ReturnType<typeof programRun>) {
   };
 }
 
-it('the headline, leader marks and logs agree with a program that reports at random', () => {
+it('the headline, leader marks and logs agree with a program that reports at random', SLOW, () => {
   const running = new Map<number, { role: string; term: number; commit: number; log: string[] }>();
   /** Maps each log index to the server that committed it first. */
   const committers = new Map<number, number>();

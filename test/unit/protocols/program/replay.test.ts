@@ -8,6 +8,7 @@ import { protocolOf } from '#protocols/kits.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { memoryPrograms, primaryCopy, programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
 import { breadth } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const END = 100_000;
 const faults: readonly Command[] = [
@@ -61,7 +62,7 @@ describe.each([
     },
   );
 
-  it('a run forks after any step, on fresh processes', () => {
+  it('a run forks after any step, on fresh processes', SLOW, () => {
     const { cluster, header } = faultyRun('lock-step', program);
     expect(cluster.scheduler.refused.filter(({ command }) => command.type === 'fault')).toEqual([]);
     const replayer = replayerOf(cluster);

@@ -7,6 +7,7 @@ import { ALL_SLOW, slowDisk, writersRun } from '#test/support/shared-syncs.ts';
 import { Trace } from '#picture/diagram/trace.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function measure(run: ScenarioRun) {
   const { scheduler } = played(run);
@@ -33,7 +34,7 @@ describe('with syncs of 200 ms', () => {
     ['etcd', 1, 'backendInterval: 0', 200],
     ['etcd', 1, 'backendInterval: 40 ms', 440],
     ['etcd', 8, 'backendInterval: 0, syncMode: serial', 1600],
-  ])('a write to %s with %i writers and {%s} takes %i ms', (like, writers, config, ms) => {
+  ])('a write to %s with %i writers and {%s} takes %i ms', SLOW, (like, writers, config, ms) => {
     expect(measure(writersRun(like, ALL_SLOW, { writers, config })).writeMs).toBe(ms);
   });
 

@@ -6,6 +6,7 @@ import { challenges } from '#protocols/challenges.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 describe.each(Object.keys(challenges))('%s', (name) => {
   const header = challengeNamed(name);
@@ -24,7 +25,7 @@ describe.each(Object.keys(challenges))('%s', (name) => {
     expect(player.cluster.scheduler.violations.length > 0).toBe(header.mutant !== undefined);
   });
 
-  test('the challenge is not solved by a near miss, or by waiting', () => {
+  test('the challenge is not solved by a near miss, or by waiting', SLOW, () => {
     for (const player of [play('wrong'), new Player(header)]) {
       expect(gradeText(header, player.at(until / 1e6).text).outcome).toBe('failed');
       expect(player.cluster.scheduler.violations).toEqual([]);

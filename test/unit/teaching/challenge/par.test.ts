@@ -11,6 +11,7 @@ import { finish } from '#simulator/replay.ts';
 import { parProofs } from '#protocols/challenges.ts';
 import { challengeNamed, Player } from '#test/support/challenges.ts';
 import { LONG } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** Lets the run continue without further moves until the judge has decided. */
 function outcomeOf(header: ChallengeHeader, player: Player): string {
@@ -26,7 +27,7 @@ test('only the pars searched here are marked as proved', () => {
   expect(Object.keys(parProofs)).toEqual(['fewest-cuts', 'leave-in-doubt']);
 });
 
-test('fewest-cuts: the par equals the smallest number of cuts that stops the cluster', () => {
+test('fewest-cuts: the par equals the smallest number of cuts that stops the cluster', SLOW, () => {
   const header = challengeNamed('fewest-cuts');
   const links = [12, 13, 14, 15, 23, 24, 25, 34, 35, 45];
   let fewest = Infinity;
@@ -43,7 +44,7 @@ test('fewest-cuts: the par equals the smallest number of cuts that stops the clu
   expect(fewest).toBe(header.challenge.par);
 });
 
-test('no single move solves the challenge leave-in-doubt, whichever step it follows', () => {
+test('no single move solves the challenge leave-in-doubt, whichever step it follows', SLOW, () => {
   const header = challengeNamed('leave-in-doubt');
   const { until, par } = header.challenge;
   const idle = new Player(header);

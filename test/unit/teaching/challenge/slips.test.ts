@@ -4,6 +4,7 @@ import { parseScenario } from '#scenario/parse.ts';
 import { readChallenge } from '#teaching/challenge/library.ts';
 import { challengeWarnings } from '#teaching/challenge/slips.ts';
 import { gradeText, Player } from '#test/support/challenges.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const HOMEWORK = `synod: 1
 title: Blue wins
@@ -23,7 +24,7 @@ const [READ, DOUBT] = [challenges['read-the-past']!, challenges['leave-in-doubt'
 const warningsOf = (text: string) => challengeWarnings(parseScenario(text, 'lab.yaml'), text, 'lab.yaml');
 const withGoal = (goal: string) => HOMEWORK.replace('blue chosen', goal);
 
-test.each([HOMEWORK, ...Object.values(challenges)])('a sound challenge gets no warning: %#', (text) => {
+test.each([HOMEWORK, ...Object.values(challenges)])('a sound challenge gets no warning: %#', SLOW, (text) => {
   expect([...parseScenario(text, 'lab.yaml').remarks, ...warningsOf(text)]).toEqual([]);
 });
 

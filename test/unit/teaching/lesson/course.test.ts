@@ -5,6 +5,7 @@ import { lessonTexts } from '#protocols/lessons.ts';
 import { mix } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { clusterAt, Learner, stepsOf } from './learner.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 describe.each(Object.entries(lessonTexts))('%s', (_name, text) => {
   let steps: RehearsedStep[];
@@ -49,7 +50,7 @@ describe.each(Object.entries(lessonTexts))('%s', (_name, text) => {
     expect(learner.loads.slice(1)).not.toContain(true);
   });
 
-  it('the lesson disproves every wrong prediction with a run, and accepts no wrong move', async () => {
+  it('the lesson disproves every wrong prediction with a run, and accepts no wrong move', SLOW, async () => {
     const learner = new Learner(steps);
     const { player } = learner;
     for (const [index, step] of steps.entries()) {
@@ -72,7 +73,7 @@ describe.each(Object.entries(lessonTexts))('%s', (_name, text) => {
     }
   });
 
-  it('the lesson never gets stuck or mistakes another run for its own under random interference', async () => {
+  it('the lesson never gets stuck or mistakes another run for its own under random interference', SLOW, async () => {
     for (let seed = 1; seed <= breadth(1, 12); seed++) {
       let draws = 0;
       const below = (count: number) => (mix(seed + text.length, ++draws) >>> 0) % count;

@@ -5,6 +5,7 @@ import type { RehearsedStep } from '#teaching/lesson/rehearsal.ts';
 import { mix } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { Learner, stepsOf } from './learner.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const C1 = 16;
 /** A move, or a number of seconds to run. */
@@ -90,7 +91,7 @@ it.each<[string, Move[], RegExp]>([
   ['lesson-13', [split([1, 2, 3, 4, C1]), 10], /^Still missing: n3 leaves\.$/],
   ['lesson-14', [{ type: 'network', settings: { latency: { min: 5000, max: 5000 } } }, 10], /^solved$/],
   ['lesson-14', [3], /^Still missing: a node leads\.$/],
-])('the open task of %s judges attempt %#', async (name, moves, expected) => {
+])('the open task of %s judges attempt %#', SLOW, async (name, moves, expected) => {
   const step = rehearsalOf(lessonTexts[name]!).findIndex(({ kind }) => kind === 'goal') + 1;
   expect(await outcomeOf(lessonTexts[name]!, step, moves)).toMatch(expected);
 });
@@ -146,7 +147,7 @@ it('an action says which of its moves are missing', async () => {
 });
 
 describe.each(Object.keys(lessonTexts))('random attempts at the open tasks of %s', (name) => {
-  it('are told what is missing, and never solve a task that was called out of reach', async () => {
+  it('are told what is missing, and never solve a task that was called out of reach', SLOW, async () => {
     const steps = rehearsalOf(lessonTexts[name]!);
     for (const [index, step] of steps.entries()) {
       for (let seed = 1; step.kind === 'goal' && seed <= breadth(2, 40); seed++) {

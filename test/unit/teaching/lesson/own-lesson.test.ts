@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { listStories } from '#cli/library/library.ts';
 import { blocksOf, pages } from '#test/manual/pages.ts';
 import { Learner, stepsOf } from './learner.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const example = blocksOf(
   pages.find(({ name }) => name === 'docs/guide/lessons.md')!,
@@ -77,7 +78,7 @@ it('the lesson player accepts another solution of an open task and keeps that ru
   expect(learner.loads.at(-1)).toBe(true);
 });
 
-it('the library lists every entry with its kind', () => {
+it('the library lists every entry with its kind', SLOW, () => {
   const entries = listStories(null, null, true)
     .trim()
     .split('\n')

@@ -11,6 +11,7 @@ import { Trace } from '#picture/diagram/trace.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { replayed, traced } from '#test/support/traced.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
 const propose = (node: number, value: string): Command => ({ type: 'propose', node, value, slot: 1 });
@@ -121,6 +122,7 @@ describe('the explanation of a stuck log', () => {
 
   it.each(['raft', 'zab', 'multipaxos'])(
     'the explanation of a stuck log in %s does not mention a finished election',
+    SLOW,
     (protocol) => {
       const first = leaderOf(traced({ protocol, nodes: 4, seed: 7, until: 13 * SECOND, commands: [] }).world)!.node;
       const commands: [number, Command][] = [

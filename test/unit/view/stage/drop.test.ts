@@ -7,6 +7,7 @@ import { offerRect } from '#view/stage/layout/offer.ts';
 import { discRect } from '#view/stage/layout/plate.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
 import { sample } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SIZES = [
   [1064, 410],
@@ -39,24 +40,28 @@ it.each([3, 4, 5, 6, 7])('%i servers have discs of 64 px and words of 14 px on t
 });
 
 describe.each(sample(SIZES, 0, 1))('a stage of %i×%i', (width, height) => {
-  it.each([3, 5, 9, 15])('%i servers leave water on both sides, and Heal stands between their islands', (servers) => {
-    for (const clients of sample([0, 2, 8], 0, 2)) {
-      const before = whole(width, height, servers, clients);
-      const { left, right } = before.islands[0]!.box;
-      expect(Math.min(left, width - right)).toBeGreaterThan(3 * before.look.radius);
-      expect(before.heal).toBeNull();
-      const two = dropped(before, [2], { x: width - 60, y: height / 2 });
-      const button = offerRect(two, 2, false)!;
-      expect(overlaps(button, rectAround(two.heal!, HEAL_SIZE))).toBe(false);
-      for (const [node, at] of two.nodes) expect(overlaps(button, discRect(two.look, { node, ...at }))).toBe(false);
-      for (const { islands, heal, overflows } of [two, dropped(two, [3], { x: 60, y: height / 2 })]) {
-        expect(overflows).toBeUndefined();
-        expect(islands.some(({ box }) => box.right < heal!.x) && islands.some(({ box }) => box.left > heal!.x)).toBe(
-          true,
-        );
+  it.each([3, 5, 9, 15])(
+    '%i servers leave water on both sides, and Heal stands between their islands',
+    SLOW,
+    (servers) => {
+      for (const clients of sample([0, 2, 8], 0, 2)) {
+        const before = whole(width, height, servers, clients);
+        const { left, right } = before.islands[0]!.box;
+        expect(Math.min(left, width - right)).toBeGreaterThan(3 * before.look.radius);
+        expect(before.heal).toBeNull();
+        const two = dropped(before, [2], { x: width - 60, y: height / 2 });
+        const button = offerRect(two, 2, false)!;
+        expect(overlaps(button, rectAround(two.heal!, HEAL_SIZE))).toBe(false);
+        for (const [node, at] of two.nodes) expect(overlaps(button, discRect(two.look, { node, ...at }))).toBe(false);
+        for (const { islands, heal, overflows } of [two, dropped(two, [3], { x: 60, y: height / 2 })]) {
+          expect(overflows).toBeUndefined();
+          expect(islands.some(({ box }) => box.right < heal!.x) && islands.some(({ box }) => box.left > heal!.x)).toBe(
+            true,
+          );
+        }
       }
-    }
-  });
+    },
+  );
 
   it.each([3, 5, 7])('%i servers keep their size in every split in two', (servers) => {
     for (const clients of sample([0, 2, 8], 1)) {

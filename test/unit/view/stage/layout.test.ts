@@ -9,6 +9,7 @@ import { discRect, plateRect, reachOf } from '#view/stage/layout/plate.ts';
 import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
 import { breadth } from '#test/support/breadth.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
 
@@ -86,7 +87,7 @@ describe('layout', () => {
     );
   });
 
-  it('the layout has no overlaps with clients on any island', () => {
+  it('the layout has no overlaps with clients on any island', SLOW, () => {
     const large = fc.record({
       width: fc.integer({ min: 600, max: 1500 }),
       height: fc.integer({ min: 420, max: 1000 }),
@@ -101,7 +102,7 @@ describe('layout', () => {
     );
   });
 
-  it('the layout has no overlaps after any sequence of drops', () => {
+  it('the layout has no overlaps after any sequence of drops', SLOW, () => {
     const steps = fc.array(
       fc.record({
         moved: fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 4 }),

@@ -18,6 +18,7 @@ import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
 import { runInline } from '#test/support/inline-jobs.ts';
 import type { FromLive } from '#experiments/compare/live.ts';
 import { replay } from '#simulator/replay.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
 function setUp() {
@@ -139,7 +140,7 @@ test('a cluster opens as a single run at its position, verified by its digest', 
   expect(comparisons.state).not.toBeNull();
 });
 
-test('repeating a comparison with other seeds gives the range of each measure for each cluster', async () => {
+test('repeating a comparison with other seeds gives the range of each measure for each cluster', SLOW, async () => {
   const { comparisons, pass } = setUp();
   await comparisons.beginFromChoices(choices);
   await expect(comparisons.repeat()).rejects.toThrow('there is nothing to repeat yet');
@@ -233,7 +234,7 @@ test.each([
   ['"type":"crash","node":2', '"type":"crash","node":99', /line \d\d: clusters\[1\].commands\[1\].command.node/],
   ['"version": 1', '"version": 9', /update it to open the file/],
   ['"end": {"at":9000000', '"end": {"at":9000001', /as in the first cluster/],
-])('a file with %s changed to %s is refused, and the open comparison stays', async (from, to, error) => {
+])('a file with %s changed to %s is refused, and the open comparison stays', SLOW, async (from, to, error) => {
   const { comparisons, path, reopen, running } = setUp();
   await work(comparisons);
   await save(comparisons, path);
@@ -242,17 +243,21 @@ test.each([
   expect([comparisons.state!.comparison, running()]).toEqual([1, 1]);
 });
 
-test('a failing autosave is reported once, makes closing ask for confirmation, and later catches up', async () => {
-  const { comparisons, folder, problems, recent } = setUp();
-  writeFileSync(folder, 'a file in place of the folder');
-  await work(comparisons);
-  expect(problems).toMatchObject([{ title: 'The comparison cannot be saved automatically' }]);
-  await expect(comparisons.closeWithConsent()).rejects.toThrow('cancelled');
-  rmSync(folder);
-  await expect.poll(() => comparisons.atRisk).toBe(false);
-  await comparisons.closeWithConsent();
-  expect(await recent.list()).toMatchObject([{ commands: 3, at: 9_000_000, closed: true }]);
-});
+test(
+  'a failing autosave is reported once, makes closing ask for confirmation, and later catches up',
+  SLOW,
+  async () => {
+    const { comparisons, folder, problems, recent } = setUp();
+    writeFileSync(folder, 'a file in place of the folder');
+    await work(comparisons);
+    expect(problems).toMatchObject([{ title: 'The comparison cannot be saved automatically' }]);
+    await expect(comparisons.closeWithConsent()).rejects.toThrow('cancelled');
+    rmSync(folder);
+    await expect.poll(() => comparisons.atRisk).toBe(false);
+    await comparisons.closeWithConsent();
+    expect(await recent.list()).toMatchObject([{ commands: 3, at: 9_000_000, closed: true }]);
+  },
+);
 
 test('a journal survives damage to one of its two copies', async () => {
   const { comparisons, folder, recent } = setUp();
@@ -302,7 +307,7 @@ test('the last sweep is saved with the comparison, for the window and the comman
   expect([cells.length, until]).toEqual([4, 6_000_000]);
 });
 
-test('the results of a sweep outlive the comparison, and are used only for the same runs', async () => {
+test('the results of a sweep outlive the comparison, and are used only for the same runs', SLOW, async () => {
   const { comparisons, parts, folder, path, reopen } = setUp();
   const { sweeps } = comparisons;
   let [played, job] = [0, Promise.resolve(true)];

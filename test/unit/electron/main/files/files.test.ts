@@ -9,6 +9,7 @@ import { readRunOrScenario, defaultRunStart, judgeReplay } from '#electron/main/
 import { saveUserFile } from '#electron/main/files/save.ts';
 import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { appInfo, testService } from '../cluster.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
 const HOMES = ['', 'home', ''].join('/');
@@ -231,30 +232,34 @@ test('opening a comparison keeps the current run', async () => {
   expect((await service.attach()).run).toBe(before.run);
 });
 
-test('a fork within the exact prefix of a read-only run is editable and autosaved; its parent stays read-only', async () => {
-  await service.command({ type: 'client', settings: { interval: 5000 } });
-  await service.command({ type: 'network', settings: { latency: { distribution: 'uniform', min: 500, max: 1000 } } });
-  live().pass(4 * SECOND);
-  const { marks } = await live().snapshot();
-  const [mark] = marks;
-  answers = [path('mine.synod')];
-  await files.save(false);
-  const text = readFileSync(path('mine.synod'), 'utf8');
-  writeFileSync(path('mine.synod'), text.replace(/"digest": "[0-9a-f]{16}"/, '"digest": "0123456789abcdef"'));
-  const info = (await files.openPath(path('mine.synod'), null))!;
-  expect(info.readOnly).not.toBe('');
-  expect(world.journals).toHaveLength(1);
-  await expect(service.fork({ run: info.run, seq: (await live().snapshot()).end.seq })).rejects.toThrow(
-    `Up to event ${marks.at(-1)!.seq} it is known to be exact: fork there.`,
-  );
-  const forked = await service.fork({ run: info.run, seq: mark!.seq - 1 });
-  expect(forked.readOnly).toBe('');
-  await service.command(crash(1));
-  expect(world.journals).toHaveLength(2);
-  expect(world.journals[1]!.left).toBe('');
-  expect((await service.switchTo(1)).readOnly).toBe(info.readOnly);
-  await expect(service.setPlayback({ playing: true })).rejects.toThrow(info.readOnly);
-});
+test(
+  'a fork within the exact prefix of a read-only run is editable and autosaved; its parent stays read-only',
+  SLOW,
+  async () => {
+    await service.command({ type: 'client', settings: { interval: 5000 } });
+    await service.command({ type: 'network', settings: { latency: { distribution: 'uniform', min: 500, max: 1000 } } });
+    live().pass(4 * SECOND);
+    const { marks } = await live().snapshot();
+    const [mark] = marks;
+    answers = [path('mine.synod')];
+    await files.save(false);
+    const text = readFileSync(path('mine.synod'), 'utf8');
+    writeFileSync(path('mine.synod'), text.replace(/"digest": "[0-9a-f]{16}"/, '"digest": "0123456789abcdef"'));
+    const info = (await files.openPath(path('mine.synod'), null))!;
+    expect(info.readOnly).not.toBe('');
+    expect(world.journals).toHaveLength(1);
+    await expect(service.fork({ run: info.run, seq: (await live().snapshot()).end.seq })).rejects.toThrow(
+      `Up to event ${marks.at(-1)!.seq} it is known to be exact: fork there.`,
+    );
+    const forked = await service.fork({ run: info.run, seq: mark!.seq - 1 });
+    expect(forked.readOnly).toBe('');
+    await service.command(crash(1));
+    expect(world.journals).toHaveLength(2);
+    expect(world.journals[1]!.left).toBe('');
+    expect((await service.switchTo(1)).readOnly).toBe(info.readOnly);
+    await expect(service.setPlayback({ playing: true })).rejects.toThrow(info.readOnly);
+  },
+);
 
 describe('the verdict on a replayed run', () => {
   const loaded = {

@@ -7,6 +7,7 @@ import type { FutureAnswer } from '#contract/futures.ts';
 import { planOf, jobOf } from '#explore/plan.ts';
 import { libraryRun } from '#test/support/scenarios.ts';
 import { testService } from '../cluster.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
 let service: ClusterService;
@@ -94,7 +95,7 @@ test('the alternative to a decision still opens after later questions and decisi
   });
 });
 
-test('the alternative to a truncated transaction still opens after an outcome search', async () => {
+test('the alternative to a truncated transaction still opens after an outcome search', SLOW, async () => {
   await service.begin({ ...defaultRunStart({}), header: libraryRun('zab-truncated').header });
   pass(25 * SECOND);
   await futures.decision({ slot: 1 });

@@ -5,6 +5,7 @@ import { libraryRun, recentRun, defaultRunStart } from '#electron/main/run/runs.
 import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
 import { sessionText } from '#engine/cluster/run-file/journal.ts';
 import { testService, type TestCluster } from '../cluster.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
 const crash = (node: number) => ({ type: 'crash', node, point: 'now' }) as const;
@@ -137,7 +138,7 @@ test('the places of islands are kept in the journal', async () => {
   expect((await service.attach()).stage).toEqual(stage);
 });
 
-test('unresponsive threads do not block starting a new run', async () => {
+test('unresponsive threads do not block starting a new run', SLOW, async () => {
   await service.command(crash(1));
   live().snapshot = () => new Promise(() => {});
   await service.begin(defaultRunStart({ nodes: 3, seed: 2 }));

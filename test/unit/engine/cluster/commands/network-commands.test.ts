@@ -10,6 +10,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { slowUnless } from '#test/support/tiers.ts';
 
 const LATENCY = 100_000;
 
@@ -250,45 +251,50 @@ describe('packets lost to a full queue or a bad checksum', () => {
 });
 
 describe('the world built from events', () => {
-  it("the world built from events matches the router's network state, including packets in flight", () => {
-    for (let seed = 1; seed <= 60; seed++) {
-      const { header, script, until } = randomRun(seed, 8, { protocol: 'mixed' });
-      const one = new InlineCluster({ ...header, script });
-      const random = createRandom(seed, 0xf01d);
-      const world = createWorld(header);
-      let mark = { chunk: 0, offset: 0, seq: 0, at: 0 };
-      for (let at = 0; at < until; at += nextInteger(random, 1, 1_000_000)) {
-        one.runUntil(at);
-        try {
-          one.command(randomCommand(random, header));
-        } catch (error) {
-          if (!(error instanceof CommandError)) throw error;
-        }
-        const { log, router, now } = one.scheduler;
-        for (const event of eventsOf(log, mark)) applyEvent(world, event);
-        mark = log.mark();
-        const { overrides, holding, reach, traffic } = router.save();
-        expect([world.holding, world.groups, [...world.cuts].sort((a, b) => a - b)]).toEqual([
-          holding,
-          reach.groups,
-          reach.cuts.map(({ from, to }) => directionKey(from, to)),
-        ]);
-        const own = new Map<number, NetworkSettings>(
-          overrides.map(([key, override]) => [key, completeNetwork(override, router.settings)]),
-        );
-        expect(world.links).toEqual(own);
-        for (const packet of [...traffic.moving, ...traffic.held]) {
-          const shown = world.packets.get(packet.packet)!;
-          expect(shown, `seed ${seed}, packet ${packet.packet}`).toMatchObject({
-            from: packet.from,
-            to: packet.to,
-            held: packet.held,
-          });
-          if (!packet.held) expect(shown.due).toBe(packet.due);
-          // The log keeps progress in ten-thousandths.
-          expect(Math.abs(packetProgress(shown, now) - packetProgress(packet, now))).toBeLessThan(0.0002);
+  for (const [first, last] of [
+    [1, 8],
+    [9, 60],
+  ] as const) {
+    it(`its links and packets match the router: seeds ${first}-${last}`, slowUnless(first === 1), () => {
+      for (let seed = first; seed <= last; seed++) {
+        const { header, script, until } = randomRun(seed, 8, { protocol: 'mixed' });
+        const one = new InlineCluster({ ...header, script });
+        const random = createRandom(seed, 0xf01d);
+        const world = createWorld(header);
+        let mark = { chunk: 0, offset: 0, seq: 0, at: 0 };
+        for (let at = 0; at < until; at += nextInteger(random, 1, 1_000_000)) {
+          one.runUntil(at);
+          try {
+            one.command(randomCommand(random, header));
+          } catch (error) {
+            if (!(error instanceof CommandError)) throw error;
+          }
+          const { log, router, now } = one.scheduler;
+          for (const event of eventsOf(log, mark)) applyEvent(world, event);
+          mark = log.mark();
+          const { overrides, holding, reach, traffic } = router.save();
+          expect([world.holding, world.groups, [...world.cuts].sort((a, b) => a - b)]).toEqual([
+            holding,
+            reach.groups,
+            reach.cuts.map(({ from, to }) => directionKey(from, to)),
+          ]);
+          const own = new Map<number, NetworkSettings>(
+            overrides.map(([key, override]) => [key, completeNetwork(override, router.settings)]),
+          );
+          expect(world.links).toEqual(own);
+          for (const packet of [...traffic.moving, ...traffic.held]) {
+            const shown = world.packets.get(packet.packet)!;
+            expect(shown, `seed ${seed}, packet ${packet.packet}`).toMatchObject({
+              from: packet.from,
+              to: packet.to,
+              held: packet.held,
+            });
+            if (!packet.held) expect(shown.due).toBe(packet.due);
+            // The log keeps progress in ten-thousandths.
+            expect(Math.abs(packetProgress(shown, now) - packetProgress(packet, now))).toBeLessThan(0.0002);
+          }
         }
       }
-    }
-  });
+    });
+  }
 });

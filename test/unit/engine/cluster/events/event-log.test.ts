@@ -6,6 +6,7 @@ import { packedEventsSchema } from '#contract/contract.ts';
 import { firstDifference } from '#engine/cluster/events/packed-events.ts';
 import { CodecError } from '#util/codec.ts';
 import { LOG_START, eventsOf, logOf, oneOfEach, writeEvent } from '#test/support/events.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const CHUNK = 64 * 1024;
 const note = (at: number, text: string) => ({ at, type: 'note' as const, node: 1, text });
@@ -159,7 +160,7 @@ describe('reading packed events', () => {
     }
   });
 
-  it('the event reader rejects bytes truncated at any length', () => {
+  it('the event reader rejects bytes truncated at any length', SLOW, () => {
     const { bytes, ...rest } = packed();
     for (let length = 0; length < bytes.length; length++) {
       const read = () => [...readEvents({ ...rest, bytes: bytes.subarray(0, length) })];

@@ -15,6 +15,7 @@ import { readStreamText } from '#host/run-file.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
 import { shortRunText } from '#test/support/run-files.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function recorded(mode: ProgramMode, crashed = 2): RunFile {
   const { cluster, play } = programRun(mode, primaryCopy());
@@ -76,7 +77,7 @@ describe('a run file', () => {
     expect(reopened({ ...file, tree }).tree).toEqual(tree);
   });
 
-  test('a run file does not count output against the limits for other runs', async () => {
+  test('a run file does not count output against the limits for other runs', SLOW, async () => {
     const journal = Array.from({ length: RUN_COMMANDS_MAX + 1 }, () => printed(''));
     expect(reopened(withJournal(journal)).run.journal.length).toBe(journal.length);
     const read = (start: string) =>

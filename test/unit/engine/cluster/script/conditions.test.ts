@@ -12,6 +12,7 @@ import { Driver } from '#test/support/driver.ts';
 import { eventsOf, writeEvent, type UnnumberedEvent } from '#test/support/events.ts';
 import { randomConditions } from '#test/support/random-conditions.ts';
 import { randomRun } from '#test/support/random-run.ts';
+import { slowUnless } from '#test/support/tiers.ts';
 
 const paxos = protocolNamed('paxos');
 const second = 1_000_000;
@@ -96,35 +97,40 @@ describe('a conditional command', () => {
     ]);
   });
 
-  it('a conditional command fires at the same event for any window size and in a replay', () => {
-    let struck = 0;
-    for (let seed = 1; seed <= 80; seed++) {
-      const { header, script, until } = randomRun(seed, 8, { protocol: 'mixed' });
-      const conditional = randomConditions(seed, header);
-      const all = [...script, ...conditional];
-      const whole = new InlineCluster({ ...header, script: all });
-      whole.runUntil(until);
-      const run = whole.run();
-      struck += run.journal.filter((entry) => conditional.some(({ command }) => command === entry.command)).length;
+  for (const [first, last] of [
+    [1, 10],
+    [11, 80],
+  ] as const) {
+    it(`window sizes and replays do not move a command: seeds ${first}-${last}`, slowUnless(first === 1), () => {
+      let struck = 0;
+      for (let seed = first; seed <= last; seed++) {
+        const { header, script, until } = randomRun(seed, 8, { protocol: 'mixed' });
+        const conditional = randomConditions(seed, header);
+        const all = [...script, ...conditional];
+        const whole = new InlineCluster({ ...header, script: all });
+        whole.runUntil(until);
+        const run = whole.run();
+        struck += run.journal.filter((entry) => conditional.some(({ command }) => command === entry.command)).length;
 
-      const chopped = new InlineCluster({ ...header, script: all });
-      const random = createRandom(seed, 4);
-      for (let now = 0; now < until;) {
-        now = Math.min(until, now + nextInteger(random, 1, 300_000));
-        chopped.runUntil(now);
+        const chopped = new InlineCluster({ ...header, script: all });
+        const random = createRandom(seed, 4);
+        for (let now = 0; now < until;) {
+          now = Math.min(until, now + nextInteger(random, 1, 300_000));
+          chopped.runUntil(now);
+        }
+        const single = new Driver({ ...header, script: all });
+        while (single.window(until, true));
+        const again = replay(run, until);
+        expect([chopped.digest, single.digest, again.digest], `seed ${seed}`).toEqual([
+          whole.digest,
+          whole.digest,
+          whole.digest,
+        ]);
+        expect(chopped.run().journal, `seed ${seed}`).toEqual(run.journal);
       }
-      const single = new Driver({ ...header, script: all });
-      while (single.window(until, true));
-      const again = replay(run, until);
-      expect([chopped.digest, single.digest, again.digest], `seed ${seed}`).toEqual([
-        whole.digest,
-        whole.digest,
-        whole.digest,
-      ]);
-      expect(chopped.run().journal, `seed ${seed}`).toEqual(run.journal);
-    }
-    expect(struck).toBeGreaterThan(40);
-  });
+      expect(struck).toBeGreaterThan((last - first + 1) / 2);
+    });
+  }
 });
 
 describe('a script', () => {

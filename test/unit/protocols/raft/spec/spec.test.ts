@@ -6,6 +6,7 @@ import type { RaftScope } from '#protocols/raft/spec/layout.ts';
 import { raftSpecMutants } from '#protocols/raft/spec/mutants.ts';
 import { raftSpec } from '#protocols/raft/spec/raft.ts';
 import { electionsSpec } from '#test/support/elections-spec.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 function scope(servers: number, values: number, terms: number, entries: number): RaftScope {
   return { servers, values, terms, entries, quorums: quorumsOf({ type: 'majority' }, servers) };
@@ -27,7 +28,7 @@ describe('the Raft specification holds, and symmetry reduction loses no state', 
     ['two servers, two terms, one entry', scope(2, 1, 2, 1), [145, 221, 10], [74, 113, 10]],
     ['three servers, two terms, one entry', scope(3, 1, 2, 1), [10_785, 32_719, 14], [1835, 5560, 14]],
     ['three servers, two terms, two entries', scope(3, 1, 2, 2), [42_480, 172_519, 17], [7143, 28_955, 17]],
-  ])('the Raft specification holds, and symmetry reduction loses no state: %s', (_, where, all, orbits) => {
+  ])('the Raft specification holds, and symmetry reduction loses no state: %s', SLOW, (_, where, all, orbits) => {
     const spec = raftSpec(where);
     expect(counts(spec)).toEqual(all);
     expect(counts(spec, { symmetry: true })).toEqual(orbits);

@@ -17,6 +17,7 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#engine/cluster/run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { eventsOf } from '#test/support/past.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const sentenceOf = sentenceCache(() => protocolNamed('paxos'));
 const everything: LogFilter = { ...defaultLogFilter, groups: new Set(logGroups) };
@@ -189,7 +190,7 @@ describe('log index', () => {
     );
   });
 
-  it('the log index tests each of 50,000 rows once, and then only new rows', () => {
+  it('the log index tests each of 50,000 rows once, and then only new rows', SLOW, () => {
     const many = Array.from({ length: 50_000 }, (_, i) => rows[i % rows.length]!);
     const kept = filled(50_000, many);
     let looks = 0;
