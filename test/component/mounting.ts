@@ -1,6 +1,6 @@
 /** Mounts components with their stores, tooltips and a real cluster behind the bridge. */
 import { mount, type VueWrapper } from '@vue/test-utils';
-import { createPinia, setActivePinia, type Pinia } from 'pinia';
+import { createPinia, disposePinia, setActivePinia, type Pinia } from 'pinia';
 import { TooltipProvider } from 'reka-ui';
 import { vi } from 'vitest';
 import { h, nextTick, type Component } from 'vue';
@@ -25,6 +25,7 @@ export interface TestScene {
 const FRAME_MS = 16;
 
 const scenes: TestScene[] = [];
+const pinias: Pinia[] = [];
 const wrappers: VueWrapper[] = [];
 /** The current test's Pinia, kept here because pending work from an earlier test can change the active one. */
 let pinia: Pinia = createPinia();
@@ -44,6 +45,7 @@ export async function scene(options: BridgeOptions & { readonly us?: number } = 
   const bridge = await InlineBridge.start(options);
   Object.defineProperty(window, 'synod', { configurable: true, value: bridge });
   setActivePinia((pinia = createPinia()));
+  pinias.push(pinia);
   const made = {
     bridge,
     run: useRun(),
@@ -104,10 +106,11 @@ export async function play({ bridge }: TestScene, us: number): Promise<void> {
   await settled();
 }
 
-/** Unmounts all components and detaches their runs. Call after each test. */
+/** Unmounts all components, detaches their runs and stops their stores. Call after each test. */
 export function clear(): void {
   for (const wrapper of wrappers.splice(0)) wrapper.unmount();
   for (const { run } of scenes.splice(0)) run.detach();
+  pinias.splice(0).forEach(disposePinia);
   document.body.innerHTML = '';
 }
 
