@@ -2,7 +2,7 @@
 import { ListPlan } from '#util/list-plan.ts';
 import type { Finding, FuzzRequest, JobUpdate, JobProgress, JobRequest, JobResult } from '../job.ts';
 import type { ExplorePlan } from '../whole-plan.ts';
-import { countIn, mergedSometimes, sumOf, FuzzTally, VIOLATIONS } from './tally.ts';
+import { countIn, mergedSometimes, sumOf, FuzzTally, RUNS, VIOLATIONS } from './tally.ts';
 
 /** The number of runs in one piece of work for a thread, chosen so that a piece takes a few tenths of a second. */
 const PIECE_RUNS = { protocol: 50, program: 5 };
@@ -52,7 +52,12 @@ export class FuzzJobPlan implements ExplorePlan {
       turn.begun = true;
       return turn.request;
     }
-    if (this.request.program && countIn(this.progress(), VIOLATIONS) > 0) return null;
+    if (this.request.program) {
+      const progress = this.progress();
+      // Each thread starts processes for a trial of its own, which would only delay a finding of the first run.
+      const isFirstRun = countIn(progress, RUNS) === 0 && this.pendingPieces.size > 0;
+      if (isFirstRun || countIn(progress, VIOLATIONS) > 0) return null;
+    }
     const request = this.pieces.next();
     if (request !== null) this.pendingPieces.set(request, { request, progress: null, result: null, findings: [] });
     return request;

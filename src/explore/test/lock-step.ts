@@ -1,7 +1,7 @@
 /** A round of a lock-step program's test is one run of the fuzzer's aimed plan. */
 import { historyOf } from '#check/linearizability/history.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
-import { sampleProgramRun, trialRun } from '../fuzz/program/sample.ts';
+import { sampleProgramRun, timingOf, trialRun } from '../fuzz/program/sample.ts';
 import { NotDeterministic, type ProgramFuzzer } from '../fuzz/program/fuzzer.ts';
 import type { FuzzRun } from '../fuzz/run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobUpdate } from '../job.ts';
@@ -62,7 +62,8 @@ export function* lockStepRound(
       yield findingAsIs(executed, failure, request.seed);
       return { state: 'failed', ...facts };
     }
-    const measured = timing ?? (yield* until(fuzzer.measuring(request, executed), () => clock.now() >= deadline));
+    const measured =
+      timing ?? (yield* until(fuzzer.measuring(request, timingOf(executed)), () => clock.now() >= deadline));
     if (measured === null) return { state: 'late' };
     const isDecided = executed.live === true && executed.history === 'judged';
     const [rare] = timing === null ? executed.unserved! : [];

@@ -82,7 +82,10 @@ export async function runJob<Piece, News, Result, Outcome>(
             : new Error(`a thread of the job failed: ${answer.message}`);
         if (answer.type === 'news') {
           if (journal && answer.news.type !== 'progress') thread.news.push(answer.news);
-          return emit(plan.take(piece, answer.news as News));
+          emit(plan.take(piece, answer.news as News));
+          // A plan may hold its other pieces back until the first has made progress.
+          if (pool.length < threads) dispatch();
+          return;
         }
         journal?.add(piece, { news: thread.news, result: answer.result });
         thread.piece = null;

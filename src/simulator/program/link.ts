@@ -66,6 +66,8 @@ export class ProgramLink implements Port {
   private readonly scheduler: Scheduler;
   private readonly tapes: LinkData['tapes'];
   private readonly live = new Map<NodeId, LiveNode>();
+  /** The running servers that have not been asked for an answer yet. */
+  private readonly unstarted = new Set<NodeId>();
   private readonly isLockStep: boolean;
   private readonly twice: boolean;
   private programs: Programs | undefined;
@@ -105,18 +107,20 @@ export class ProgramLink implements Port {
     }
   }
 
-  /** Follows a node's start or crash. A process starts only when the server takes a step. */
+  /** Follows a node's start or crash. A process starts only when a step needs one. */
   operate(operation: HostOperation): void {
     const node = operation.type === 'spawn' ? operation.setup.node : operation.node;
     const tape = this.tapes.get(node);
     if (tape === undefined) return;
     if (operation.type === 'spawn') {
+      this.unstarted.add(node);
       tape.erase ||= operation.disk === 'erased';
       if (operation.disk !== 'kept') this.shared.facts.held.delete(node);
       return;
     }
     this.live.get(node)?.kill();
     this.live.delete(node);
+    this.unstarted.delete(node);
     this.shared.starting.delete(node);
     this.shared.facts.servers.delete(node);
     Object.assign(tape, { unread: [], exchanges: createPaged(), count: 0 });
@@ -220,6 +224,10 @@ export class ProgramLink implements Port {
   private recordAnswer(node: NodeId, { exchanges, count }: ServerRecord, line: string): OutputCommand {
     const live = this.liveNode(node);
     if (live === undefined) throw new ProgramFailure('the run has no record of the program’s answer to this step');
+    this.unstarted.delete(node);
+    // The next process starts while this one does. More at once could make a slow starter miss its time for `init`.
+    const [next] = this.unstarted;
+    if (next !== undefined && !this.twice) this.liveNode(next);
     const output = live.ask(line, exchanges, count, this.now);
     this.scheduler.command(output);
     return output;

@@ -32,7 +32,7 @@ const trial = (programs: Programs, request = requestOf()) => finish(executingPro
 /** Returns a function that plays a seed. */
 function player(programs: Programs, request = requestOf(), isBrief = !LONG) {
   const fuzzer = new ProgramFuzzer({ reused: programs, fresh: programs, hasHung: () => false });
-  const timing = finish(fuzzer.measuring(request, trial(programs, request)));
+  const timing = finish(fuzzer.measuring(request, timingOf(trial(programs, request))));
   return (seed: number): ExecutedRun => {
     const fuzzed = sampleProgramRun(request, timing, seed);
     return finish(

@@ -11,7 +11,7 @@ import { findingOf, sizeOf, type FailingRun } from '../finding.ts';
 import { withProgressUpdates } from '../fuzz-job.ts';
 import type { FuzzRun } from '../run.ts';
 import { FuzzTally } from '../tally.ts';
-import { compactionTrial } from './aimed/focused.ts';
+import { compactionTrial, SNAPSHOT_TURNS } from './aimed/focused.ts';
 import { sampleProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './sample.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
@@ -61,8 +61,11 @@ export class ProgramFuzzer {
       const fuzzed = trialRun(request);
       const executed = yield* this.executingTrial(fuzzed);
       if (executed.violation !== null) return { fuzzed, executed };
-      this.timing = yield* this.measuring(request, executed);
+      this.timing = timingOf(executed);
     }
+    // This takes as long as several runs, so it waits for the first seed that needs it.
+    if (seed % SNAPSHOT_TURNS === 0 && this.timing.snapshotEvery === undefined)
+      this.timing = yield* this.measuring(request, this.timing);
     const fuzzed = sampleProgramRun(request, this.timing, seed);
     return { fuzzed, executed: yield* this.executingSeed(fuzzed, seed) };
   }
@@ -72,16 +75,16 @@ export class ProgramFuzzer {
     const executed = yield* this.executing(fuzzed, 'reused', true);
     if (executed.violation !== null) return executed;
     const again = yield* this.executing(fuzzed, 'reused', false);
-    if (answersIn(again).join() !== answersIn(executed).join()) throw new NotDeterministic(NOT_REPEATED);
+    if (answersIn(again) !== answersIn(executed)) throw new NotDeterministic(NOT_REPEATED);
     return executed;
   }
 
-  /** Returns the timing of a trial run that has passed, and finds out when the program compacts its log. */
-  *measuring(request: FuzzRequest, trial: ExecutedRun): Generator<void, MeasuredTiming> {
-    let timing = timingOf(trial);
-    const fuzzed = compactionTrial(request, timing, (snapshotEvery) => (timing = { ...timing, snapshotEvery }));
+  /** Adds to the timing of a trial run when the program compacts its log. */
+  *measuring(request: FuzzRequest, timing: MeasuredTiming): Generator<void, MeasuredTiming> {
+    let snapshotEvery: number | null = null;
+    const fuzzed = compactionTrial(request, timing, (writes) => (snapshotEvery = writes));
     if (fuzzed !== null) yield* this.executing(fuzzed, 'reused', false);
-    return timing;
+    return { ...timing, snapshotEvery };
   }
 
   executingSeed(fuzzed: FuzzRun, seed: number): Generator<void, ExecutedRun> {
@@ -126,9 +129,12 @@ export class ProgramFuzzer {
       allows: ({ header }) => header.nodes.length >= (nodes ?? PROGRAM_NODES_DEFAULT) && mayShrink(),
     };
     const update = (): JobUpdate => drafts.shift() ?? progress();
-    const { fuzzed } = shrinks ? yield* withProgressUpdates(shrinkingProgram(found, how), update) : found;
-    const confirming = (run: FuzzRun) => withProgressUpdates(this.executing(run, 'fresh', true), update);
-    let executed = yield* confirming(fuzzed);
+    const smallest = shrinks ? yield* withProgressUpdates(shrinkingProgram(found, how), update) : found;
+    const { fuzzed } = smallest;
+    const confirming = (run: FuzzRun, twice = true) => withProgressUpdates(this.executing(run, 'fresh', twice), update);
+    // Starting processes is most of the cost. Second ones are needed only to show where the answers differ.
+    let executed = yield* confirming(fuzzed, isBrief);
+    if (!isBrief && answersIn(executed) !== answersIn(smallest.executed)) executed = yield* confirming(fuzzed);
     if (isBrief && executed.violation?.check !== check) executed = yield* confirming(found.fuzzed);
     const { violation } = executed;
     if (violation?.check !== check)
@@ -167,6 +173,8 @@ function explainedFinding({ executed, violation: found }: FailingRun, seed: numb
   return findingOf({ executed, violation: { ...found, text } }, seed, before);
 }
 
-function answersIn({ run }: ExecutedRun): string[] {
-  return run.journal.flatMap(({ command }) => (command.type === 'output' ? (command.stdout?.slice(-1) ?? []) : []));
+function answersIn({ run }: ExecutedRun): string {
+  return run.journal
+    .flatMap(({ command }) => (command.type === 'output' ? (command.stdout?.slice(-1) ?? []) : []))
+    .join();
 }

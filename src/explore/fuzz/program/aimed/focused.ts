@@ -21,6 +21,8 @@ const MEASURED_MAX = 144;
 const MEASURED_BATCH = 4;
 /** With more entries between snapshots, a run is expensive, and drawn half as often. */
 const PERIOD_SHORT = 32;
+/** Only multiples of this turn depend on the measured `snapshotEvery`. */
+export const SNAPSHOT_TURNS = 3;
 
 const snapshotSchedules = [
   { play: troubledSnapshot },
@@ -58,7 +60,7 @@ export function sampleFocusedRun(
     return agreement && faults.includes('latency') ? withRoundTrip(run, agreement.roundTripUs) : run;
   }
   if (turn % 12 === 10 && faults.includes('latency')) return runOf(audited(staleConfirmations));
-  const every = known ? 2 : period && period <= PERIOD_SHORT ? 3 : 6;
+  const every = known ? 2 : SNAPSHOT_TURNS * (period && period <= PERIOD_SHORT ? 1 : 2);
   if (!period || turn % every !== 0) return null;
   const choices = snapshotSchedules.filter((one) => !('needs' in one) || faults.includes(one.needs));
   return runOf(audited((nemesis) => choices[(turn / every) % choices.length]!.play(nemesis, period)));
