@@ -29,6 +29,10 @@ const MOCKED_ENGINE = [
 const SET_UP = ['test/support/native/register.mjs', 'test/support/fast-equality.ts'];
 /** For tests that start many processes and use no network: every Node process parses extra CA certificates at start. */
 const OFFLINE = { NODE_EXTRA_CA_CERTS: '' };
+const STARTS_BUNDLES = {
+  ...OFFLINE,
+  NODE_OPTIONS: `--require ${JSON.stringify(join(root, 'test/support/compile-cache.cjs'))}`,
+};
 /** The build of Vue that the window ships is faster. The long suite uses the one that prints warnings. */
 const VUE_BUILD = breadth<object>({ env: { NODE_ENV: 'production' }, execArgv: ['--conditions=production'] }, {});
 const LONG_ONLY = breadth(['**/*.long.test.ts'], []);
@@ -93,8 +97,8 @@ export default defineConfig({
       }),
       project('mocked-engine', { include: MOCKED_ENGINE, exclude: OTHER_TIER, isolate: true, server: {} }),
       project('packaging'),
-      project('threads', { env: OFFLINE, globalSetup: ['test/support/build-threads.ts'] }),
-      project('released', { env: OFFLINE, globalSetup: ['test/released/build.ts'] }),
+      project('threads', { env: STARTS_BUNDLES, globalSetup: ['test/support/build-threads.ts'] }),
+      project('released', { env: STARTS_BUNDLES, globalSetup: ['test/released/build.ts'] }),
       project('windows', { globalSetup: ['test/released/build.ts'] }),
       project('go', { env: OFFLINE, globalSetup: ['test/released/build.ts'] }),
       project(
