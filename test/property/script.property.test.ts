@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * A scripted run continues byte for byte from a checkpoint, a moment in its replayer, a run file or an autosave journal.
  */
@@ -27,10 +28,15 @@ const everySeed = (from: number, check: (seed: number) => void): void => {
 
 const endOf = (cluster: InlineCluster): RunPlace => ({ at: cluster.now, seq: cluster.scheduler.log.seq });
 
+const wholeRuns = new Map<number, InlineCluster>();
+
+/** Tests share the result, and only read it. */
 function undisturbed(seed: number): InlineCluster {
+  if (wholeRuns.has(seed)) return wholeRuns.get(seed)!;
   const { header, until } = scriptedRun(seed, SECONDS);
   const cluster = new InlineCluster(header);
   cluster.runUntil(until);
+  wholeRuns.set(seed, cluster);
   return cluster;
 }
 

@@ -4,7 +4,6 @@ import { textOf } from '#service/command.ts';
 import { attemptsIn } from '#view/model/attempts.ts';
 import type { AuditScene } from './scene.ts';
 
-const decoded = new WeakMap<object, object>();
 const REQUESTS = ['prepare', 'accept'];
 
 function messagesOf(scene: AuditScene) {
@@ -12,8 +11,7 @@ function messagesOf(scene: AuditScene) {
   for (const packet of scene.ledger.packets.values()) {
     const name = scene.protocol.messages[packet.kind].name.replace('refuse', 'nack');
     if (![...REQUESTS, 'promise', 'accepted', 'nack'].includes(name)) continue;
-    if (!decoded.has(packet)) decoded.set(packet, scene.decode(packet));
-    all.push({ ...packet, name, message: decoded.get(packet) });
+    all.push({ name, message: scene.decode(packet), ...packet });
   }
   return all;
 }
@@ -134,17 +132,19 @@ function checkCell(column, phase: number, voter: number): void {
   const nacks = own.filter(
     (one) => one.name === 'nack' && one.node === voter && requests.some(({ arrived }) => arrived === causeOf(one).seq),
   );
-  const promisesSaved = scene.ledger.records
-    .filter(
-      (record) =>
-        record.node === voter && record.value !== null && [0, slot].includes(scene.protocol.votes.slotOf(record)),
-    )
-    .flatMap((record) => scene.protocol.votes.promiseOf(record) ?? []);
-  const hasSaved = (rank) => promisesSaved.some((one) => sameRank(one, rank));
+  const hasSaved = (rank) =>
+    scene.ledger.records
+      .filter(
+        (record) =>
+          record.node === voter && record.value !== null && [0, slot].includes(scene.protocol.votes.slotOf(record)),
+      )
+      .flatMap((record) => scene.protocol.votes.promiseOf(record) ?? [])
+      .some((one) => sameRank(one, rank));
   const isOpen = !isSole || (!isGranted && nacks.length === 0);
   const hasArrived = byArrival(requests).length > 0;
-  const lastStart = events.findLast(({ type, node }) => type === 'start' && node === voter);
-  if (cell?.isForgotten) claim('forgotten', lastStart.incarnation > 1 && (!scene.isSound || lastStart.disk !== 'new'));
+  const lastStart = () => events.findLast(({ type, node }) => type === 'start' && node === voter);
+  if (cell?.isForgotten)
+    claim('forgotten', lastStart().incarnation > 1 && (!scene.isSound || lastStart().disk !== 'new'));
   switch (cell?.state) {
     case undefined:
       return claim('not asked', !isSole || (requests.length === 0 && !isGranted));

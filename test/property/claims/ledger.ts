@@ -91,6 +91,7 @@ export function votesIn({ protocol }: RunHeader, node: NodeId, records: readonly
 
 export class Ledger {
   readonly events: RunEvent[] = [];
+  readonly learnings: EventOf<'chosen' | 'decided'>[] = [];
   readonly servers = new Map<NodeId, LedgerServer>();
   readonly records: (Saved & DiskHolder)[] = [];
   readonly votes: (LedgerVote & DiskHolder & { readonly seq: number })[] = [];
@@ -119,6 +120,7 @@ export class Ledger {
 
   take(event: RunEvent): void {
     this.events.push(event);
+    if (event.type === 'chosen' || event.type === 'decided') this.learnings.push(event);
     if (event.type === 'configure') this.#config = event.config;
     if (event.type === 'send') this.packets.set(event.packet, { ...event });
     if (event.type === 'duplicate') this.packets.set(event.packet, { ...this.packets.get(event.of)! });

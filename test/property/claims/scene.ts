@@ -26,6 +26,7 @@ export class AuditScene {
   readonly ledger: Ledger;
   readonly checked = new Set<string>();
   readonly refuted = new Map<string, string>();
+  readonly #decoded = new WeakMap<object, Record<string, unknown>>();
   #mark = LOG_START;
 
   constructor(header: RunHeader) {
@@ -72,13 +73,15 @@ export class AuditScene {
   }
 
   decode({ kind, body }: { readonly kind: number; readonly body: Uint8Array }): Record<string, unknown> {
-    return this.protocol.decode(kind, new Reader(body)) as Record<string, unknown>;
+    if (!this.#decoded.has(body))
+      this.#decoded.set(body, this.protocol.decode(kind, new Reader(body)) as Record<string, unknown>);
+    return this.#decoded.get(body)!;
   }
 
   messages(from: NodeId, name: string) {
     return [...this.ledger.packets.values()]
       .filter(({ node, kind }) => node === from && this.protocol.messages[kind]!.name === name)
-      .map((packet) => ({ ...packet, message: this.decode(packet) }));
+      .map((packet) => ({ message: this.decode(packet), ...packet }));
   }
 
   shareIsland(a: NodeId, b: NodeId): boolean {

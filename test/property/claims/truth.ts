@@ -53,7 +53,7 @@ function serversIn(claim: Claim): NodeId[] {
 
 export function chosenIn(scene: AuditScene, slot: number): string[] {
   if (scene.protocol.votes === undefined) return outcomesOf(scene, slot);
-  return scene.ledger.decided.flatMap(({ entry }) => (entry.slot === slot ? entry.value : []));
+  return scene.ledger.decided.filter(({ entry }) => entry.slot === slot).map(({ entry }) => entry.value);
 }
 
 export function leadingRank({ ledger }: AuditScene): Rank | null {
@@ -77,9 +77,7 @@ export function reportsOf(scene: AuditScene, node: NodeId, ballot: string, slot:
 }
 
 function learnings({ ledger }: AuditScene, slot: number) {
-  return ledger.events.flatMap((event) =>
-    (event.type === 'chosen' || event.type === 'decided') && event.slot === slot ? event : [],
-  );
+  return ledger.learnings.filter((event) => event.slot === slot);
 }
 
 function hasStatus(scene: AuditScene, node: NodeId, status: ClaimFields['status']['status']): boolean {
