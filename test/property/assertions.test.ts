@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
 import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';

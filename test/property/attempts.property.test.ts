@@ -15,6 +15,7 @@ import { libraryRun, runOf } from '../support/scenarios.ts';
 import { headerWith } from '../support/trace.ts';
 import { checkAttempts } from './claims/attempts.ts';
 import { AuditScene } from './claims/scene.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
@@ -48,7 +49,7 @@ commands:
 until: 20 s`;
 
 describe.each(['paxos', 'multipaxos'])('every cell of the ballots of %s is true', (protocol) => {
-  it('in fuzzed runs, which make every kind of claim', () => {
+  it('in fuzzed runs, which make every kind of claim', SLOW, () => {
     const runs = seeds(breadth(15, 150)).map((seed) => sampleFuzzRun({ protocol, mutant: null }, seed));
     const lossy = {
       header: headerWith({ protocol, nodes: 5, client: { enabled: protocol === 'paxos' }, network: { loss: 0.3 } }),
@@ -78,7 +79,7 @@ describe.each(['paxos', 'multipaxos'])('every cell of the ballots of %s is true'
     expect(kinds.filter((kind) => !checked.has(kind))).toEqual([]);
   });
 
-  it('with every mutant', () => {
+  it('with every mutant', SLOW, () => {
     const refuted = mutantsOf(protocol).flatMap(({ name: mutant }) =>
       seeds(breadth(1, 5)).flatMap((seed) =>
         [...audited(sampleFuzzRun({ protocol, mutant }, seed), breadth(350, 1200)).refuted.values()].map(
@@ -133,7 +134,7 @@ function worldAfter(header, until: number) {
   return world;
 }
 
-it('an endless duel keeps a bounded number of ballots', () => {
+it('an endless duel keeps a bounded number of ballots', SLOW, () => {
   const duel = runOf(`
 synod: 1
 title: Duel
@@ -152,7 +153,7 @@ until: 100 s`);
   expect([...audited(duel, 4000).refuted.values()]).toEqual([]);
 });
 
-it('a long run keeps the ballots of its latest instances only', () => {
+it('a long run keeps the ballots of its latest instances only', SLOW, () => {
   const run = runOf(
     'synod: 1\ntitle: Long\nprotocol: paxos\nnodes: 1\nseed: 1\nclient: { enabled: true }\nuntil: 700 s',
   );

@@ -18,6 +18,7 @@ import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#ut
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { headerWith, Played } from '../support/trace.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -78,6 +79,7 @@ function visit(random: Random, played: Played): number {
 describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (protocol, at) => {
   it.each(Array.from({ length: breadth(3, 200) }, (_, seed) => seed + 3 * at))(
     'time stands still, the world foresees each refusal, and the run stays safe and exact (seed %i)',
+    slowUnless(protocol === 'paxos'),
     (seed) => {
       const random = createRandom(seed);
       const client = protocol === 'paxos' || protocol === 'twophase' ? { client: {} } : {};
@@ -115,14 +117,18 @@ describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (proto
   );
 });
 
-it.each(protocols.map(({ name }) => name))('the fuzzer plays steps of %s By hand, and finds no fault', (protocol) => {
-  let steps = 0;
-  for (let seed = 1; seed <= breadth(2, 25) || (steps === 0 && seed < 20); seed++) {
-    const drawn = sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
-    if (drawn.until === Infinity) continue;
-    const { violation, run } = finish(executing(withStepsByHand(createRandom(seed), drawn, fuzzProfileOf(protocol))));
-    expect(violation, `seed ${seed}`).toBeNull();
-    steps += run.journal.filter(({ command }) => command.type === 'step').length;
-  }
-  expect(steps).toBeGreaterThan(0);
-});
+it.each(protocols.map(({ name }) => name))(
+  'the fuzzer plays steps of %s By hand, and finds no fault',
+  SLOW,
+  (protocol) => {
+    let steps = 0;
+    for (let seed = 1; seed <= breadth(2, 25) || (steps === 0 && seed < 20); seed++) {
+      const drawn = sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
+      if (drawn.until === Infinity) continue;
+      const { violation, run } = finish(executing(withStepsByHand(createRandom(seed), drawn, fuzzProfileOf(protocol))));
+      expect(violation, `seed ${seed}`).toBeNull();
+      steps += run.journal.filter(({ command }) => command.type === 'step').length;
+    }
+    expect(steps).toBeGreaterThan(0);
+  },
+);

@@ -8,6 +8,7 @@ import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { LOG_START } from '../support/events.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
 import { breadth } from '../support/breadth.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECONDS = 8;
 const SEEDS_PER_TEST = 50;
@@ -43,7 +44,7 @@ function liveRun(seed: number): {
   return { cluster, checkpoints };
 }
 
-describe('a run with every kind of fault', () => {
+describe('a run with every kind of fault', SLOW, () => {
   it.each(shares(breadth(SEEDS_PER_TEST, 1000)))(
     'a run with every kind of fault replays to the same digest (seeds from %i)',
     (from) => {
@@ -114,6 +115,7 @@ describe('a run with every kind of fault', () => {
 describe('a checkpoint', () => {
   it.each(shares(breadth(SEEDS_PER_TEST, 200)))(
     'a checkpoint resumes to the same digest, also after structured cloning (seeds from %i)',
+    SLOW,
     (from) => {
       everySeed(from, (seed) => {
         const { cluster, checkpoints } = liveRun(seed);

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The live checks report a violation at the same event however the run is executed. */
 import { describe, expect, it } from 'vitest';
 import type { RunHeader } from '#engine/cluster/run.ts';

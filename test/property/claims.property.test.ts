@@ -25,6 +25,7 @@ import { replayed } from '../support/traced.ts';
 import { audit, type Audit } from './claims/audit.ts';
 import { requiredKinds } from './claims/kinds.ts';
 import { auditedRuns, type AuditedRun } from './claims/runs.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const SEEDS = Array.from({ length: breadth(1, 10) }, (_, i) => i + 1);
 /** Number of moments per run at which the possible outcomes are queried. */
@@ -32,6 +33,8 @@ const QUESTIONS = breadth(1, 3);
 const FUTURES = breadth(2, 5);
 const STATES_MAX = breadth(100, 400);
 const EVENTS_MAX = breadth(1000, 2000);
+/** One or two of each protocol. */
+const QUICK_STORIES = ['adopted-value', 'amnesia', 'two-leaders', 'figure-8', 'zab-minority', 'coordinator-gone'];
 
 interface RunAtMoment {
   readonly header: RunHeader;
@@ -135,11 +138,12 @@ describe.each(protocols.map(({ name }) => name))(
     const audits = new Map<AuditedRun, Audit>();
     const auditOf = (run: AuditedRun): Audit => audits.get(run) ?? audits.set(run, audit(run)).get(run)!;
 
-    it.each(runs.map((run) => [run.name, run] as const))('%s', (_, run) => {
-      expect(auditOf(run).refuted).toEqual([]);
-    });
+    for (const run of runs)
+      it(`in ${run.name}`, slowUnless(QUICK_STORIES.includes(run.name)), () => {
+        expect(auditOf(run).refuted).toEqual([]);
+      });
 
-    it('the runs produce every kind of statement, so no check is vacuous', () => {
+    it('the runs produce every kind of statement, so no check is vacuous', SLOW, () => {
       const checked = new Set(runs.flatMap((run) => auditOf(run).checked));
       expect(
         requiredKinds[protocol]?.filter((kind) => !checked.has(kind)),
@@ -154,19 +158,22 @@ it.each(
     ({ header }) =>
       header.regions ?? header.nonVoting ?? header.transport ?? (LONG && 'syncMode' in Object(header.config)),
   ),
-)('the predicted outcomes are correct for $name', ({ header, until }) => checkFutures(header, until!));
+)('the predicted outcomes are correct for $name', SLOW, ({ header, until }) => checkFutures(header, until!));
 
 describe('the predicted outcomes of a library story are correct', () => {
-  it.each(library().flatMap(({ name }, i) => (breadth(i % 4 === 0, true) ? name : [])))('%s', (name) => {
-    const { header, until } = libraryRun(name);
-    checkFutures(header, until!);
-  });
+  for (const [i, { name }] of library()
+    .filter((_, at) => LONG || at % 4 === 0)
+    .entries())
+    it(`in ${name}`, slowUnless(i === 0), () => {
+      const { header, until } = libraryRun(name);
+      checkFutures(header, until!);
+    });
 });
 
 describe.each(protocols.map(({ name }) => name))(
   'the predicted outcomes of a fuzzed run of %s are correct',
   (protocol) => {
-    it.each(SEEDS)('seed %i', (seed) => {
+    it.each(SEEDS)('seed %i', SLOW, (seed) => {
       const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       checkFutures(header, until);
     });
@@ -185,7 +192,7 @@ it('a corrupted packet in flight does not count as deliverable', () => {
 it.each([
   ['figure-8', 13_000_000, 2, 'no-op'],
   ['coordinator-gone', 1_200_000, 1, 'commit red'],
-])('random continuations detect a value that is wrongly called final in %s', (name, at, slot, value) => {
+])('random continuations detect a value that is wrongly called final in %s', SLOW, (name, at, slot, value) => {
   const { cluster } = sceneAt(libraryRun(name).header, at);
   const random = createRandom(1);
   expect(Array.from({ length: 20 }, () => randomFuture(cluster, slot, random)).flat()).toContain(value);

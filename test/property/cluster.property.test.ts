@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A run's header and commands determine its events byte for byte, however it is split into time slices. */
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '#engine/cluster/commands/commands.ts';

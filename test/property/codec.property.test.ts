@@ -4,6 +4,7 @@ import { NO_BALLOT } from '#protocols/paxos-family/ballot.ts';
 import { CodecError, Reader, Writer } from '#util/codec.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const ballots = fc.record({ round: fc.integer({ min: 1, max: 2 ** 40 }), node: fc.integer({ min: 1, max: 15 }) });
 const instances = fc.integer({ min: 1, max: 1_000_000_000 });
@@ -48,7 +49,7 @@ describe('the byte codec', () => {
     );
   });
 
-  it('the codec round-trips every string as UTF-8', () => {
+  it('the codec round-trips every string as UTF-8', SLOW, () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary', maxLength: 300 })), (texts) => {
         const writer = new Writer(1);

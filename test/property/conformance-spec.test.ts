@@ -7,6 +7,7 @@ import type { Violation } from '#kit/proofs/checker.ts';
 import type { QuorumSystem } from '#kit/votes/quorum.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { multipaxosForm, paxosForm, type LiveForm, type PackedAction, type PackedVote } from '../support/live-forms.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 interface ConformanceCase {
   readonly name: SpecName;
@@ -145,42 +146,43 @@ function observe(form: LiveForm, facts: unknown, action: PackedAction): Violatio
 }
 
 describe('the live check accepts exactly the steps that the specification allows', () => {
-  it.each(cases)('%s', (_, given) => {
-    const quorums = quorumsOf(given.quorum, given.acceptors);
-    const spec = specOf(given.name, { ...given, voters: given.acceptors, rankMax: given.maxBallot, quorums }, null);
-    const { form } = given;
-    const wrong: string[] = [];
-    let [allowed, refused, twice] = [0, 0, 0];
-    for (let walk = 1; walk <= WALKS; walk++) {
-      const random = createRandom(walk, 0xc0);
-      const facts = form.create(given.acceptors, given.quorum);
-      let state = spec.initial();
-      let consensus = false;
-      for (let step = 0; step < STEPS; step++) {
-        const place = walkStateOf(spec, state, given);
-        const open: [string, PackedAction][] = [];
-        for (const [name, action, isOne] of attempts(given, place)) {
-          const found = observe(form, form.checker.fork(facts), action).filter(({ check }) => check !== 'Consensus');
-          if ((found.length === 0) !== isOne)
-            wrong.push(`walk ${walk}, step ${step}: ${name}: ${found[0]?.text ?? 'let pass'}`);
-          if (isOne) allowed++;
-          else refused++;
-          if (place.steps.has(name)) open.push([name, action]);
+  for (const [name, given] of cases)
+    it(`for ${name}`, slowUnless(name.endsWith('n1 knows no better')), () => {
+      const quorums = quorumsOf(given.quorum, given.acceptors);
+      const spec = specOf(given.name, { ...given, voters: given.acceptors, rankMax: given.maxBallot, quorums }, null);
+      const { form } = given;
+      const wrong: string[] = [];
+      let [allowed, refused, twice] = [0, 0, 0];
+      for (let walk = 1; walk <= WALKS; walk++) {
+        const random = createRandom(walk, 0xc0);
+        const facts = form.create(given.acceptors, given.quorum);
+        let state = spec.initial();
+        let consensus = false;
+        for (let step = 0; step < STEPS; step++) {
+          const place = walkStateOf(spec, state, given);
+          const open: [string, PackedAction][] = [];
+          for (const [name, action, isOne] of attempts(given, place)) {
+            const found = observe(form, form.checker.fork(facts), action).filter(({ check }) => check !== 'Consensus');
+            if ((found.length === 0) !== isOne)
+              wrong.push(`walk ${walk}, step ${step}: ${name}: ${found[0]?.text ?? 'let pass'}`);
+            if (isOne) allowed++;
+            else refused++;
+            if (place.steps.has(name)) open.push([name, action]);
+          }
+          if (open.length === 0) break;
+          const [name, action] = nextItem(random, open);
+          consensus = observe(form, facts, action).some(({ check }) => check === 'Consensus') || consensus;
+          state = place.steps.get(name)!;
         }
-        if (open.length === 0) break;
-        const [name, action] = nextItem(random, open);
-        consensus = observe(form, facts, action).some(({ check }) => check === 'Consensus') || consensus;
-        state = place.steps.get(name)!;
+        const { chosen } = walkStateOf(spec, state, given);
+        const slots = chosen.filter((one) => !one.endsWith('none')).map((one) => one.split(' ')[0]);
+        const isTwice = given.slots === 1 ? slots.length > 1 : new Set(slots).size < slots.length;
+        expect(consensus, `walk ${walk}`).toBe(isTwice);
+        if (isTwice) twice++;
       }
-      const { chosen } = walkStateOf(spec, state, given);
-      const slots = chosen.filter((one) => !one.endsWith('none')).map((one) => one.split(' ')[0]);
-      const isTwice = given.slots === 1 ? slots.length > 1 : new Set(slots).size < slots.length;
-      expect(consensus, `walk ${walk}`).toBe(isTwice);
-      if (isTwice) twice++;
-    }
-    expect(wrong).toEqual([]);
-    expect(allowed).toBeGreaterThan(WALKS * STEPS);
-    expect(refused).toBeGreaterThan(WALKS * STEPS);
-    if (given.acceptors === 2) expect(twice).toBeGreaterThan(0);
-  });
+      expect(wrong).toEqual([]);
+      expect(allowed).toBeGreaterThan(WALKS * STEPS);
+      expect(refused).toBeGreaterThan(WALKS * STEPS);
+      if (given.acceptors === 2) expect(twice).toBeGreaterThan(0);
+    });
 });

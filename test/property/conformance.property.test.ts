@@ -9,6 +9,7 @@ import { randomRun, type RandomRun } from '../support/random-run.ts';
 import { libraryRun, played } from '../support/scenarios.ts';
 import { wildRun } from '../support/wild-run.ts';
 import { breadth } from '../support/breadth.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const names: readonly string[] = checks.map(({ name }) => name);
 
@@ -35,12 +36,17 @@ const kinds: readonly (readonly [string, number, (seed: number) => RandomRun])[]
 ];
 
 describe('every step is an action or a stutter', () => {
-  it.each(kinds)('random runs of %s conform to the specification', (_, seeds, runOf) => {
-    for (let seed = 1; seed <= breadth(seeds / 4, seeds); seed++)
-      expect(flagged(ran(runOf(seed))), `seed ${seed}`).toEqual([]);
-  });
+  for (const [kind, seeds, runOf] of kinds)
+    it(
+      `random runs of ${kind} conform to the specification`,
+      slowUnless(kind === 'Multi-Paxos, with any command'),
+      () => {
+        for (let seed = 1; seed <= breadth(seeds / 4, seeds); seed++)
+          expect(flagged(ran(runOf(seed))), `seed ${seed}`).toEqual([]);
+      },
+    );
 
-  it('runs with every fault conform to the specification, unless a disk lies or loses data', () => {
+  it('runs with every fault conform to the specification, unless a disk lies or loses data', SLOW, () => {
     let [safe, found] = [0, 0];
     for (let seed = 1; seed <= 150; seed++) {
       const cluster = ran(wildRun(seed, 10));
@@ -61,7 +67,7 @@ describe('every step is an action or a stutter', () => {
   });
 });
 
-describe('library scenarios violate the specification only where intended', () => {
+describe('library scenarios violate the specification only where intended', SLOW, () => {
   /** Expected violations, in order. These scenarios break the assumptions or rules of Paxos. */
   const expected: Readonly<Record<string, readonly string[]>> = {
     amnesia: ['Stutter', 'Phase1b', 'Phase2a', 'Consensus'],

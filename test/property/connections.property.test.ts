@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Connections deliver in order under any fault, however the run is executed. */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#simulator/inline.ts';

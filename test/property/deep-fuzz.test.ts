@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The deep fuzz plan finds known bugs, raises no false alarms, and its findings replay. */
 import { describe, expect, test } from 'vitest';
 import { executing } from '#explore/fuzz/execute.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * A simulated user works with documents without waiting, while fast-check orders the replies of threads, dialogs and
  * the disk. Every edit has a unique word and every document a unique seed.

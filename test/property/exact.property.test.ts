@@ -2,10 +2,19 @@
 import { describe, expect, it } from 'vitest';
 import { breadth } from '../support/breadth.ts';
 import { auditAgainstSearch, auditRun, emptyAudit } from '../support/exact-audit.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SIZES = [3, 5, 4, 3, 2];
 
-describe.each(['paxos', 'multipaxos', 'raft'])('%s', (protocol) => {
+it.each(['paxos', 'raft'])('the answers in a short run of %s agree with the run and with the search', (protocol) => {
+  const audit = emptyAudit();
+  auditRun(protocol, 3, 20, audit);
+  auditAgainstSearch(protocol, 3, 20, 200, audit);
+  expect(audit.errors).toEqual([]);
+  expect(audit.answers).toBeGreaterThan(0);
+});
+
+describe.each(['paxos', 'multipaxos', 'raft'])('%s', SLOW, (protocol) => {
   it('an outcome that was ruled out never becomes possible again', () => {
     const audit = emptyAudit();
     for (let seed = 0; seed < breadth(7, 50); seed++) auditRun(protocol, SIZES[seed % SIZES.length]!, seed, audit);

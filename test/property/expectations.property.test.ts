@@ -6,8 +6,9 @@ import { expectationForms } from '#scenario/expectations.ts';
 import { auditVerdicts, type VerdictAudit } from './verdicts/audit.ts';
 import { references } from './verdicts/conditions.ts';
 import { subjects } from './verdicts/expectations.ts';
-import { judgedRuns, type JudgedRun } from './verdicts/runs.ts';
+import { judgedRuns, QUICK_RUNS, type JudgedRun } from './verdicts/runs.ts';
 import { fieldReferences } from './verdicts/summary.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const audits = new Map<JudgedRun, VerdictAudit>();
 const auditOf = (run: JudgedRun): VerdictAudit => audits.get(run) ?? audits.set(run, auditVerdicts(run)).get(run)!;
@@ -18,12 +19,13 @@ it('every form of condition and of expectation has a reference', () => {
 });
 
 describe('no verdict and no fact of the summary contradicts its run', () => {
-  it.each(judgedRuns.map((run) => [run.name, run] as const))('%s', (_, run) => {
-    expect(auditOf(run).wrong.slice(0, 5)).toEqual([]);
-  });
+  for (const run of judgedRuns)
+    it(`in ${run.name}`, slowUnless(QUICK_RUNS.includes(run.name)), () => {
+      expect(auditOf(run).wrong.slice(0, 5)).toEqual([]);
+    });
 });
 
-it('each form is both met and broken, each pattern occurs, and each field is printed', async ({ annotate }) => {
+it('each form is both met and broken, each pattern occurs, and each field is printed', SLOW, async ({ annotate }) => {
   const all = judgedRuns.map(auditOf);
   const covered = new Set(all.flatMap((audit) => [...audit.covered]));
   const source = readFileSync(new URL('../../src/engine/cluster/script/patterns.ts', import.meta.url), 'utf8');

@@ -16,6 +16,7 @@ import { breadth } from '../support/breadth.ts';
 import { challengeNamed, gradeText, Player, plays } from '../support/challenges.ts';
 import { eventsOf } from '../support/events.ts';
 import { ReferenceEvaluator } from './claims/sentences.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 useBridges();
 
@@ -108,15 +109,20 @@ async function attempt(name: string, seed: number, seen: Set<string>): Promise<v
   await service.close();
 }
 
-it.each(Object.keys(challenges))('in %s, the card and the grade agree whenever the run is saved', async (name) => {
-  const seen = new Set<string>();
-  for (let seed = 0; seed < breadth(2, 18); seed++) await attempt(name, seed, seen);
-  expect([...seen]).toEqual(expect.arrayContaining(['solved', 'unfinished', 'solved in another branch']));
-  expect(seen.has('failed') || seen.has('forbidden-move')).toBe(true);
-  expect(seen).not.toContain('damaged');
-});
+for (const name of Object.keys(challenges))
+  it(
+    `in ${name}, the card and the grade agree whenever the run is saved`,
+    slowUnless(name === 'leave-in-doubt'),
+    async () => {
+      const seen = new Set<string>();
+      for (let seed = 0; seed < breadth(2, 18); seed++) await attempt(name, seed, seen);
+      expect([...seen]).toEqual(expect.arrayContaining(['solved', 'unfinished', 'solved in another branch']));
+      expect(seen.has('failed') || seen.has('forbidden-move')).toBe(true);
+      expect(seen).not.toContain('damaged');
+    },
+  );
 
-it.each(['accepted-not-chosen', 'leave-in-doubt'])('in %s, a goal that is out of reach stays unmet', (name) => {
+it.each(['accepted-not-chosen', 'leave-in-doubt'])('in %s, a goal that is out of reach stays unmet', SLOW, (name) => {
   const header = challengeNamed(name);
   const { goal, until } = header.challenge;
   let outOfReach = 0;

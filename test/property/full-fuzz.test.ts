@@ -16,6 +16,7 @@ import { fuzzable } from '#protocols/proofs.ts';
 import { breadth, sample } from '../support/breadth.ts';
 import { hunt } from '../support/mutant-hunt.ts';
 import { outcome, played, runOf } from '../support/scenarios.ts';
+import { SLOW } from '../support/tiers.ts';
 
 function runsOf(protocol: string, count: number, target = {}) {
   return Array.from({ length: count }, (_, index) =>
@@ -24,7 +25,11 @@ function runsOf(protocol: string, count: number, target = {}) {
 }
 
 describe.each(fuzzable)('%s', (protocol) => {
-  test('the correct protocol has no violations, and most runs complete their work', () => {
+  test('the first runs of the correct protocol have no violations', () => {
+    expect(runsOf(protocol, 3).flatMap((run) => finish(executing(run)).violation ?? [])).toEqual([]);
+  });
+
+  test('the correct protocol has no violations, and most runs complete their work', SLOW, () => {
     const executed = runsOf(protocol, breadth(12, 150)).map((run) => finish(executing(run)));
     expect(executed.flatMap(({ violation }) => violation ?? [])).toEqual([]);
     expect(executed.filter(({ live }) => live).length).toBeGreaterThan(executed.length / 2);
@@ -38,11 +43,15 @@ describe.each(fuzzable)('%s', (protocol) => {
   });
 });
 
-test.each(givenProtocols.map(({ name }) => name))('the given states drawn for %s are valid and varied', (protocol) => {
-  const count = breadth(200, 5000);
-  const states = runsOf(protocol, count).flatMap(({ header }) => (header.given ? JSON.stringify(header.given) : []));
-  expect(new Set(states).size).toBeGreaterThan(count / 10);
-});
+test.each(givenProtocols.map(({ name }) => name))(
+  'the given states drawn for %s are valid and varied',
+  SLOW,
+  (protocol) => {
+    const count = breadth(200, 5000);
+    const states = runsOf(protocol, count).flatMap(({ header }) => (header.given ? JSON.stringify(header.given) : []));
+    expect(new Set(states).size).toBeGreaterThan(count / 10);
+  },
+);
 
 test.each(
   sample(
@@ -58,7 +67,7 @@ test.each(
     mutants.filter(({ control }) => control === true),
     0,
   ),
-)('the full plan does not flag the harmless $protocol $name', (mutant) => {
+)('the full plan does not flag the harmless $protocol $name', SLOW, (mutant) => {
   expect(hunt(mutant, 0, breadth(15, 50), 1, 'full').found?.violation).toBeUndefined();
 });
 
@@ -89,7 +98,7 @@ describe('findings', () => {
     ['paxos', 'promise-hides-vote', ['given', 'regions']],
     ['raft', 'vote-told-before-saved', ['given', 'regions', 'nonVoting']],
     ['multipaxos', 'chosen-before-quorum', ['regions', 'nonVoting']],
-  ])('a violation of %s %s with %j shrinks, replays, and recurs in its scenario', (protocol, mutant, fields) => {
+  ])('a violation of %s %s with %j shrinks, replays, and recurs in its scenario', SLOW, (protocol, mutant, fields) => {
     const fuzzed = runWith(protocol, mutant, fields).find((run) => finish(executing(run)).violation !== null)!;
     const executed = finish(executing(fuzzed));
     const found = { fuzzed, executed, violation: executed.violation! };
@@ -105,7 +114,7 @@ describe('findings', () => {
     }
   });
 
-  test('a stale read found with a fault schedule is shortened to a script that ends with the read', () => {
+  test('a stale read found with a fault schedule is shortened to a script that ends with the read', SLOW, () => {
     const { found } = hunt({ protocol: 'zab', name: 'old-pong-confirms-read' }, 13, 100);
     const [short] = cutShort(found!);
     const { violation, end } = finish(executing(short!));

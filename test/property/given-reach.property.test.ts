@@ -16,6 +16,7 @@ import {
   type PaxosScope,
   type RaftDisk,
 } from '../support/reachable-states.ts';
+import { SLOW } from '../support/tiers.ts';
 
 // Most states are refused, and their stack traces would take most of the time.
 const { stackTraceLimit } = Error;
@@ -60,27 +61,31 @@ function tally<Disk>(
 const termsOf = (log: string): number[] => log.split('').map(Number);
 
 describe('Raft', () => {
-  it('of the 1,492 states of three servers, four terms and three entries that obey the rules, 53 are unreachable', () => {
-    // The brute force may use one entry more than the states show.
-    const real = raftLogsByTerm(3, 4, 4);
-    const states = multisets(raftLogs(4, 3), 3).map((logs) =>
-      logs.map((log) => ({ log, term: Math.max(0, ...termsOf(logs.join(''))) })),
-    );
-    const counts = tally(
-      'raft',
-      {},
-      states,
-      ({ log, term }) => ({ term, log: termsOf(log) }),
-      (disks) =>
-        real[disks[0]!.term]!.has(
-          disks
-            .map(({ log }) => log)
-            .sort()
-            .join(),
-        ),
-    );
-    expect(counts).toEqual({ reachable: 1439, unreachable: 53, refused: 6278 });
-  });
+  it(
+    'of the 1,492 states of three servers, four terms and three entries that obey the rules, 53 are unreachable',
+    SLOW,
+    () => {
+      // The brute force may use one entry more than the states show.
+      const real = raftLogsByTerm(3, 4, 4);
+      const states = multisets(raftLogs(4, 3), 3).map((logs) =>
+        logs.map((log) => ({ log, term: Math.max(0, ...termsOf(logs.join(''))) })),
+      );
+      const counts = tally(
+        'raft',
+        {},
+        states,
+        ({ log, term }) => ({ term, log: termsOf(log) }),
+        (disks) =>
+          real[disks[0]!.term]!.has(
+            disks
+              .map(({ log }) => log)
+              .sort()
+              .join(),
+          ),
+      );
+      expect(counts).toEqual({ reachable: 1439, unreachable: 53, refused: 6278 });
+    },
+  );
 
   const sizes = [
     [3, 4, 2],
@@ -107,24 +112,28 @@ describe('Raft', () => {
           [3, 3, 1],
         ]
       : [[3, 2, 1]],
-  )('the verdict on terms, votes and logs of %i servers, %i terms and %i entries is exact', (count, terms, entries) => {
-    const real = raftDisks(count, terms, entries);
-    const unvoted = range(terms + 1).flatMap((term) => raftLogs(term, entries).map((log) => ({ term, log })));
-    const states = multisets(unvoted, count).flatMap((servers) =>
-      product(servers.map(({ term, log }) => range(count + 1, -1).map((vote): RaftDisk => [term, vote, log]))),
-    );
-    const counts = tally(
-      'raft',
-      {},
-      states,
-      ([term, vote, log]) => ({ term, vote: vote < 0 ? 'none' : vote + 1, log: termsOf(log) }),
-      (state) => real.has(JSON.stringify(state)),
-    );
-    expect(counts.unreachable).toBeGreaterThan(0);
-  });
+  )(
+    'the verdict on terms, votes and logs of %i servers, %i terms and %i entries is exact',
+    SLOW,
+    (count, terms, entries) => {
+      const real = raftDisks(count, terms, entries);
+      const unvoted = range(terms + 1).flatMap((term) => raftLogs(term, entries).map((log) => ({ term, log })));
+      const states = multisets(unvoted, count).flatMap((servers) =>
+        product(servers.map(({ term, log }) => range(count + 1, -1).map((vote): RaftDisk => [term, vote, log]))),
+      );
+      const counts = tally(
+        'raft',
+        {},
+        states,
+        ([term, vote, log]) => ({ term, vote: vote < 0 ? 'none' : vote + 1, log: termsOf(log) }),
+        (state) => real.has(JSON.stringify(state)),
+      );
+      expect(counts.unreachable).toBeGreaterThan(0);
+    },
+  );
 });
 
-describe('Paxos and Multi-Paxos', () => {
+describe('Paxos and Multi-Paxos', SLOW, () => {
   const three = { count: 3, quorum: 2, slots: 1, values: 'AB', overlaps: false };
   const quick: (readonly [PaxosScope, unreachable: number])[] = [
     [{ ...three, ballots: 4, values: 'ABC' }, 12],

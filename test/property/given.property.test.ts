@@ -12,6 +12,7 @@ import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { drawGivenHeader, sampleHeader, injectFaults, stateOnDisks } from '../support/given.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const RUNS = breadth(60, 700);
 
@@ -29,7 +30,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
     }
   });
 
-  it('the disks of a real run are never refused or called unreachable', () => {
+  it('the disks of a real run are never refused or called unreachable', SLOW, () => {
     const seen = new Map<string, string>();
     for (let seed = 1; seed <= RUNS / 2; seed++) {
       const random = createRandom(seed);
@@ -70,7 +71,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
     }
   });
 
-  it('a run from an accepted state has no violations and replays exactly', () => {
+  it('a run from an accepted state has no violations and replays exactly', SLOW, () => {
     let deciding = 0;
     for (let seed = 1; seed <= RUNS; seed++) {
       const random = createRandom(seed);
@@ -96,7 +97,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
  * Our Raft leaders send whole batches, so this test uses a model of the paper's figure 2 instead. It sends one entry at
  * a time, which the states of figure 8 require.
  */
-it('every state of the paper’s Raft is accepted as a given state, and not called unreachable', () => {
+it('every state of the paper’s Raft is accepted as a given state, and not called unreachable', SLOW, () => {
   for (let seed = 1; seed <= RUNS * 2; seed++) {
     const random = createRandom(seed);
     const nodes = [1, 2, 3, 4, 5].slice(0, nextItem(random, [3, 3, 4, 5]));
@@ -140,7 +141,7 @@ it.each([
   ['raft', 'own-last-entry-committed', 'StateMachineSafety'],
   ['raft', 'log-cut-in-a-new-term', 'Append'],
   ['raft', 'previous-entry-not-checked', 'LogMatching'],
-])('after a given state, the %s mutant %s still violates %s', (protocol, mutant, wanted) => {
+])('after a given state, the %s mutant %s still violates %s', SLOW, (protocol, mutant, wanted) => {
   const isCaught = Array.from({ length: 40 }, (_, at) => createRandom(at + 1)).some((random) => {
     const cluster = new InlineCluster({ ...drawGivenHeader(protocol, random), mutant });
     finish(injectFaults(cluster, random, 6));

@@ -10,7 +10,8 @@ import type { Violation } from '#kit/proofs/checker.ts';
 import { expectedOf, ExpectationJudge } from '#scenario/expect.ts';
 import { readExpectation } from '#scenario/expectations.ts';
 import { eventsOf } from '../support/events.ts';
-import { judgedRuns } from './verdicts/runs.ts';
+import { judgedRuns, QUICK_RUNS } from './verdicts/runs.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 const EVENTS_MAX = 1500;
 
@@ -26,25 +27,26 @@ const told = (violations: readonly (Violation & { at: number })[]) =>
 describe('a run of the last released engine gets the verdicts of the same run today', () => {
   // Conditions in a script keep their old meaning, so such runs can take another course.
   const timed = judgedRuns.filter(({ header }) => header.script?.every((one) => 'at' in one) ?? true);
-  it.each(timed.map((run) => [run.name, run] as const))('%s', (_, { header, until: planned }) => {
-    const until = Math.min(planned, play(header, planned, EVENTS_MAX).now);
-    const released = { ...header, engine: ENGINE_ALL_VIOLATIONS - 1 };
-    const [today, then] = [header, released].map((one) => play(one, until).scheduler);
-    const { protocol, log } = then!;
-    const checks = [...new Set(today!.violations.map(({ check }) => check))];
-    const list = checks.map((check) => readExpectation(`${check} violated`, { ...header, protocol }));
-    const expected = expectedOf(list, until, released);
-    const [recheck, copy] = [createRecheck(released, protocol)!, new EventLog()];
-    let judge = new ExpectationJudge(expected, protocol);
-    for (const event of eventsOf(log)) {
-      recheck.take(event);
-      rewriteEvent(copy, event);
-      judge.take(event);
-      if (event.seq % 100 === 0) judge = new ExpectationJudge(expected, protocol, judge.save());
-    }
-    judge.end(until);
-    expect(copy.digest).toBe(log.digest);
-    expect(told(recheck.merged([]).all)).toEqual(told(today!.violations));
-    expect(judge.states().filter(({ state }) => state !== 'met')).toEqual([]);
-  });
+  for (const { name, header, until: planned } of timed)
+    it(`in ${name}`, slowUnless(QUICK_RUNS.includes(name)), () => {
+      const until = Math.min(planned, play(header, planned, EVENTS_MAX).now);
+      const released = { ...header, engine: ENGINE_ALL_VIOLATIONS - 1 };
+      const [today, then] = [header, released].map((one) => play(one, until).scheduler);
+      const { protocol, log } = then!;
+      const checks = [...new Set(today!.violations.map(({ check }) => check))];
+      const list = checks.map((check) => readExpectation(`${check} violated`, { ...header, protocol }));
+      const expected = expectedOf(list, until, released);
+      const [recheck, copy] = [createRecheck(released, protocol)!, new EventLog()];
+      let judge = new ExpectationJudge(expected, protocol);
+      for (const event of eventsOf(log)) {
+        recheck.take(event);
+        rewriteEvent(copy, event);
+        judge.take(event);
+        if (event.seq % 100 === 0) judge = new ExpectationJudge(expected, protocol, judge.save());
+      }
+      judge.end(until);
+      expect(copy.digest).toBe(log.digest);
+      expect(told(recheck.merged([]).all)).toEqual(told(today!.violations));
+      expect(judge.states().filter(({ state }) => state !== 'met')).toEqual([]);
+    });
 });

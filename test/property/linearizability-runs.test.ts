@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#check/linearizability/check.ts';
 import { historyOf, type ClientHistory } from '#check/linearizability/history.ts';

@@ -11,6 +11,7 @@ import type { ObservedResult, Operation } from '#service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { applyToModel, createService, isLinearizableByBruteForce } from '../support/brute-force.ts';
 import { simulatedHistory } from '../support/simulated-history.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const KEYS = ['x', 'y'];
 const VALUES = ['1', '2', '3'];
@@ -98,29 +99,33 @@ function isExplained({ calls }: ClientHistory, order: readonly number[]): boolea
 const seeds = fc.integer({ min: 0, max: 2 ** 32 - 1 });
 
 describe.each(modelNames)('a history of the model %s', (model) => {
-  it('the linearizability checker gives the same verdict as trying every permutation', () => {
-    const verdicts = new Map<LinearizabilityVerdict['type'], number>();
-    fc.assert(
-      fc.property(seeds, (seed) => {
-        const history = drawHistory(seed, model, 6);
-        const verdict = checkHistory(history);
-        verdicts.set(verdict.type, (verdicts.get(verdict.type) ?? 0) + 1);
-        expect(verdict.type === 'linearizable').toBe(isLinearizableByBruteForce(history.calls));
-        if (verdict.type === 'linearizable') expect(isExplained(history, verdict.order)).toBe(true);
-        if (verdict.type !== 'violation') return;
-        const { calls, longest } = verdict.failure;
-        for (const { order, blocked } of longest) {
-          expect(history.calls[blocked]!.result).not.toBeNull();
-          expect([...order, blocked].every((index) => calls.includes(index))).toBe(true);
-          expect(order).not.toContain(blocked);
-        }
-      }),
-      { numRuns: 1500 },
-    );
-    expect(verdicts.get('linearizable')).toBeGreaterThan(100);
-    expect(verdicts.get('violation')).toBeGreaterThan(100);
-    expect(verdicts.get('unknown')).toBeUndefined();
-  });
+  it(
+    'the linearizability checker gives the same verdict as trying every permutation',
+    slowUnless(model === 'register'),
+    () => {
+      const verdicts = new Map<LinearizabilityVerdict['type'], number>();
+      fc.assert(
+        fc.property(seeds, (seed) => {
+          const history = drawHistory(seed, model, 6);
+          const verdict = checkHistory(history);
+          verdicts.set(verdict.type, (verdicts.get(verdict.type) ?? 0) + 1);
+          expect(verdict.type === 'linearizable').toBe(isLinearizableByBruteForce(history.calls));
+          if (verdict.type === 'linearizable') expect(isExplained(history, verdict.order)).toBe(true);
+          if (verdict.type !== 'violation') return;
+          const { calls, longest } = verdict.failure;
+          for (const { order, blocked } of longest) {
+            expect(history.calls[blocked]!.result).not.toBeNull();
+            expect([...order, blocked].every((index) => calls.includes(index))).toBe(true);
+            expect(order).not.toContain(blocked);
+          }
+        }),
+        { numRuns: 1500 },
+      );
+      expect(verdicts.get('linearizable')).toBeGreaterThan(100);
+      expect(verdicts.get('violation')).toBeGreaterThan(100);
+      expect(verdicts.get('unknown')).toBeUndefined();
+    },
+  );
 });
 
 /** Executes operations in order, then blurs their times so much that some histories are no longer linearizable. */
@@ -151,7 +156,7 @@ function blurredHistory(seed: number, model: ModelName): ClientHistory {
 it.each([
   ['appends', 'register'],
   ['commits', 'database'],
-] as const)('looking ahead over %s loses no order, and invents none', (_, model) => {
+] as const)('looking ahead over %s loses no order, and invents none', SLOW, (_, model) => {
   let violations = 0;
   for (let seed = 0; seed < 600; seed++) {
     const history = blurredHistory(seed, model);
@@ -163,7 +168,7 @@ it.each([
   expect(violations).toBeLessThan(540);
 });
 
-it('10,000 operations of 20 clients with transactions get a verdict within the default limit', () => {
+it('10,000 operations of 20 clients with transactions get a verdict within the default limit', SLOW, () => {
   const history = simulatedHistory(1, { operations: 10_000, clients: 20, keys: 8, unanswered: 0.001 });
   expect(checkHistory(history).type).toBe('linearizable');
 });

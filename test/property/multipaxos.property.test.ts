@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from '../support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#check/linearizability/check.ts';

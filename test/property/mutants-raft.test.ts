@@ -1,3 +1,4 @@
+// @module-tag slow
 import { testMutants } from '../support/mutant-tests.ts';
 
 testMutants('raft');

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Runs with node, clock and disk faults produce the same events byte for byte, however they are split into time slices.
  */

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests non-voting members under random faults, with all checks on. The runs are generated here, not by the fuzzer. */
 import { describe, expect, it } from 'vitest';
 import { executing } from '#explore/fuzz/execute.ts';

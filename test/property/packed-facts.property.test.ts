@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The checks' fast paths over packed event bytes agree with ordinary decoding. */
 import { describe, expect, it } from 'vitest';
 import { watchHistory } from '#check/linearizability/history-watch.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Raft's exact analysis, with what it says of the paper, agrees with brute force in both directions. */
 import { expect, it } from 'vitest';
 import { raftExact } from '#protocols/raft/exact/exact.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** On mistyped input, each parser returns a value or throws a readable `Refusal`. */
 import { describe, expect, test } from 'vitest';
 import { parseSecondInstance } from '#electron/main/launch/second-instance.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Under partial partitions, if one server and quorums of both phases reach each other, a value is chosen within five
  * election timeouts and the leader then stays.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * *Paxos Made Simple*, section 2.4: two proposers that keep preempting each other make no progress; random backoff ends
  * the duel.

@@ -5,6 +5,7 @@ import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
 import type { Effect, Saved } from '#kit/protocol.ts';
 import { ScheduledPaxos } from './paxos-world.ts';
 import type { InjectedBugs } from './paxos-world.ts';
+import { SLOW } from '../support/tiers.ts';
 
 type CheckName = (typeof invariants)[number]['name'];
 
@@ -26,7 +27,7 @@ const configs = fc.constantFrom<{ nodes: number; config: object }>(
 );
 
 describe('Paxos under any schedule', () => {
-  it('Paxos keeps every invariant under any schedule', () => {
+  it('Paxos keeps every invariant under any schedule', SLOW, () => {
     fc.assert(
       fc.property(configs, schedules(300), ({ nodes, config }, schedule) => {
         expect(new ScheduledPaxos(nodes, config).play(schedule).violations).toEqual([]);
@@ -45,7 +46,7 @@ describe('Paxos under any schedule', () => {
     );
   });
 
-  it('Paxos chooses a value that every learner learns once the cluster is healthy', () => {
+  it('Paxos chooses a value that every learner learns once the cluster is healthy', SLOW, () => {
     fc.assert(
       fc.property(configs, schedules(200), ({ nodes, config }, schedule) => {
         // Progress is guaranteed only with backoff.

@@ -8,6 +8,7 @@ import { preparePractice } from '#teaching/practice/prepare.ts';
 import { breadth } from '../support/breadth.ts';
 import { kindOf, solve, writtenQuestions, type WrittenQuestion } from '../support/practice.ts';
 import { beliefScores } from '../support/students.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 const protocols = Object.keys(practiceKits);
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -35,34 +36,38 @@ it('every misconception names a step of the course', () => {
 });
 
 describe.each(protocols)('practice for %s', (protocol) => {
-  it.each(seeds(breadth(1, 30)))('seed %i: brute force and the cluster agree with every marked answer', (seed) => {
-    const { text, steps } = finish(preparePractice({ protocol, seed, questions: 10 }));
-    const questions = writtenQuestions(text);
-    expect(parseScenario(text, 'set.yaml').remarks).toEqual([]);
-    expect(questions).toHaveLength(10);
-    expect(new Set(questions.map(kindOf)).size).toBe(protocol === 'multipaxos' ? 2 : 3);
-    expect(new Set(questions.map(({ start }) => JSON.stringify(start.given))).size).toBe(10);
-    const scores = beliefScores(questions).map(({ follows }) => follows);
-    expect(scores.reduce((sum, score) => sum + score) / scores.length).toBeLessThan(50);
-    questions.forEach((question, i) => {
-      const { answers } = question;
-      expect(answers.filter(({ right }) => right).map((one) => one.text)).toEqual([solve(question)]);
-      expect(answers[steps[i]!.right!]!.right).toBe(true);
-      expect(answers.filter(({ why }) => why !== undefined)).toHaveLength(answers.length - 1);
-      expect(new Set(answers.map((one) => one.text)).size).toBeGreaterThanOrEqual(
-        Math.max(kindOf(question) === 'arise' ? 2 : 3, answers.length),
-      );
-      expect(JSON.stringify(question)).not.toMatch(/undefined|null|NaN|  /);
-      // The explanation can stand beside the state after the way, and below the comment on the learner's answer.
-      expect(question.explain).toMatch(/in the question’s state/i);
-      for (const { why = '' } of answers)
-        expect(why.split('. ').filter((one) => one !== '' && question.explain.includes(one.slice(1)))).toEqual([]);
-      expect(steps[i]!.warnings).toEqual([]);
-      expect(steps[i]!.history.length > 0).toBe(answers[steps[i]!.right!]!.text === 'Yes');
-      expectFittingComments(question);
-      const slot = /in slot (\d+)/.exec(question.say)?.[1];
-      if (slot !== undefined) expect(steps[i]!.focus).toEqual({ slot: Number(slot), isAfterAnswer: false });
-      if (kindOf(question) === 'safe') expect(steps[i]!.focus?.isAfterAnswer).toBe(true);
-    });
-  });
+  it.each(seeds(breadth(1, 30)))(
+    'seed %i: brute force and the cluster agree with every marked answer',
+    slowUnless(protocol === 'raft'),
+    (seed) => {
+      const { text, steps } = finish(preparePractice({ protocol, seed, questions: 10 }));
+      const questions = writtenQuestions(text);
+      expect(parseScenario(text, 'set.yaml').remarks).toEqual([]);
+      expect(questions).toHaveLength(10);
+      expect(new Set(questions.map(kindOf)).size).toBe(protocol === 'multipaxos' ? 2 : 3);
+      expect(new Set(questions.map(({ start }) => JSON.stringify(start.given))).size).toBe(10);
+      const scores = beliefScores(questions).map(({ follows }) => follows);
+      expect(scores.reduce((sum, score) => sum + score) / scores.length).toBeLessThan(50);
+      questions.forEach((question, i) => {
+        const { answers } = question;
+        expect(answers.filter(({ right }) => right).map((one) => one.text)).toEqual([solve(question)]);
+        expect(answers[steps[i]!.right!]!.right).toBe(true);
+        expect(answers.filter(({ why }) => why !== undefined)).toHaveLength(answers.length - 1);
+        expect(new Set(answers.map((one) => one.text)).size).toBeGreaterThanOrEqual(
+          Math.max(kindOf(question) === 'arise' ? 2 : 3, answers.length),
+        );
+        expect(JSON.stringify(question)).not.toMatch(/undefined|null|NaN|  /);
+        // The explanation can stand beside the state after the way, and below the comment on the learner's answer.
+        expect(question.explain).toMatch(/in the question’s state/i);
+        for (const { why = '' } of answers)
+          expect(why.split('. ').filter((one) => one !== '' && question.explain.includes(one.slice(1)))).toEqual([]);
+        expect(steps[i]!.warnings).toEqual([]);
+        expect(steps[i]!.history.length > 0).toBe(answers[steps[i]!.right!]!.text === 'Yes');
+        expectFittingComments(question);
+        const slot = /in slot (\d+)/.exec(question.say)?.[1];
+        if (slot !== undefined) expect(steps[i]!.focus).toEqual({ slot: Number(slot), isAfterAnswer: false });
+        if (kindOf(question) === 'safe') expect(steps[i]!.focus?.isAfterAnswer).toBe(true);
+      });
+    },
+  );
 });

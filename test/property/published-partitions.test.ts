@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests networks from publications. Where our result differs from the published one, the test expects ours;
  * docs/reference/reality.md explains why.

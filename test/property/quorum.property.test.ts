@@ -15,6 +15,7 @@ import {
 } from '#kit/votes/quorum.ts';
 import type { Phase, QuorumSystem } from '#kit/votes/quorum.ts';
 import { ScheduledPaxos } from './paxos-world.ts';
+import { SLOW } from '../support/tiers.ts';
 
 type Nodes = readonly number[];
 
@@ -205,7 +206,7 @@ describe('for any quorum system', () => {
 
 const schedules = fc.array(fc.nat(1_000_000), { minLength: 150, maxLength: 300, size: 'max' });
 
-describe('Paxos with any quorums', () => {
+describe('Paxos with any quorums', SLOW, () => {
   it('Paxos keeps every invariant with safe quorums', () => {
     const safe = fc
       .integer({ min: 1, max: 6 })

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Fuzzes the run file parser: every input is either accepted or refused with a readable message. */
 import * as fc from '../support/properties.ts';
 import { describe, expect, test } from 'vitest';

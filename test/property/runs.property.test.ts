@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#simulator/inline.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
 import { executing } from '#explore/fuzz/execute.ts';

@@ -9,6 +9,7 @@ import { recordedEffects } from '#kit/effects.ts';
 import type { AnyProtocol, Effect } from '#kit/protocol.ts';
 import { protocols } from '#protocols/kits.ts';
 import { checkersOf } from '#protocols/proofs.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 const RUNS = 25;
 /** Virtual µs per run. */
@@ -32,7 +33,7 @@ describe.each(protocols)('the checkers of $name', (protocol) => {
     expect(protocol.messages.map(({ name }) => name)).toEqual(expect.arrayContaining(asked));
   });
 
-  it('checkers ignore effects that they do not subscribe to', () => {
+  it('checkers ignore effects that they do not subscribe to', slowUnless(!protocol.leaders), () => {
     const verdicts = new Set<unknown>();
     for (let seed = 1; seed <= RUNS; seed++) {
       const { header, until } = sampleFuzzRun({ protocol: protocol.name, mutant: null }, seed);

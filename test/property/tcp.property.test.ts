@@ -16,6 +16,7 @@ import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#ut
 import { breadth } from '../support/breadth.ts';
 import { orderingViolations } from '../support/connected.ts';
 import { eventsOf } from '../support/events.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 const SEEDS = breadth(4, 30);
 const EVENTS_MAX = 4000;
@@ -100,30 +101,34 @@ describe.each([
   /** The sender of an opening message knows that its earlier connection may have ended. */
   const opens = (kind: number): boolean => messages[kind]!.name === system?.peers.openedBy;
 
-  it('packets arrive once and in order, none goes missing, and a replay in whole time slices is exact', () => {
-    const types = new Set();
-    for (let seed = 1; seed <= (system ? breadth(2, SEEDS) : SEEDS); seed++) {
-      const cluster = handledRun(protocol, seed, system);
-      const { header, log, violations } = cluster.scheduler;
-      for (const isSecond of [false, true])
-        expect(overtakers(onChannel(eventsOf(log), isSecond)), `seed ${seed}`).toEqual([]);
-      if (seed % 2 === 0) {
-        settleConnections(cluster);
-        cluster.command({ type: 'network', settings: header.network });
-        cluster.command({ type: 'hold', on: false });
+  it(
+    'packets arrive once and in order, none goes missing, and a replay in whole time slices is exact',
+    slowUnless(system?.protocol === 'raft'),
+    () => {
+      const types = new Set();
+      for (let seed = 1; seed <= (system ? breadth(2, SEEDS) : SEEDS); seed++) {
+        const cluster = handledRun(protocol, seed, system);
+        const { header, log, violations } = cluster.scheduler;
+        for (const isSecond of [false, true])
+          expect(overtakers(onChannel(eventsOf(log), isSecond)), `seed ${seed}`).toEqual([]);
+        if (seed % 2 === 0) {
+          settleConnections(cluster);
+          cluster.command({ type: 'network', settings: header.network });
+          cluster.command({ type: 'hold', on: false });
+        }
+        cluster.runUntil(cluster.now + 500_000);
+        const events = eventsOf(log);
+        if (channels === 'ordered')
+          expect(orderingViolations(onChannel(events, false), opens), `seed ${seed}`).toEqual([]);
+        expect(violations, `seed ${seed}`).toEqual([]);
+        const world = createWorld(header);
+        for (const event of events) applyEvent(world, event);
+        const shown = [...world.packets.values()].flatMap(({ packet, from, to }) => (from === to ? [] : packet));
+        expect(shown, `seed ${seed}`).toEqual(packetsIn(cluster));
+        expect(replay(cluster.run(), cluster.now).digest, `replayed, seed ${seed}`).toBe(cluster.digest);
+        for (const { type } of events) types.add(type);
       }
-      cluster.runUntil(cluster.now + 500_000);
-      const events = eventsOf(log);
-      if (channels === 'ordered')
-        expect(orderingViolations(onChannel(events, false), opens), `seed ${seed}`).toEqual([]);
-      expect(violations, `seed ${seed}`).toEqual([]);
-      const world = createWorld(header);
-      for (const event of events) applyEvent(world, event);
-      const shown = [...world.packets.values()].flatMap(({ packet, from, to }) => (from === to ? [] : packet));
-      expect(shown, `seed ${seed}`).toEqual(packetsIn(cluster));
-      expect(replay(cluster.run(), cluster.now).digest, `replayed, seed ${seed}`).toBe(cluster.digest);
-      for (const { type } of events) types.add(type);
-    }
-    expect([...types]).toEqual(expect.arrayContaining(['waiting', 'resent', 'powerCut', 'tcpEnded']));
-  });
+      expect([...types]).toEqual(expect.arrayContaining(['waiting', 'resent', 'powerCut', 'tcpEnded']));
+    },
+  );
 });

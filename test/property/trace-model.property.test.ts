@@ -7,6 +7,7 @@ import { createRandom, nextFloat, nextInteger, nextItem, shuffled } from '#util/
 import { breadth } from '../support/breadth.ts';
 import { ballotText, PaperTrace } from '../support/paper-trace.ts';
 import { Played } from '../support/trace.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const STEPS = 45;
 const VALUES = ['red', 'green', 'blue'];
@@ -104,7 +105,11 @@ function compare(seed: number, fields: object = {}): Set<string> {
   return model.seen;
 }
 
-it('random traces agree with the paper’s rules, step by step', () => {
+it.each([101, 102, 103])('the trace of seed %i agrees with the paper’s rules, step by step', (seed) => {
+  expect(compare(seed)).not.toEqual(new Set());
+});
+
+it('random traces agree with the paper’s rules, and meet each of them', SLOW, () => {
   const seen = new Set(range(1, breadth(40, 3000)).flatMap((seed) => [...compare(seed)]));
   expect([...seen]).toEqual(
     expect.arrayContaining([
@@ -119,6 +124,7 @@ it('random traces agree with the paper’s rules, step by step', () => {
 
 it.each(['reported-votes-ignored', 'accept-without-ballot-check', 'votes-lost-at-restart'])(
   'the model tells the mutant %s from Paxos',
+  SLOW,
   (mutant) => {
     expect(() => range(1, 300).forEach((seed) => compare(seed, { mutant }))).toThrow(/seed \d+/);
   },

@@ -6,9 +6,11 @@ import { challengeNamed, gradeText, Player, plays } from '../support/challenges.
 import { eventsOf } from '../support/events.ts';
 import { clusterAt, stepsOf } from '../unit/teaching/lesson/learner.ts';
 import { ReferenceEvaluator } from './claims/sentences.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 it.each(Object.entries(lessonTexts))(
   'in the lesson %s, only the predictions marked as right come true',
+  SLOW,
   (_, lesson) => {
     for (const { say, answers, right, before, after } of stepsOf(lesson).filter(({ kind }) => kind === 'predict')) {
       const reading = new ReferenceEvaluator(
@@ -26,27 +28,28 @@ it.each(Object.entries(lessonTexts))(
   },
 );
 
-it.each(Object.entries(plays))('%s is solved exactly if its goal is reached', (name, { par, other, wrong }) => {
-  const header = challengeNamed(name);
-  const { goal, until } = header.challenge;
-  // Each incomplete prefix of a solution serves as an attempt that nearly succeeds.
-  const nearMisses = breadth([par], [par, other]).flatMap((play) => {
-    const moves = play(new Player(header)).file.run.journal.filter(({ scripted }) => scripted === undefined);
-    return moves.map(
-      (_, count) => (player: Player) =>
-        moves.slice(0, count).reduce((one, { at, command }) => one.at(at / 1e6).command(command), player),
-    );
+for (const [name, { par, other, wrong }] of Object.entries(plays))
+  it(`${name} is solved exactly if its goal is reached`, slowUnless(name === 'leave-in-doubt'), () => {
+    const header = challengeNamed(name);
+    const { goal, until } = header.challenge;
+    // Each incomplete prefix of a solution serves as an attempt that nearly succeeds.
+    const nearMisses = breadth([par], [par, other]).flatMap((play) => {
+      const moves = play(new Player(header)).file.run.journal.filter(({ scripted }) => scripted === undefined);
+      return moves.map(
+        (_, count) => (player: Player) =>
+          moves.slice(0, count).reduce((one, { at, command }) => one.at(at / 1e6).command(command), player),
+      );
+    });
+    const verdicts = [par, other, wrong, ...nearMisses].map((play) => {
+      const player = play(new Player(header));
+      if (player.cluster.now < until) player.at(until / 1e6);
+      const reading = new ReferenceEvaluator(
+        header,
+        eventsOf(player.cluster.scheduler.log).filter(({ at }) => at < until),
+      );
+      const { outcome } = gradeText(header, player.text);
+      expect(outcome).toBe(goal.every((text) => reading.holds(text)) ? 'solved' : 'failed');
+      return outcome;
+    });
+    expect(verdicts.slice(0, 3)).toEqual(['solved', 'solved', 'failed']);
   });
-  const verdicts = [par, other, wrong, ...nearMisses].map((play) => {
-    const player = play(new Player(header));
-    if (player.cluster.now < until) player.at(until / 1e6);
-    const reading = new ReferenceEvaluator(
-      header,
-      eventsOf(player.cluster.scheduler.log).filter(({ at }) => at < until),
-    );
-    const { outcome } = gradeText(header, player.text);
-    expect(outcome).toBe(goal.every((text) => reading.holds(text)) ? 'solved' : 'failed');
-    return outcome;
-  });
-  expect(verdicts.slice(0, 3)).toEqual(['solved', 'solved', 'failed']);
-});

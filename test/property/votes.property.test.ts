@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * The view's own vote count must match the *Agreement* check, even with broken disks. A crashed node must show the disk
  * that it restarts with.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** `compare`, `export` and `atlas` keep the flags, exit codes, JSON fields and CSV columns of the engine 4 release. */
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * The CLI keeps the flags, exit codes and `--json` field types of the release (cli.txt). Fields and flags may be added,
  * but never removed.

@@ -8,6 +8,7 @@ import type { ChallengeHeader } from '../../src/teaching/challenge/setup.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
 import { gradeText } from '../support/challenges.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const read = (...path: string[]) => readFileSync(join(ENGINE_5, ...path), 'utf8');
 const call = (line: string) => synod(line.split(' '), { cwd: ENGINE_5 });
@@ -22,7 +23,7 @@ it('the comparison replays both clusters to their summaries', async () => {
 it.each([
   ['lesson-3.yaml', 'Why a proposer gives up its value', 'No, blue is chosen too'],
   ['lesson-8.yaml', 'Figure 8: when a majority is not enough', 'No, n2 and n3 refuse'],
-])('a teacher’s copy of %s plays to its end', async (file, title, answer) => {
+])('a teacher’s copy of %s plays to its end', SLOW, async (file, title, answer) => {
   const { code, output, errors } = await call(`run ${file} --host inline --json`);
   expect([code, errors]).toEqual([0, '']);
   expect(jsonLines(output).slice(-2)).toMatchObject([
@@ -31,7 +32,7 @@ it.each([
   ]);
 });
 
-it('the released lock-step program runs unchanged, with the same result', async () => {
+it('the released lock-step program runs unchanged, with the same result', SLOW, async () => {
   const args = ['run', '--program', 'node raft.mjs', ...'--nodes 3 --seed 3 --until 4 --json'.split(' ')];
   const { code, output, errors } = await synod(args, { cwd: join(ENGINE_5, 'program') });
   expect([code, errors]).toEqual([0, '']);
@@ -40,13 +41,13 @@ it('the released lock-step program runs unchanged, with the same result', async 
 });
 
 describe('solutions', () => {
-  it.each(['fewest-cuts', 'fewest-cuts.yaml'])('synod grade %s prints its released output', async (challenge) => {
+  it.each(['fewest-cuts', 'fewest-cuts.yaml'])('synod grade %s prints its released output', SLOW, async (challenge) => {
     const output = read('solution.grade.txt');
     expect(await call(`grade ${challenge} solution.synod --json`)).toEqual({ code: 0, output, errors: '' });
   });
 
   // For each challenge: a solution at par, another solution, and a failed attempt.
-  it.each(jsonLines(read('solutions', 'grades.jsonl')))('$file keeps its grade', ({ file, ...row }) => {
+  it.each(jsonLines(read('solutions', 'grades.jsonl')))('$file keeps its grade', SLOW, ({ file, ...row }) => {
     const [name] = file.split('/');
     const { outcome, moves, branch, reason } = row;
     const grade = gradeText(readChallenge(challenges[name], name), read('solutions', file));

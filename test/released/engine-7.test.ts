@@ -15,6 +15,7 @@ import { headerInEngine } from '../../src/teaching/challenge/engines.ts';
 import { typeErrors } from '../support/library-types.ts';
 import { inProcess } from './in-process.ts';
 import { ENGINE_7, filesEnding, jsonLines, synod } from './released.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_7, name), 'utf8');
 const runs = filesEnding('.synod', ENGINE_7);
@@ -26,21 +27,22 @@ function copy(name: string): string {
   return folder;
 }
 
-it.each(runs)('the scenario %s gives its released result', async (name) => {
-  const { code, output } = await inProcess('run', join(ENGINE_7, `${name}.yaml`), '--only', 'checks');
-  const [{ chosen, violation, expectations }] = jsonLines(read(`${name}.json`));
-  expect([code, jsonLines(output).at(-1)]).toMatchObject([
-    violation === null ? 0 : 6,
-    { chosen, violation: violation && { check: violation.check, at: violation.at }, expectations },
-  ]);
-});
+for (const name of runs)
+  it(`the scenario ${name} gives its released result`, slowUnless(name === 'raft-violation'), async () => {
+    const { code, output } = await inProcess('run', join(ENGINE_7, `${name}.yaml`), '--only', 'checks');
+    const [{ chosen, violation, expectations }] = jsonLines(read(`${name}.json`));
+    expect([code, jsonLines(output).at(-1)]).toMatchObject([
+      violation === null ? 0 : 6,
+      { chosen, violation: violation && { check: violation.check, at: violation.at }, expectations },
+    ]);
+  });
 
 it.each(runs)('the recorded defaults of engine 7 give the header of %s', (name) => {
   const { header } = scenarioRun(parseScenario(read(`${name}.yaml`), name), 1);
   expect(headerInEngine(header, 7, null)).toEqual(openRunFile(read(`${name}.synod`), name).run.header);
 });
 
-it.each(['practice-paxos-seed-7', 'practice-raft-seed-7'])('the set %s plays to its end', async (name) => {
+it.each(['practice-paxos-seed-7', 'practice-raft-seed-7'])('the set %s plays to its end', SLOW, async (name) => {
   const { code, output } = await inProcess('run', join(ENGINE_7, `${name}.yaml`));
   const steps = read(`${name}.yaml`).match(/^ {2}- say:/gm)!.length;
   expect([code, jsonLines(output).at(-1)]).toMatchObject([0, { steps, played: steps, problems: [] }]);
@@ -58,7 +60,7 @@ it('the data folder keeps its practice answers', async () => {
   });
 });
 
-it('code that was written against the released types still compiles', () => {
+it('code that was written against the released types still compiles', SLOW, () => {
   const released = (name: string) => JSON.stringify(join(ENGINE_7, 'library', `${name}.cjs`));
   const results = ['Cluster', 'Command', 'HistoryResult', 'RunEvent', 'RunResult', 'TestResult'];
   const options = ['ClusterOptions', 'RunOptions', 'HistoryOptions', 'TestOptions'];
@@ -79,7 +81,7 @@ it('code that was written against the released types still compiles', () => {
   expect(typeErrors(lines.join('\n'))).toEqual([]);
 });
 
-it('a script that uses every export of the library prints its released output', async () => {
+it('a script that uses every export of the library prints its released output', SLOW, async () => {
   const cwd = copy('library');
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(root, join(cwd, 'node_modules', 'synod'), 'junction');

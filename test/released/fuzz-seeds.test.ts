@@ -1,13 +1,14 @@
 /** Each seed of a released fuzz plan must still generate the same run, so that old findings remain reproducible. */
 import { describe, expect, it } from 'vitest';
 import { drawsDigest, journalsDigest, releasedSeeds } from '../support/fuzz-seeds.ts';
+import { SLOW } from '../support/tiers.ts';
 
 describe.each(Object.keys(releasedSeeds.deep))('the released seeds of %s', (protocol) => {
   it.each(['basic', 'deep'] as const)('the %s fuzz plan generates the same runs as its release', (plan) => {
     expect(drawsDigest(protocol, plan)).toBe(releasedSeeds[plan][protocol]!.draws);
   });
 
-  it('the fuzz driver issues the same commands as its release', () => {
+  it('the fuzz driver issues the same commands as its release', SLOW, () => {
     expect(journalsDigest(protocol)).toBe(releasedSeeds.deep[protocol]!.journals);
   });
 });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { filesEnding, FILES, jsonLines, readJson, synod } from './released.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 interface SavedHistoryVerdict {
   readonly verdict: string;
@@ -15,15 +16,16 @@ it('at least four released histories are tested', () => {
   expect(histories.length).toBeGreaterThanOrEqual(4);
 });
 
-it.each(histories)('the released history %s keeps its verdict', async (name) => {
-  const saved = readJson<SavedHistoryVerdict>(join(FILES, `${name}.check.json`));
-  const { code, output } = await synod(['check', `${name}.json`, '--json']);
-  const { verdict, model, operations, violation } = jsonLines(output)[0] as unknown as SavedHistoryVerdict;
-  expect({ verdict, model, operations, property: violation?.property }).toEqual({
-    verdict: saved.verdict,
-    model: saved.model,
-    operations: saved.operations,
-    property: saved.violation?.property,
+for (const name of histories)
+  it(`the released history ${name} keeps its verdict`, slowUnless(name === 'history-stale-read'), async () => {
+    const saved = readJson<SavedHistoryVerdict>(join(FILES, `${name}.check.json`));
+    const { code, output } = await synod(['check', `${name}.json`, '--json']);
+    const { verdict, model, operations, violation } = jsonLines(output)[0] as unknown as SavedHistoryVerdict;
+    expect({ verdict, model, operations, property: violation?.property }).toEqual({
+      verdict: saved.verdict,
+      model: saved.model,
+      operations: saved.operations,
+      property: saved.violation?.property,
+    });
+    expect(code).toBe(saved.violation === null ? 0 : 6);
   });
-  expect(code).toBe(saved.violation === null ? 0 : 6);
-});

@@ -7,6 +7,7 @@ import { ENGINE_VERSION } from '#kit/engine.ts';
 import { sample } from '../support/breadth.ts';
 import { folderContents } from '../support/folder-contents.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const ATLAS = 'atlas --protocols raft-basic --graphs d4,d5 --seeds 1 --threads 1';
 const SWEEP = 'sweep loss-cost --vary loss=5% --protocols raft --seeds 2 --until 3 --threads 1';
@@ -53,7 +54,7 @@ it.each([
   expect([merged.code, asReleased(merged.output)]).toEqual([0, read(expected)]);
 });
 
-it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', async (command, job) => {
+it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', SLOW, async (command, job) => {
   rmSync(join(cwd, 'progress', `${command}-2-of-2.progress`));
   const [resumed, played] = await Promise.all([1, 2].map((i) => run(`${job} --shard ${i}/2 --json --resume progress`)));
   expect(resumed.errors).toContain('Resumed: took 1 result');
@@ -64,7 +65,7 @@ it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 
   expect(await run(`${command} --merge ${command}-shard-1.json new.json`)).toMatchObject({ code: 0, errors: '' });
 });
 
-it('a finding in a resume folder of engine 5 is saved as a run of engine 5', async () => {
+it('a finding in a resume folder of engine 5 is saved as a run of engine 5', SLOW, async () => {
   const { output } = await run(
     'fuzz --runs 40 --threads 1 --mutant quorum-of-one --no-shrink --resume progress --out found --json',
   );
@@ -72,7 +73,7 @@ it('a finding in a resume folder of engine 5 is saved as a run of engine 5', asy
   expect([plan, JSON.parse(read(violation.file)).header.engine]).toEqual(['deep', 5]);
 });
 
-it('a sweep folder reuses its results, and keeps its runs', async () => {
+it('a sweep folder reuses its results, and keeps its runs', SLOW, async () => {
   const before = folderContents(join(cwd, 'sweep'));
   const { output, errors } = await run(`${SWEEP} --out sweep --csv`);
   expect(errors).toContain('Resumed: took 2 results');
@@ -80,14 +81,14 @@ it('a sweep folder reuses its results, and keeps its runs', async () => {
   expect(folderContents(join(cwd, 'sweep'))).toEqual(before);
 });
 
-it('a half-finished atlas is completed with the same cells and runs as in the release', async () => {
+it('a half-finished atlas is completed with the same cells and runs as in the release', SLOW, async () => {
   expect((await run(`${ATLAS} --out half-atlas`)).code).toBe(0);
   const [made, released] = ['half-atlas', 'poster'].map((name) => folderContents(join(cwd, name)));
   for (const name of Object.keys(made)) made[name] = asReleased(made[name]);
   expect(made).toEqual({ ...released, 'atlas-directed.svg': expect.any(String) });
 });
 
-it.each(sample(JOBS, 0, 1))('%s refuses shards and journals of two engines', async (command, job) => {
+it.each(sample(JOBS, 0, 1))('%s refuses shards and journals of two engines', SLOW, async (command, job) => {
   writeFileSync(join(cwd, 'new.json'), (await run(`${job} --shard 2/2 --json --resume new`)).output);
   expect(await run(`${command} --merge ${command}-shard-1.json new.json`)).toMatchObject({
     code: 2,

@@ -18,6 +18,7 @@ import {
   type CliResult,
 } from './released.ts';
 import { breadth } from '../support/breadth.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 interface Summary {
   readonly digest: string;
@@ -55,6 +56,8 @@ const onThreads = breadth(
   runs.filter(([name, folder]) => name !== 'lock-step' && folder !== FINDING),
 );
 
+const LONG_RUNS = /^region-fails-|^power-cut$|^like-etcd$|^etcd-|^zookeeper-/;
+
 function expectReleased(name: string, folder: string, { code, output, errors }: CliResult): void {
   const saved = readJson<Summary>(join(folder, `${name}.json`));
   const summary = jsonLines(output).at(-1)!;
@@ -66,7 +69,7 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   expect(folder === FINDING || name === 'raft-violation' ? [6] : [0, 5, 6, 7], name).toContain(code);
 }
 
-it('the runs of the first release replay to their digests, and print every released JSON field', async () => {
+it('the runs of the first release replay to their digests, and print every released JSON field', SLOW, async () => {
   const found: Fields = new Map();
   for (const [name] of runs.filter(([, folder]) => folder === FILES)) {
     const result = await inProcess('replay', join(FILES, `${name}.synod`));
@@ -80,15 +83,20 @@ it('the runs of the first release replay to their digests, and print every relea
   expect(changed.filter((change) => !change.includes(': divergence.'))).toEqual([]);
 });
 
-it.each(runs.filter(([, folder]) => folder !== FILES))(
-  'the released run %s replays to its digest',
-  async (name, folder) => expectReleased(name, folder, await inProcess('replay', join(folder, `${name}.synod`))),
-);
+for (const [name, folder] of runs.filter(([, folder]) => folder !== FILES))
+  it(`the released run ${name} replays to its digest`, slowUnless(!LONG_RUNS.test(name)), async () =>
+    expectReleased(name, folder, await inProcess('replay', join(folder, `${name}.synod`))),
+  );
 
-it.each(onThreads)('the released run %s replays to its digest on threads', async (name, folder) =>
-  expectReleased(
-    name,
-    folder,
-    await synod(['replay', `${name}.synod`, '--json', '--host', 'threads'], { cwd: folder }),
-  ),
-);
+// The run on threads is the only quick one of the first release.
+for (const [name, folder] of onThreads)
+  it(
+    `the released run ${name} replays to its digest on threads`,
+    slowUnless(name === 'paxos-every-command'),
+    async () =>
+      expectReleased(
+        name,
+        folder,
+        await synod(['replay', `${name}.synod`, '--json', '--host', 'threads'], { cwd: folder }),
+      ),
+  );

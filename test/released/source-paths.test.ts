@@ -14,6 +14,7 @@ import { sweepCommand } from '#cli/sweep/options.ts';
 import { fileOrStory } from '#launch/file-or-story.ts';
 import { storyText } from '#launch/stories.ts';
 import { ENGINE_5, FILES, synod } from './released.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const paths = readFileSync(join(ENGINE_5, 'source-paths.txt'), 'utf8').trim().split(/\r?\n/);
 
@@ -47,7 +48,7 @@ test.each([
   ['compare', 'src/atlas/stories/blocked.yaml', '--seed', '1', '--until', '1', '--csv'],
   ['sweep', 'src/sweep/experiments/loss-cost.yaml', '--seeds', '1', '--until', '0.1', '--threads', '1', '--csv'],
   ['grade', 'src/protocols/paxos/challenges/fewest-cuts.yaml', '../engine-4/figure-8.synod', '--csv'],
-])('synod %s %s prints the same as with the story name', async (command, path, ...rest) => {
+])('synod %s %s prints the same as with the story name', SLOW, async (command, path, ...rest) => {
   const [byPath, byName] = await Promise.all(
     [path, basename(path, '.yaml')].map((file) => synod([command, file, ...rest])),
   );

@@ -3,9 +3,10 @@
  * writes the table of docs/internals/mutants.md.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { LINEARIZABILITY } from '#check/linearizability/check.ts';
 import { LIVENESS } from '#explore/fuzz/checks.ts';
+import type { Mutant } from '#kit/mutants/mutant.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { hunt, NEED_DEFAULT_PLAN } from './mutant-hunt.ts';
 import { breadth } from '../support/breadth.ts';
@@ -17,36 +18,40 @@ const HUNTS = 6;
 const RUNS_MAX = 5_000;
 const CONTROL_RUNS = breadth(15, 150);
 
+/**
+ * Expects each of these attempts to catch the mutant. A file records the run that last did so; that run is tried first,
+ * and the others follow only if it no longer does.
+ * @returns the violated checks
+ */
+export function expectCaught(mutant: Mutant, attempts: readonly number[]): string[] {
+  const file = new URL(`../property/caught/${mutant.protocol}.json`, import.meta.url);
+  const caught: Record<string, number[]> = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  const recorded = (caught[mutant.name] ??= Array.from({ length: HUNTS }, () => 1));
+  const checks = attempts.map((number) => {
+    const known = hunt(mutant, number, recorded[number]!, recorded[number]);
+    const { found, runs, seed } = known.found === null ? hunt(mutant, number, RUNS_MAX) : known;
+    expect(found?.violation, `up to seed ${seed}`).toBeDefined();
+    recorded[number] = runs;
+    return found!.violation.check;
+  });
+  const lines = Object.entries(caught).map(([name, runs]) => `  "${name}": [${runs.join(', ')}]`);
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
+  if (mutant.name === 'node-number-first') expect(new Set(checks)).toEqual(new Set([LIVENESS]));
+  if (['stale-leader-read', ...NEED_DEFAULT_PLAN].includes(mutant.name))
+    expect(new Set(checks)).toEqual(new Set([LINEARIZABILITY]));
+  return checks;
+}
+
+/** test/property/mutants.test.ts makes the first attempt. */
 export function testMutants(protocol: string): void {
   const own = mutantsOf(protocol);
-  // This file records, for each mutant and attempt, the run that last caught the mutant. That run is tried first; the
-  // others follow only if it no longer catches the mutant.
-  const file = new URL(`../property/caught/${protocol}.json`, import.meta.url);
-  const caught: Record<string, number[]> = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
-
-  afterAll(() => {
-    const lines = own.flatMap(({ name }) =>
-      caught[name] === undefined ? [] : [`  "${name}": [${caught[name].join(', ')}]`],
-    );
-    if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
-  });
 
   test.each(own.filter(({ control }) => control !== true))(
-    'the fuzzer catches the mutant $name from every start seed',
+    'the fuzzer catches the mutant $name from every further start seed',
     (mutant) => {
-      const hunts = Array.from({ length: HUNTS }, (_, number) => {
-        const run = Math.min(RUNS_MAX, caught[mutant.name]?.[number] ?? 1);
-        const known = hunt(mutant, number, run, run);
-        return known.found === null ? hunt(mutant, number, RUNS_MAX) : known;
-      });
-      expect(hunts.flatMap(({ seed, found }) => (found === null ? [seed] : []))).toEqual([]);
-      caught[mutant.name] = hunts.map(({ runs }) => runs);
-      const checks = hunts.map(({ found }) => found!.violation.check);
+      const checks = expectCaught(mutant, [...Array(HUNTS).keys()].slice(1));
       // An unsafe mutant must violate a safety check, not only liveness.
-      if (mutant.name === 'node-number-first') expect(new Set(checks)).toEqual(new Set([LIVENESS]));
-      else expect(checks.filter((check) => check !== LIVENESS)).not.toEqual([]);
-      if (['stale-leader-read', ...NEED_DEFAULT_PLAN].includes(mutant.name))
-        expect(new Set(checks)).toEqual(new Set([LINEARIZABILITY]));
+      expect(checks.some((check) => check !== LIVENESS)).toBe(mutant.name !== 'node-number-first');
     },
   );
 

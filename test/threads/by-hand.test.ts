@@ -1,3 +1,4 @@
+// @module-tag slow
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Command } from '#engine/cluster/commands/commands.ts';

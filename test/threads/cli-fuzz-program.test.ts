@@ -4,13 +4,14 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
 import { jsonLines, synod } from '../released/released.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'synod-fuzz-'));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 const run = (line: string, script?: string) =>
   synod([...line.split(' '), ...(script ? ['--program', `"${process.execPath}" ${script}`] : [])], { cwd });
 
-test('a finding is saved as a run that needs no program, and as a scenario that passes once fixed', async () => {
+test('a finding is saved as a run that needs no program, and as a scenario that passes once fixed', SLOW, async () => {
   await run('new . --language javascript');
   const found = await run(
     'fuzz --nodes 1 --without partition,cut,loss,latency --threads 2 --out found --json',
@@ -31,7 +32,7 @@ test('a finding is saved as a run that needs no program, and as a scenario that 
   expect((await run(`run ${violation.scenario}`, 'node.mjs')).code).toBe(0);
 });
 
-test('a program that answers nothing passes neither the fuzzer nor the check', async () => {
+test('a program that answers nothing passes neither the fuzzer nor the check', SLOW, async () => {
   const reply = JSON.stringify([{ dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } }]);
   writeFileSync(
     join(cwd, 'mute.mjs'),
@@ -55,13 +56,13 @@ test('invalid output is mentioned even if every check passes', async () => {
   });
 });
 
-test('a wall-clock program is refused', async () => {
+test('a wall-clock program is refused', SLOW, async () => {
   const reply = JSON.stringify({ src: 'n1', dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } });
   writeFileSync(join(cwd, 'wall.mjs'), `process.stdin.on('data', () => console.log('${reply}'));`);
   expect(await run('fuzz', 'wall.mjs')).toMatchObject({ code: 2, errors: expect.stringContaining('cannot be fuzzed') });
 });
 
-test('synod test prints its stages, and keeps a finding although --out cannot be written', async () => {
+test('synod test prints its stages, and keeps a finding although --out cannot be written', SLOW, async () => {
   const reply = JSON.stringify({ dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } });
   writeFileSync(
     join(cwd, 'exits.mjs'),

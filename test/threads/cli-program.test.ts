@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { LINUX, POSIX } from '../support/system.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
@@ -39,7 +40,7 @@ function scenario(name: string, program: string): string {
   return `my/${name}`;
 }
 
-test.runIf(POSIX)('a wall-clock run is recorded until Ctrl+C, and replays to the same verdict', async () => {
+test.runIf(POSIX)('a wall-clock run is recorded until Ctrl+C, and replays to the same verdict', SLOW, async () => {
   const child = start('run --nodes 2 --first-name n0 --json --out a.synod', 'node my/node.mjs wall-clock');
   const live = await ended(child, { on: /"type":"return".*done/, act: () => child.kill('SIGINT') });
   const { program, digest } = summaryOf(live.out);
@@ -56,7 +57,7 @@ test.each([
   ['random', 4, /NOT EXACT: two processes of n1 answered line 1 differently\n +input .*init[^]*verdict {2}Failed/],
   ['stale', 6, /Not linearizable; \d+ of/],
   ['mute', 7, /stderr {3}The last lines.*\n.* n1 \| n1 got [^]*Not passed: 0 of \d+ operations answered/],
-])('a lock-step program with the flaw %s exits with %i', async (flaw, code, text) => {
+])('a lock-step program with the flaw %s exits with %i', SLOW, async (flaw, code, text) => {
   const result = await synod(
     'run --nodes 1 --clients 3 --seed 1 --until 5 --only checks',
     `node my/node.mjs lock-step ${flaw}`,
@@ -68,13 +69,13 @@ test.each([
   ['run --nodes 1 --clients 3 --seed 1 --until 5', 'stale', 6],
   ['run --nodes 1', '', 0],
   ['test --nodes 1 --threads 1', '', 7],
-])('with its output closed, %s %s exits with %i', async (line, flaw, code) => {
+])('with its output closed, %s %s exits with %i', SLOW, async (line, flaw, code) => {
   const child = start(line, `node my/node.mjs lock-step ${flaw}`);
   child.stdout.destroy();
   expect((await ended(child)).code).toBe(code);
 });
 
-test('a program that exits ends the run, which is kept with its standard error', async () => {
+test('a program that exits ends the run, which is kept with its standard error', SLOW, async () => {
   const { code, out } = await synod('run --nodes 1', 'node my/node.mjs wall-clock exit');
   expect(out).toMatch(/FAILED {3}n1 at .*exited with code 3[^]*n1 got init/);
   const { code: again } = await synod(
@@ -84,7 +85,7 @@ test('a program that exits ends the run, which is kept with its standard error',
   expect(readFileSync(join(folder, 'logs/n1.log'), 'utf8')).toMatch(/^[\d:.]+ {2}n1 got init\n/);
 });
 
-test('a missing program still gives a summary and a file', async () => {
+test('a missing program still gives a summary and a file', SLOW, async () => {
   const { code, out, err } = await synod('run --json --out missing.synod', './missing');
   expect([code, err]).toEqual([8, expect.stringContaining('n1 (./missing): ')]);
   const { program } = summaryOf(out);
@@ -108,12 +109,12 @@ test.runIf(LINUX)('a scenario file starts its program only after the user answer
   expect(existsSync(trace)).toBe(true);
 });
 
-test("a --program that repeats the scenario's command finds the program in the scenario's folder", async () => {
+test("a --program that repeats the scenario's command finds the program in the scenario's folder", SLOW, async () => {
   const command = 'node node.mjs lock-step';
   expect((await synod(`run ${scenario('synod.yaml', command)}`, command)).code).toBe(0);
 });
 
-test('the command after a lack of service fails until the program is fixed', async () => {
+test('the command after a lack of service fails until the program is fixed', SLOW, async () => {
   const stuck = 'node my/node.mjs lock-step stuck';
   const { out } = await synod('test --nodes 1 --threads 1 --out found', stuck);
   const line = /After an edit: .*synod\S* (run .*)/.exec(out)![1]!.replace(/ --program ".*"/, '');

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { LONG } from '../support/breadth.ts';
 import { POSIX } from '../support/system.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const scenario = join(root, 'src/protocols/paxos/stories/majority-and-minority.yaml');
@@ -24,7 +25,7 @@ async function run(args: readonly string[], env?: NodeJS.ProcessEnv) {
   return { code, output, error, lines: output.trimEnd().split('\n') };
 }
 
-it('the thread and inline hosts print the same run, and threads leave no temporary files', async () => {
+it('the thread and inline hosts print the same run, and threads leave no temporary files', SLOW, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const args = ['run', scenario, '--until', '30', '--host'];
   const [threads, inline] = await Promise.all([
@@ -38,7 +39,7 @@ it('the thread and inline hosts print the same run, and threads leave no tempora
   rmSync(folder, { recursive: true });
 });
 
-it('a lesson plays to its end, and a wrong expected answer is reported with its line', async () => {
+it('a lesson plays to its end, and a wrong expected answer is reported with its line', SLOW, async () => {
   const played = await run(['run', 'lesson-1', '--json']);
   expect(played.code).toBe(0);
   expect(JSON.parse(played.lines.at(-1)!)).toMatchObject({ type: 'summary', played: 11, problems: [] });
@@ -53,7 +54,7 @@ it('a lesson plays to its end, and a wrong expected answer is reported with its 
   rmSync(folder, { recursive: true });
 });
 
-it('a command that cannot be carried out is reported, and the run continues', async () => {
+it('a command that cannot be carried out is reported, and the run continues', SLOW, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'twice.yaml');
   const crash = (at: string) => `  - { at: ${at}, type: crash, node: 2 }\n`;
@@ -67,7 +68,7 @@ it('a command that cannot be carried out is reported, and the run continues', as
   rmSync(folder, { recursive: true });
 });
 
-it.runIf(POSIX)('SIGINT ends the run with its summary', async () => {
+it.runIf(POSIX)('SIGINT ends the run with its summary', SLOW, async () => {
   const child = start(['run', '--seed', '1']);
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
@@ -78,7 +79,7 @@ it.runIf(POSIX)('SIGINT ends the run with its summary', async () => {
   expect(code).toBe(0);
 });
 
-it('closing standard output ends the run without an error', async () => {
+it('closing standard output ends the run without an error', SLOW, async () => {
   const child = start(['run', ...(LONG ? ['--until', '100000'] : ['--speed', 'max']), '--host', 'inline']);
   let error = '';
   child.stderr.on('data', (chunk: Buffer) => (error += chunk.toString()));
@@ -88,7 +89,7 @@ it('closing standard output ends the run without an error', async () => {
   expect({ code, error }).toEqual({ code: 0, error: '' });
 });
 
-it('--json prints one JSON object per line', async () => {
+it('--json prints one JSON object per line', SLOW, async () => {
   const { code, lines } = await run(['run', '--seed', '3', '--nodes', '1', '--until', '12', '--json']);
   const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
   expect(code).toBe(0);
@@ -96,7 +97,7 @@ it('--json prints one JSON object per line', async () => {
   expect(objects.at(-1)).toMatchObject({ type: 'summary', at: 12_000_000 });
 });
 
-it('invalid input is reported on standard error with exit code 2', async () => {
+it('invalid input is reported on standard error with exit code 2', SLOW, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const bad = join(folder, 'bad.json');
   writeFileSync(bad, '{ "synod": 1,\n  "title": "Bad",\n  "protocol": "paxos",\n  "nodes": "five" }');
@@ -142,7 +143,7 @@ describe('a saved run', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   for (const host of ['inline', 'threads']) {
-    it(`a saved run replays exactly: ${host}`, async () => {
+    it(`a saved run replays exactly: ${host}`, slowUnless(host === 'inline'), async () => {
       const { code, error, lines } = await run(['replay', file, '--host', host, '--json']);
       expect({ code, error }).toEqual({ code: 0, error: '' });
       const { digest, events, at } = saved;
@@ -150,35 +151,39 @@ describe('a saved run', () => {
       expect(lines).toHaveLength(Number(events) + 2);
     });
 
-    it(`a saved run with a changed seed diverges with exit code 4: ${host}`, async () => {
-      const other = join(folder, `other-${host}.synod`);
-      writeFileSync(other, readFileSync(file, 'utf8').replace('"seed": 3', '"seed": 4'));
-      const { code, lines } = await run(['replay', other, '--host', host, '--json', '--only', 'faults']);
-      expect(code).toBe(4);
-      expect(last(lines)).toMatchObject({
-        exact: false,
-        divergence: {
-          first: 0,
-          last: expect.any(Number),
-          text: expect.stringMatching(/^The first event that differs is /),
-        },
-      });
-    });
+    it(
+      `a saved run with a changed seed diverges with exit code 4: ${host}`,
+      slowUnless(host === 'inline'),
+      async () => {
+        const other = join(folder, `other-${host}.synod`);
+        writeFileSync(other, readFileSync(file, 'utf8').replace('"seed": 3', '"seed": 4'));
+        const { code, lines } = await run(['replay', other, '--host', host, '--json', '--only', 'faults']);
+        expect(code).toBe(4);
+        expect(last(lines)).toMatchObject({
+          exact: false,
+          divergence: {
+            first: 0,
+            last: expect.any(Number),
+            text: expect.stringMatching(/^The first event that differs is /),
+          },
+        });
+      },
+    );
   }
 
-  it('a saved run can be replayed in part', async () => {
+  it('a saved run can be replayed in part', SLOW, async () => {
     const { code, lines } = await run(['replay', file, '--until-event', '100', '--json']);
     expect(code).toBe(0);
     expect(last(lines)).toMatchObject({ events: 100, exact: null });
     expect(lines).toHaveLength(102);
   });
 
-  it('synod run refuses a saved run, and synod replay refuses a scenario', async () => {
+  it('synod run refuses a saved run, and synod replay refuses a scenario', SLOW, async () => {
     expect(await run(['run', file])).toMatchObject({ code: 2, error: expect.stringContaining('synod replay') });
     expect(await run(['replay', scenario])).toMatchObject({ code: 2, error: expect.stringContaining('synod run') });
   });
 
-  it('a truncated run file is refused, and an unwritable --out is reported', async () => {
+  it('a truncated run file is refused, and an unwritable --out is reported', SLOW, async () => {
     const half = join(folder, 'half.synod');
     writeFileSync(half, readFileSync(file, 'utf8').split('\n').slice(0, 16).join('\n'));
     expect(await run(['replay', half])).toMatchObject({
@@ -197,7 +202,7 @@ describe('a saved run', () => {
   });
 });
 
-it.runIf(POSIX)('an interrupted run is saved, and replays exactly', async () => {
+it.runIf(POSIX)('an interrupted run is saved, and replays exactly', SLOW, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'run.synod');
   const child = start(['run', '--seed', '1', '--out', file]);

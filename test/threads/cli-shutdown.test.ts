@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { outDir } from '#build/setup/paths.mjs';
 import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { LINUX, POSIX } from '../support/system.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const CTRL_C = '\u0003';
@@ -48,7 +49,7 @@ describe.runIf(LINUX)('in a terminal', () => {
   test.each([
     ['Ctrl+C', []],
     ['Ctrl+C that a launcher hands on as well', ['-e', launcher, '--']],
-  ])('%s prints the summary and saves the run', async (_name, before) => {
+  ])('%s prints the summary and saves the run', SLOW, async (_name, before) => {
     const path = join(scratch(), 'a.synod');
     const child = inTerminal([process.execPath, ...before, cli, 'run', '--seed', '1', '--out', path]);
     const output = await outputUntil(child, /n5 started/);
@@ -59,7 +60,7 @@ describe.runIf(LINUX)('in a terminal', () => {
     expect(saved(path).end.seq).toBeGreaterThan(0);
   });
 
-  test('closing the terminal saves the run', async () => {
+  test('closing the terminal saves the run', SLOW, async () => {
     const path = join(scratch(), 'a.synod');
     const child = inTerminal([process.execPath, cli, 'run', '--seed', '1', '--out', path]);
     await outputUntil(child, /n5 started/);
@@ -81,6 +82,7 @@ function start(args: readonly string[], options: { readonly env?: NodeJS.Process
 
 test.runIf(POSIX).each(['SIGTERM', 'SIGHUP'] as const)(
   '%s ends a run with its summary, and saves it',
+  SLOW,
   async (signal) => {
     const path = join(scratch(), 'a.synod');
     const { child, ended } = start(['run', '--seed', '1', '--out', path]);
@@ -93,7 +95,7 @@ test.runIf(POSIX).each(['SIGTERM', 'SIGHUP'] as const)(
 );
 
 describe('standard output', () => {
-  test('a closed pipe ends the run and saves it', async () => {
+  test('a closed pipe ends the run and saves it', SLOW, async () => {
     const path = join(scratch(), 'a.synod');
     const { child, ended } = start(['run', '--seed', '1', '--speed', '16', '--out', path]);
     await outputUntil(child, /n5 started/);
@@ -112,7 +114,7 @@ describe('standard output', () => {
   });
 });
 
-test('a run succeeds when TMPDIR does not exist', async () => {
+test('a run succeeds when TMPDIR does not exist', SLOW, async () => {
   const env = { ...process.env, TMPDIR: join(scratch(), 'nowhere') };
   expect(await start(['run', '--until', '1'], { env }).ended).toEqual({ code: 0, error: '' });
 });

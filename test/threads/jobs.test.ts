@@ -6,6 +6,7 @@ import { planOf } from '#explore/plan.ts';
 import { runJob, type JobPlan } from '#host/jobs/run-job.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { jobWorker, testEntry } from '../support/workers.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const request: FuzzRequest = {
   type: 'fuzz',
@@ -33,7 +34,7 @@ async function onThreads(given: FuzzRequest, threads: number): Promise<ThreadedJ
   return { findings, progress, result };
 }
 
-describe('the fuzzer', () => {
+describe('the fuzzer', SLOW, () => {
   it('the findings are the same on one thread, on three and inline', async () => {
     const [one, three] = [await onThreads(request, 1), await onThreads(request, 3)];
     const here = runJobInline(fuzzJob(request));

@@ -7,6 +7,7 @@ import { root } from '#build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { undeclaredFields } from '../support/library-types.ts';
 import { EXAMPLES } from '../support/program-bugs.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const cwd = resolve(EXAMPLES, 'javascript');
 
@@ -23,7 +24,7 @@ async function evaluate(expression: string) {
   return value;
 }
 
-test('a scenario runs a program from another folder, and a program that does not start is a result', async () => {
+test('a scenario runs a program from another folder, and a program that does not start is a result', SLOW, async () => {
   const results = await evaluate(`Promise.all([
     ...['node raft.mjs', 'node missing.mjs'].map((program) => runScenario({ nodes: 3, seed: 1, until: '5 s' }, { program, cwd })),
     testProgram('node missing.mjs', { cwd }),
@@ -53,7 +54,7 @@ test('a program that reports no leader is not passed in silence', async () => {
   expect(undeclaredFields({ RunResult: [result] })).toEqual([]);
 });
 
-test('threads give the events and the warnings of the inline host', async () => {
+test('threads give the events and the warnings of the inline host', SLOW, async () => {
   const commands = [1, 2].map((node) => ({ when: 'a node leads', type: 'crash', node }));
   const scenario = JSON.stringify({ protocol: 'paxos', nodes: 3, seed: 1, until: '4 s', client: {}, commands });
   const [inline, threads] = await evaluate(
@@ -63,12 +64,12 @@ test('threads give the events and the warnings of the inline host', async () => 
   expect(threads).toEqual(inline);
 });
 
-test('a cancelled test rejects, and lets the script end', async () => {
+test('a cancelled test rejects, and lets the script end', SLOW, async () => {
   const call = `testProgram('node raft.mjs', { cwd, seconds: 3600, threads: 1, signal: AbortSignal.timeout(500) })`;
   expect(await evaluate(`${call}.catch((error) => error.name)`)).toBe('TimeoutError');
 });
 
-test.each(breadth([], ['node node.mjs']))('the correct program %s passes', async (program) => {
+test.each(breadth([], ['node node.mjs']))('the correct program %s passes', SLOW, async (program) => {
   expect(await evaluate(`testProgram('${program}', { cwd })`)).toMatchObject({
     exitCode: 0,
     verdict: 'passed',

@@ -13,6 +13,7 @@ import { replayOnThreads } from '../support/replay-on-threads.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { puppetWorkers, realWorkers } from '../support/workers.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const C1 = 16;
@@ -54,7 +55,7 @@ function inline(until = END): InlineCluster {
 
 const endOf = (cluster: InlineCluster): RunPlace => ({ at: cluster.now, seq: cluster.scheduler.log.seq });
 
-describe('on threads', () => {
+describe('on threads', SLOW, () => {
   it('a run with membership changes matches the inline run, live and replayed', async () => {
     const whole = inline();
     const { cluster, problems } = await startCluster(header);

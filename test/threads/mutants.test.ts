@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { createHeader } from '#engine/cluster/run.ts';

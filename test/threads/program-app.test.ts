@@ -9,12 +9,14 @@ import { eventually } from '../support/eventually.ts';
 import { programApp } from '../support/program-app.ts';
 import { shellNode } from '../support/shell-node.ts';
 import { POSIX } from '../support/system.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const CRASH = { type: 'crash', node: 2, point: 'now' } as const;
 const SECOND = 1_000_000;
 
 test.runIf(POSIX)(
   'a wall-clock run can be scrubbed while it plays, stopped, and reopened without a process',
+  SLOW,
   async () => {
     const { service, programs, files, sent, running, started, start, path } = programApp(shellNode('wall-clock'));
     const { run } = await start();
@@ -52,6 +54,7 @@ test.runIf(POSIX)(
 
 test.runIf(POSIX)(
   'a lock-step run steps, forks and undoes; opened from a file, it continues only with consent',
+  SLOW,
   async () => {
     const { service, programs, files, user, launch, sent, started, start } = programApp(shellNode('lock-step'));
     const { run } = await start();
@@ -96,6 +99,7 @@ test.runIf(POSIX)(
 
 test.runIf(POSIX)(
   'a rerun repeats the commands of the user, and keeps the run if the program no longer starts',
+  SLOW,
   async () => {
     const { service, programs, edit, sent, start } = programApp(shellNode('lock-step'));
     const { run, header } = await start();
@@ -113,19 +117,23 @@ test.runIf(POSIX)(
   },
 );
 
-test.runIf(POSIX).each(['wall-clock', 'lock-step'] as const)('a %s program that exits is reported', async (mode) => {
-  const { service, sent, start } = programApp(shellNode(mode, 'echo "out of luck" >&2; exit 3'));
-  await start();
-  const problem = {
-    title: 'The program failed on n2',
-    detail: expect.stringMatching(/^n2: .*code 3.*out of luck/s),
-    aboutRun: true,
-  };
-  await eventually(() => expect(sent('problem')).toContainEqual(problem));
-  expect((await service.inspect(2)).up).toBe(false);
-});
+test.runIf(POSIX).each(['wall-clock', 'lock-step'] as const)(
+  'a %s program that exits is reported',
+  SLOW,
+  async (mode) => {
+    const { service, sent, start } = programApp(shellNode(mode, 'echo "out of luck" >&2; exit 3'));
+    await start();
+    const problem = {
+      title: 'The program failed on n2',
+      detail: expect.stringMatching(/^n2: .*code 3.*out of luck/s),
+      aboutRun: true,
+    };
+    await eventually(() => expect(sent('problem')).toContainEqual(problem));
+    expect((await service.inspect(2)).up).toBe(false);
+  },
+);
 
-test.runIf(POSIX)('a rerun ends a program that hangs', async () => {
+test.runIf(POSIX)('a rerun ends a program that hangs', SLOW, async () => {
   const { programs, edit, start, running, path } = programApp(
     shellNode('lock-step', ': > "$SYNOD_PROGRAM_DIR/hung"; exec sleep 600'),
   );

@@ -14,6 +14,7 @@ import type { ProgramProcess } from '#kit/programs.ts';
 import { STATE_MS } from '../support/timeouts.ts';
 import { programWorker, testEntry } from '../support/workers.ts';
 import { LINUX } from '../support/system.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const KEEP = { erase: false };
 const ERASE = { erase: true };
@@ -124,7 +125,7 @@ describe.runIf(LINUX)('a program', () => {
   });
 });
 
-describe.runIf(LINUX)('a bad program', () => {
+describe.runIf(LINUX)('a bad program', SLOW, () => {
   test.each([
     ['exits', 'printf oops >&2; exit 3', /exited with code 3.\nLast lines of standard error:\n {2}oops$/],
     ['throws', `echo Boom >&2; yes '    at emit (node:events:1:1)' | head -n 20 >&2; exit 1`, /error:\n {2}Boom$/],

@@ -14,6 +14,7 @@ import { startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
 import { replayerWorker, realWorkers, testEntry } from '../support/workers.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const START: RunPlace = { at: 0, seq: 0 };
 
@@ -62,7 +63,7 @@ async function giveRandomCommands(
 }
 
 describe('a live run', () => {
-  it('the replayer verifies a run as exact under random commands', async () => {
+  it('the replayer verifies a run as exact under random commands', SLOW, async () => {
     const { replayer, news, marks } = startReplayer();
     for (const seed of [1, 2, 3, 4]) {
       const { header } = wildRun(seed, 1);
@@ -101,7 +102,7 @@ describe('a live run', () => {
     while (end.at <= 5_000_000) await new Promise((resume) => setTimeout(resume, 10));
   });
 
-  it('a run can be inspected, forked onto new threads and compared with its original', async () => {
+  it('a run can be inspected, forked onto new threads and compared with its original', SLOW, async () => {
     const { replayer, news } = startReplayer();
     const { header } = wildRun(6, 1);
     await replayer.load({ header, journal: [] }, START, { run: 1 });
@@ -156,7 +157,7 @@ describe('a live run', () => {
     expect(await replayer.load(was.run, was.end, { run: 3 })).toMatchObject({ ...was.end, digest: was.digest });
   });
 
-  it('a replayer that loaded another run can follow the live run again', async () => {
+  it('a replayer that loaded another run can follow the live run again', SLOW, async () => {
     const { replayer, news } = startReplayer();
     const { header } = wildRun(8, 1);
     await replayer.load({ header, journal: [] }, START, { run: 1 });
@@ -229,7 +230,7 @@ describe('replayer failures', () => {
     await expect(replayer.seek(0, 0, 0)).rejects.toThrow('closed');
   });
 
-  it('running out of memory is reported once and rejects every pending request', async () => {
+  it('running out of memory is reported once and rejects every pending request', SLOW, async () => {
     const { replayer } = startReplayer({ heapMb: 10 });
     const problems: string[] = [];
     replayer.onProblem = ({ detail }) => problems.push(detail);

@@ -7,6 +7,7 @@ import { libraryRun, outcome, played, runOf } from '../support/scenarios.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { breadth } from '../support/breadth.ts';
 import { ALL_SLOW, writersRun } from '../support/shared-syncs.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SEEDS = Array.from({ length: breadth(4, 16) }, (_, i) => i + 1);
 const SECONDS = 4;
@@ -25,6 +26,7 @@ describe('on threads', () => {
 
   it.each(['', 'given: { n2: { log: [1] } },'])(
     'servers that are down from the start join as they do inline %s',
+    SLOW,
     async (given) => {
       const run = runOf(`{ synod: 1, title: One by one, protocol: raft, nodes: 3, clients: 1, until: 12 s, ${given}
       commands: [{ at: 0, type: crash, node: 2 }, { at: 0, type: crash, node: 3 },
@@ -34,15 +36,19 @@ describe('on threads', () => {
     },
   );
 
-  it.each(['etcd', 'zookeeper'])('a crash within a shared sync of %s has the same digest as inline', async (like) => {
-    const crash = ['at: 2.9 s, type: crash, node: n3, point: after-save', 'at: 3.5 s, type: restart, node: n3'];
-    const run = writersRun(like, [...ALL_SLOW, ...crash], { writers: 4, until: '5 s', config: 'snapshotEvery: 3' });
-    const { cluster, problems } = await startCluster(run.header, { directory: join(scratch(), 'run') });
-    expect((await cluster.runUntil(run.until!)).digest).toBe(played(run).digest);
-    expect(problems).toEqual([]);
-  });
+  it.each(['etcd', 'zookeeper'])(
+    'a crash within a shared sync of %s has the same digest as inline',
+    SLOW,
+    async (like) => {
+      const crash = ['at: 2.9 s, type: crash, node: n3, point: after-save', 'at: 3.5 s, type: restart, node: n3'];
+      const run = writersRun(like, [...ALL_SLOW, ...crash], { writers: 4, until: '5 s', config: 'snapshotEvery: 3' });
+      const { cluster, problems } = await startCluster(run.header, { directory: join(scratch(), 'run') });
+      expect((await cluster.runUntil(run.until!)).digest).toBe(played(run).digest);
+      expect(problems).toEqual([]);
+    },
+  );
 
-  it.each(SEEDS)('conditional commands fire at the same points as inline (seed %i)', async (seed) => {
+  it.each(SEEDS)('conditional commands fire at the same points as inline (seed %i)', SLOW, async (seed) => {
     const { header, script, until } = randomRun(seed, SECONDS);
     const all = [...script, ...randomConditions(seed, header)];
     const inline = new InlineCluster({ ...header, script: all });
@@ -67,7 +73,7 @@ describe('on threads', () => {
     'figure-7',
     'trace-erased-disk',
     'trace-figure-8',
-  ])('%s meets its expectations and has the same digest as inline', async (name) => {
+  ])('%s meets its expectations and has the same digest as inline', SLOW, async (name) => {
     const run = libraryRun(name);
     const inline = played(run);
     expect(outcome(run, inline).filter(({ state }) => state !== 'met')).toEqual([]);

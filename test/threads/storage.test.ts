@@ -21,6 +21,7 @@ import { puppet, puppetHeader, puppetScript } from '../support/puppet.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { puppetWorkers } from '../support/workers.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 11 });
@@ -36,7 +37,7 @@ async function onDisk(directory: string, node: number): Promise<Record<string, u
 }
 
 describe('a crash and a restart', () => {
-  it('a kept disk retains every promise in LevelDB', async () => {
+  it('a kept disk retains every promise in LevelDB', SLOW, async () => {
     const { cluster, directory } = await startCluster(header);
     await cluster.runUntil(8 * SECOND);
     const before = await cluster.inspect(1);
@@ -58,7 +59,7 @@ describe('a crash and a restart', () => {
     expect(await onDisk(directory, 1)).toEqual(promised);
   });
 
-  it('an erased disk starts empty', async () => {
+  it('an erased disk starts empty', SLOW, async () => {
     const { cluster, directory } = await startCluster(header);
     await cluster.runUntil(8 * SECOND);
     await cluster.command({ type: 'crash', node: 2, point: 'now' });
@@ -97,7 +98,7 @@ describe('a crash and a restart', () => {
   });
 });
 
-describe('a thread terminated while writing', () => {
+describe('a thread terminated while writing', SLOW, () => {
   it('no acknowledged write is lost', async () => {
     const random = createRandom(5);
     for (let round = 0; round < 10; round++) {
@@ -126,7 +127,7 @@ describe('a thread terminated while writing', () => {
   });
 });
 
-describe('inspecting the disk of a node that is down', () => {
+describe('inspecting the disk of a node that is down', SLOW, () => {
   it('an inspection blocks neither a restart nor another inspection', async () => {
     const { cluster } = await startCluster(header, { observe: true });
     const watcher = await watch(cluster, header);
@@ -182,7 +183,7 @@ describe('the storage of one node', () => {
     await erased.close();
   });
 
-  it('the storage matches the model under random saves, lies, crashes and restarts', async () => {
+  it('the storage matches the model under random saves, lies, crashes and restarts', SLOW, async () => {
     const folder = scratch();
     for (let seed = 1; seed <= 10; seed++) {
       const random = createRandom(seed, 21);

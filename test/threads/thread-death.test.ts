@@ -8,6 +8,7 @@ import { startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { puppetWorkers, testEntry } from '../support/workers.ts';
 import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const MS = 1000;
 
@@ -20,7 +21,7 @@ describe('a node thread that dies', () => {
   it.each<[string, Action, RegExp]>([
     ['runs out of memory', ['allocate'], /^out of memory$/],
     ['ends its thread', ['exit', 3], /code 3/],
-  ])('a node that %s is down with the reason, and the others continue', async (_, action, reason) => {
+  ])('a node that %s is down with the reason, and the others continue', SLOW, async (_, action, reason) => {
     const options = { workers: puppetWorkers, observe: true, nodeHeapMb: 32 };
     const { cluster, problems } = await startCluster(puppetHeader(3), options);
     const watcher = await watch(cluster, puppetHeader(3));
@@ -48,7 +49,7 @@ describe('a node thread that dies', () => {
     expect(problems).toEqual([]);
   });
 
-  it('a node whose protocol throws is down with the exception, and no death is journaled', async () => {
+  it('a node whose protocol throws is down with the exception, and no death is journaled', SLOW, async () => {
     const { cluster } = await startCluster(puppetHeader(2), { workers: puppetWorkers, observe: true });
     const watcher = await watch(cluster, puppetHeader(2));
     await cluster.command({
@@ -72,7 +73,7 @@ describe('a node thread that dies', () => {
     expect(await cluster.inspect(2)).toMatchObject({ up: true });
   });
 
-  it('a node that dies while the run is idle is noticed', async () => {
+  it('a node that dies while the run is idle is noticed', SLOW, async () => {
     const { cluster } = await startCluster(puppetHeader(2), { workers: puppetWorkers, observe: true });
     const watcher = await watch(cluster, puppetHeader(2));
     await cluster.command({ type: 'propose', node: 1, value: puppetScript(['exitLater']) });
@@ -92,7 +93,7 @@ describe('a disk that cannot be opened', () => {
     return { ...started, watcher, disk: join(started.directory, 'n2') };
   }
 
-  it('a file in place of the disk leaves the node down with the error', async () => {
+  it('a file in place of the disk leaves the node down with the error', SLOW, async () => {
     const { cluster, watcher, disk } = await crashed();
     rmSync(disk, { recursive: true });
     writeFileSync(disk, 'no folder');
@@ -104,7 +105,7 @@ describe('a disk that cannot be opened', () => {
     expect((await watcher.world()).nodes.get(2)).toMatchObject({ up: true, disk: 'erased', error: null });
   });
 
-  it('a locked disk leaves the node down with the error', async () => {
+  it('a locked disk leaves the node down with the error', SLOW, async () => {
     const { cluster, watcher, disk } = await crashed();
     const other = new ClassicLevel(disk);
     await other.open();

@@ -29,6 +29,9 @@ const TELLING_STORIES = [
   'zab-new-members',
 ];
 
+/** The runs of `npm test`. */
+export const QUICK_RUNS = ['amnesia', 'broken-old-reply', 'twophase, damaged, seed 1'];
+
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
 /** Adds what the fuzzer leaves out, because it breaks the protocols' assumptions or is too odd. */
