@@ -101,6 +101,18 @@ describe('any job', () => {
     expect([...plan.over].sort()).toEqual([...pieces].sort());
   });
 
+  it('a piece that the plan holds back starts at the news that releases it', async () => {
+    const controller = new AbortController();
+    const [released, held] = [['forever'], ['short']];
+    const onNews = ({ text }: { readonly text: string }): void => {
+      if (text === 'short') controller.abort();
+      released.push(...held.splice(0));
+    };
+    const plan = { ...planFor([]), next: () => released.shift() ?? null };
+    await runJob(plan, { worker, threads: 2, onNews, signal: controller.signal });
+    expect(released).toEqual([]);
+  });
+
   it('cancelling ends a job even if a thread is in an endless loop', async () => {
     const controller = new AbortController();
     const onNews = ({ text }: { readonly text: string }): void => {
