@@ -172,7 +172,7 @@ function forgedLearned(instance: number): PaxosMessage {
   return { type: 'learned', instance, items: [item], more: false };
 }
 
-describe('the Paxos invariants', () => {
+describe('the Paxos invariants', SLOW, () => {
   it.each(broken)('$what is caught by $caught', ({ nodes, config, faults, caught }) => {
     const property = fc.property(schedules(400), (schedule) => {
       const { violations } = new ScheduledPaxos(nodes, config ?? {}, faults).play(schedule);

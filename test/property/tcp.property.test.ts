@@ -103,7 +103,7 @@ describe.each([
 
   it(
     'packets arrive once and in order, none goes missing, and a replay in whole time slices is exact',
-    slowUnless(system?.protocol === 'raft'),
+    slowUnless(protocol === 'twophase'),
     () => {
       const types = new Set();
       for (let seed = 1; seed <= (system ? breadth(2, SEEDS) : SEEDS); seed++) {
