@@ -4,6 +4,7 @@ import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
 import { treeRows } from '#renderer/panels/branches/tree.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import { clear, one, play, press, scene, settled, show, type TestScene } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;
@@ -92,7 +93,7 @@ describe('branches', () => {
     expect(named('Delete Branch 1')).toBeNull();
   });
 
-  it('comparing two branches shows the first difference, the chosen values and the messages', async () => {
+  it('comparing two branches shows the first difference, the chosen values and the messages', SLOW, async () => {
     await forkAt(200, 1000);
     await on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
     await play(on, 20 * SECOND);

@@ -88,7 +88,7 @@ describe('the Checks panel', () => {
     expect(stateOf('P1a')).toBe('holds');
   });
 
-  it("at a past moment, the Checks panel shows that moment's state and mentions later violations", async () => {
+  it("at a past moment, the Checks panel shows that moment's state and mentions later violations", SLOW, async () => {
     const { on, violation } = await violated();
     on.timeline.seek(violation.events[0]!);
     await settled();
@@ -127,7 +127,7 @@ describe('the Checks panel', () => {
     expect(events()).toHaveLength(0);
   });
 
-  it('a violation loads events that the log has dropped, and highlights their nodes', async () => {
+  it('a violation loads events that the log has dropped, and highlights their nodes', SLOW, async () => {
     const { on, violation } = await violated();
     useChecks().close();
     await on.run.setPlayback({ playing: true });
@@ -160,7 +160,7 @@ describe('the Checks panel', () => {
     expect(on.run.playing).toBe(false);
   });
 
-  it('the timeline marks the events of an expanded violation', async () => {
+  it('the timeline marks the events of an expanded violation', SLOW, async () => {
     const { violation } = await violated();
     const checks = useChecks();
     checks.close();
@@ -267,7 +267,7 @@ describe('the violation card', () => {
 });
 
 describe('outside the Checks panel', () => {
-  it('a violation appears as an alarm in the log', async () => {
+  it('a violation appears as an alarm in the log', SLOW, async () => {
     const on = await disagreement();
     show(LogPanel);
     await play(on, 6 * SECOND);

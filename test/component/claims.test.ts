@@ -13,6 +13,7 @@ import { libraryRun, played } from '../support/scenarios.ts';
 import { replayed, traced } from '../support/traced.ts';
 import { clear, one, play, settled, show } from './mounting.ts';
 import { opened } from './headline.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -24,21 +25,27 @@ function worldOf(name: string, seconds: number) {
 }
 
 describe('figure 8', () => {
-  it("in Raft's figure 8, the Why panel and the outcome search both cover entry 2, and Why cites the term rule", async () => {
-    const on = await opened('figure-8');
-    await play(on, 13 * SECOND);
-    await on.run.setPlayback({ playing: false });
-    show(WhyPanel);
-    useActions().perform('why');
-    await settled();
-    expect(one('h2').textContent).toBe('What does entry 2 wait for?');
-    expect(useWhy().explanation!.summary.text).toMatch(/^3 of 5 have entry 2.* Only a majority for an entry of term 3/);
-    expect(one('.why').textContent).not.toContain('copies');
-    expect(tallyAt(on.run.world!, on.run.world!.nodes.get(1)!, 2)).toBeNull();
-    useActions().perform('future');
-    await settled();
-    expect(useWhy().future!.slot).toBe(2);
-  });
+  it(
+    "in Raft's figure 8, the Why panel and the outcome search both cover entry 2, and Why cites the term rule",
+    SLOW,
+    async () => {
+      const on = await opened('figure-8');
+      await play(on, 13 * SECOND);
+      await on.run.setPlayback({ playing: false });
+      show(WhyPanel);
+      useActions().perform('why');
+      await settled();
+      expect(one('h2').textContent).toBe('What does entry 2 wait for?');
+      expect(useWhy().explanation!.summary.text).toMatch(
+        /^3 of 5 have entry 2.* Only a majority for an entry of term 3/,
+      );
+      expect(one('.why').textContent).not.toContain('copies');
+      expect(tallyAt(on.run.world!, on.run.world!.nodes.get(1)!, 2)).toBeNull();
+      useActions().perform('future');
+      await settled();
+      expect(useWhy().future!.slot).toBe(2);
+    },
+  );
 
   it.each([
     [13, 1, 2, { value: 'c1: put x = red', own: { text: '1' }, chosen: false, voters: [1, 2, 3] }],

@@ -126,7 +126,7 @@ describe('database panel', () => {
     });
   });
 
-  it('the Database panel warns about lease reads when leases are off or depend on clocks', async () => {
+  it('the Database panel warns about lease reads when leases are off or depend on clocks', SLOW, async () => {
     const on = await quiet();
     const database = useDatabase();
     database.form = 'get';
@@ -204,24 +204,28 @@ describe('database panel', () => {
     expect(one('.fact').textContent).toBe('2 behind');
   });
 
-  it("the Database panel shows the disk of a crashed server, and marks a crashed client's operation as unknown", async () => {
-    const on = await quiet();
-    const database = useDatabase();
-    await database.operate({ type: 'put', key: 'x', value: '1' });
-    await play(on, 10 * SECOND);
-    await on.run.command({ type: 'crash', node: 2 });
-    await database.operate({ type: 'get', key: 'x' });
-    await play(on, MOMENT);
-    await on.run.command({ type: 'crash', node: 16 });
-    await settled();
-    expect(document.querySelectorAll('tr.down')).toHaveLength(1);
-    expect(one('.fact').textContent).toBe('1 down');
-    // n2 had applied the write, but its disk holds only the vote.
-    expect(cells(2)['x']!.textContent).not.toContain('1');
-    expect(one('tr.down button').getAttribute('aria-label')).toContain('this is what its disk holds');
-    expect(latest()).toContain('Whether the operation took effect is unknown');
-    expect(throughput(on.run.world!).underWay).toBe(0);
-  });
+  it(
+    "the Database panel shows the disk of a crashed server, and marks a crashed client's operation as unknown",
+    SLOW,
+    async () => {
+      const on = await quiet();
+      const database = useDatabase();
+      await database.operate({ type: 'put', key: 'x', value: '1' });
+      await play(on, 10 * SECOND);
+      await on.run.command({ type: 'crash', node: 2 });
+      await database.operate({ type: 'get', key: 'x' });
+      await play(on, MOMENT);
+      await on.run.command({ type: 'crash', node: 16 });
+      await settled();
+      expect(document.querySelectorAll('tr.down')).toHaveLength(1);
+      expect(one('.fact').textContent).toBe('1 down');
+      // n2 had applied the write, but its disk holds only the vote.
+      expect(cells(2)['x']!.textContent).not.toContain('1');
+      expect(one('tr.down button').getAttribute('aria-label')).toContain('this is what its disk holds');
+      expect(latest()).toContain('Whether the operation took effect is unknown');
+      expect(throughput(on.run.world!).underWay).toBe(0);
+    },
+  );
 
   it('the Database panel shows the tables as they were at a past moment', SLOW, async () => {
     const on = await quiet();
@@ -318,7 +322,7 @@ describe('a pending operation', () => {
     expect(waitOfLatest(on)).toMatchObject({ stuck: false, why: expect.stringMatching(/^No leader among n/) });
   });
 
-  it('a pending operation reports that its server has crashed or was removed', async () => {
+  it('a pending operation reports that its server has crashed or was removed', SLOW, async () => {
     const on = await quiet();
     const [asked] = on.run.nodes.filter((node) => node !== leaderOf(on.run.world!)?.node);
     await on.run.command({ type: 'crash', node: asked! });
@@ -344,7 +348,7 @@ describe('a pending operation', () => {
 });
 
 describe('database tables', () => {
-  it('database tables show no differences when all servers are up to date', async () => {
+  it('database tables show no differences when all servers are up to date', SLOW, async () => {
     const on = await quiet();
     await useDatabase().operate({ type: 'put', key: 'x', value: '1' });
     await play(on, 10 * SECOND);

@@ -103,7 +103,7 @@ describe('the matrix of links', () => {
 
   const cell = (from: number, to: number) => one(`[role="gridcell"][aria-label^="n${from} to n${to}:"]`);
 
-  it('the link matrix has a cell for each direction that describes its faults', async () => {
+  it('the link matrix has a cell for each direction that describes its faults', SLOW, async () => {
     const on = await matrix();
     expect(document.querySelectorAll('button[role="gridcell"]')).toHaveLength(20);
     expect(cell(1, 2).getAttribute('aria-label')).toBe('n1 to n2: loses nothing, about 550 ms');

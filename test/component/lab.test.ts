@@ -188,7 +188,7 @@ describe('the search', () => {
     expect(asked('lab:explore')).toEqual([]);
   });
 
-  it('the exhaustive search can start from the state of the current run', async () => {
+  it('the exhaustive search can start from the state of the current run', SLOW, async () => {
     useActions().perform('explore-here');
     show(LabDialog);
     await settled();
@@ -210,7 +210,7 @@ describe('the search', () => {
 describe('a background job of the lab', () => {
   const chip = () => document.querySelector('[aria-label^="Lab:"]')?.getAttribute('aria-label');
 
-  it('a background job shows its status in the bar until the lab is opened', async () => {
+  it('a background job shows its status in the bar until the lab is opened', SLOW, async () => {
     show(LabChip);
     expect(chip()).toBeUndefined();
     await lab.fuzz({ protocol: 'paxos', mutant: null, runs: 4, seed: 1, shrink: false });

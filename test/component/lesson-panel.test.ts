@@ -293,7 +293,7 @@ describe('saved progress', () => {
     expect(ids.filter((id) => progress.of(id).step === 0)).toEqual(['practice raft 0']);
   });
 
-  it('of a released version, which has no key, opens at its step', async () => {
+  it('of a released version, which has no key, opens at its step', SLOW, async () => {
     await scene();
     localStorage.setItem('synod.progress', '[{"id":"lesson-2","step":2,"finished":false}]');
     expect(useProgress().of('lesson-2').step).toBe(2);

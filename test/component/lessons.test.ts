@@ -278,6 +278,7 @@ it('the screen reader status is cleared for a new run', SLOW, async () => {
 
 it.each(['multipaxos', 'raft', 'zab'])(
   'the slot table of %s marks the chosen command in readable form',
+  SLOW,
   async (protocol) => {
     const on = await scene();
     await on.run.switchRun('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));

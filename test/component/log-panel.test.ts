@@ -89,7 +89,7 @@ describe('the Events panel', () => {
     expect(one('button', 'All nodes').getAttribute('aria-haspopup')).toBe('menu');
   });
 
-  it('the Events panel selects the node and the instance of a row that is clicked', async () => {
+  it('the Events panel selects the node and the instance of a row that is clicked', SLOW, async () => {
     const on = await scene({ us: 20 * SECOND });
     show(LogPanel);
     await onlyDecisions();
@@ -99,24 +99,28 @@ describe('the Events panel', () => {
     expect(on.selection.node).toBe(Number(/^n(\d)/.exec(texts()[0]!)![1]));
   });
 
-  it('the Events panel says that it searched only the latest events, and drops a selection of older ones', async () => {
-    const on = await scene({ us: 20 * SECOND });
-    show(LogPanel);
-    await onlyDecisions();
-    await scrolledTo(0);
-    one('.place:first-child .row').dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
-    await eventually(() => one('button[aria-label="Copy the selected event"]'));
-    on.run.liveRows().clear();
-    await on.run.command({ type: 'crash', node: 2 });
-    await eventually(() =>
-      expect(one('.nothing').textContent).toMatch(/^None of the \d+ latest events matches this filter/),
-    );
-    one('button[aria-label^="Copy the events that are listed"]').click();
-    await settled();
-    expect(on.bridge.copied).toBeNull();
-  });
+  it(
+    'the Events panel says that it searched only the latest events, and drops a selection of older ones',
+    SLOW,
+    async () => {
+      const on = await scene({ us: 20 * SECOND });
+      show(LogPanel);
+      await onlyDecisions();
+      await scrolledTo(0);
+      one('.place:first-child .row').dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
+      await eventually(() => one('button[aria-label="Copy the selected event"]'));
+      on.run.liveRows().clear();
+      await on.run.command({ type: 'crash', node: 2 });
+      await eventually(() =>
+        expect(one('.nothing').textContent).toMatch(/^None of the \d+ latest events matches this filter/),
+      );
+      one('button[aria-label^="Copy the events that are listed"]').click();
+      await settled();
+      expect(on.bridge.copied).toBeNull();
+    },
+  );
 
-  it('the Events panel copies the events that are selected, or all that are listed', async () => {
+  it('the Events panel copies the events that are selected, or all that are listed', SLOW, async () => {
     const on = await scene({ us: 20 * SECOND });
     show(LogPanel);
     await onlyDecisions();
@@ -146,20 +150,24 @@ describe('the Events panel', () => {
     expect(document.querySelectorAll('.marked')).toHaveLength(0);
   });
 
-  it('the Events panel stops following when the user scrolls up, counts new rows, and follows again on a click', async () => {
-    const on = await scene({ us: 20 * SECOND });
-    show(LogPanel);
-    await settled();
-    Object.defineProperty(list(), 'scrollHeight', { configurable: true, value: 9999 });
-    list().dispatchEvent(new WheelEvent('wheel', { deltaY: -50 }));
-    await settled();
-    expect(one('.pill').textContent).toBe('Latest');
-    await play(on, 6 * SECOND);
-    expect(one('.pill').textContent).toMatch(/Latest· \d+\+? new/);
-    one<HTMLButtonElement>('.pill').click();
-    await settled();
-    expect(document.querySelector('.pill')).toBeNull();
-  });
+  it(
+    'the Events panel stops following when the user scrolls up, counts new rows, and follows again on a click',
+    SLOW,
+    async () => {
+      const on = await scene({ us: 20 * SECOND });
+      show(LogPanel);
+      await settled();
+      Object.defineProperty(list(), 'scrollHeight', { configurable: true, value: 9999 });
+      list().dispatchEvent(new WheelEvent('wheel', { deltaY: -50 }));
+      await settled();
+      expect(one('.pill').textContent).toBe('Latest');
+      await play(on, 6 * SECOND);
+      expect(one('.pill').textContent).toMatch(/Latest· \d+\+? new/);
+      one<HTMLButtonElement>('.pill').click();
+      await settled();
+      expect(document.querySelector('.pill')).toBeNull();
+    },
+  );
 
   it('the Events panel marks a gap where events came too fast to be shown', SLOW, async () => {
     const on = await scene({ us: 5 * SECOND });

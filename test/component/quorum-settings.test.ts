@@ -172,7 +172,7 @@ describe('the quorum editor', () => {
     expect(one('.meaning').textContent).toContain('a weight of 3 of 6');
   });
 
-  it('the quorum editor edits, adds and removes explicit sets', async () => {
+  it('the quorum editor edits, adds and removes explicit sets', SLOW, async () => {
     const made = await shown({ type: 'sets', phase1: [[1, 2]], phase2: [[2, 3], [1]] }, 3);
     one<HTMLButtonElement>('[aria-label^="n3 in quorum 1 of phase 1"]').click();
     await settled();

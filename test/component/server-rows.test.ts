@@ -157,7 +157,7 @@ it('two chosen values show as a conflict, however old the instance is', async ()
   expect(one('[data-log-cell="4:2"]').textContent).toBe('learned other');
 });
 
-it('under load, the last chosen slot has a column, so that no fold of chosen slots looks open', async () => {
+it('under load, the last chosen slot has a column, so that no fold of chosen slots looks open', SLOW, async () => {
   const config = { load: { sessions: 4, pause: 0 } };
   const world = (await scene({ protocol: 'multipaxos', seed: 7, config, us: 20 * SECOND })).run.world!;
   const { columns } = rowsTable(world, { width: 500, height: 150, selected: 3 });

@@ -21,7 +21,7 @@ describe('decisions panel', () => {
     expect(document.body.textContent).toContain('No ballots yet');
   });
 
-  it('the panel shows the voters of the selected instance, and asks why about that instance', async () => {
+  it('the panel shows the voters of the selected instance, and asks why about that instance', SLOW, async () => {
     const on = await scene({ us: 40 * SECOND });
     show(DecisionsPanel);
     expect(on.run.world!.chosen.size).toBeGreaterThan(2);
@@ -173,7 +173,7 @@ describe('inspector', () => {
     expect(document.querySelector('.tree')!.textContent).toContain(String(Object.keys(learner.chosen).length));
   });
 
-  it('the inspector marks changed values', async () => {
+  it('the inspector marks changed values', SLOW, async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(1);
     show(NodePanel);

@@ -106,7 +106,7 @@ describe('panel of slots', () => {
     expect(document.querySelector('[data-log-cell]')).toBeNull();
   });
 
-  it('the slot chart says who leads, and for how many slots phase 1 was skipped', async () => {
+  it('the slot chart says who leads, and for how many slots phase 1 was skipped', SLOW, async () => {
     const on = await busy(60 * SECOND);
     show(DecisionsPanel);
     await settled();
@@ -147,7 +147,7 @@ describe('panel of slots', () => {
     },
   );
 
-  it('the slot chart moves between slots with the keyboard, describes each, and selects one', async () => {
+  it('the slot chart moves between slots with the keyboard, describes each, and selects one', SLOW, async () => {
     const on = await busy(60 * SECOND);
     show(ServerRows);
     await settled();

@@ -17,6 +17,7 @@ import { eventsOf } from '../support/events.ts';
 import { libraryRun, played, runOf } from '../support/scenarios.ts';
 import { replayed } from '../support/traced.ts';
 import { clear, flushThrottled, one, play, scene, settled, show } from './mounting.ts';
+import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
 
@@ -63,7 +64,7 @@ describe('the story of a duel', () => {
     expect([...new Set(namedIn(entries))]).toEqual(prepared);
   });
 
-  it('folds the middle of a long duel, and still counts every ballot', () => {
+  it('folds the middle of a long duel, and still counts every ballot', SLOW, () => {
     const { entries, prepared } = told(
       scenario('protocol: paxos, nodes: 5, network: { latency: 500 ms }, config: { backoff: false }', ...DUEL),
       40,

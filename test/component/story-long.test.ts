@@ -135,7 +135,7 @@ describe('the headline', () => {
     expect(fullHeadline(on)).toBe('The nodes are starting. So far: 1 of 5.');
   });
 
-  it('the headline reports a proposer that starts after the decision', async () => {
+  it('the headline reports a proposer that starts after the decision', SLOW, async () => {
     const on = await begun('paxos', 5, { client: { enabled: false } });
     await on.run.command({
       type: 'partition',

@@ -79,7 +79,7 @@ describe('the headline', () => {
     expect(cards()[0]!.proposalText).toBe('heard 1 of 3 votes');
   });
 
-  it('the headline names a candidate for leadership and its promises', async () => {
+  it('the headline names a candidate for leadership and its promises', SLOW, async () => {
     const on = await scene({ seed: 7 });
     await on.run.switchRun('New', on.bridge.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 }));
     await play(on, 1000);
@@ -105,7 +105,7 @@ describe('the headline', () => {
     expect(why()).toBe('The largest island has 2 of 2 participants, no coordinator.');
   });
 
-  it('the headline says that a scenario will propose, and then reports its violation', async () => {
+  it('the headline says that a scenario will propose, and then reports its violation', SLOW, async () => {
     const on = await opened('broken-heedless');
     await play(on, 1000);
     show(StageHeadline, { slotNumber: 0 });
@@ -152,7 +152,7 @@ describe('the headline', () => {
   });
 
   describe.each(['multipaxos', 'raft', 'zab'])('in %s', (protocol) => {
-    it('the headline reports a leader that receives no replies on an island that could decide', async () => {
+    it('the headline reports a leader that receives no replies on an island that could decide', SLOW, async () => {
       const on = await scene({ protocol, seed: 3, us: 12 * SECOND });
       const { node } = leaderOf(on.run.world!)!;
       expect(isStuck(on.run.world!)).toBe(false);
@@ -296,7 +296,7 @@ it("the story folds the automatic client's earlier values", async () => {
 describe('the story of a log', () => {
   const about = (title: RegExp) => told().filter(([first]) => title.test(first!));
 
-  it("the story summarises a client's retries in one entry, until the reply", async () => {
+  it("the story summarises a client's retries in one entry, until the reply", SLOW, async () => {
     const on = await scene({ protocol: 'raft', seed: 3, us: 8 * SECOND });
     show(StoryPanel);
     for (const node of [1, 2, 3]) await on.run.command({ type: 'crash', node, point: 'now' });

@@ -142,7 +142,7 @@ describe('the time scale', () => {
 });
 
 describe('message counts', () => {
-  it('messages are counted by kind and purpose, in total and for the current term', async () => {
+  it('messages are counted by kind and purpose, in total and for the current term', SLOW, async () => {
     const on = await busy(60 * SECOND);
     const counters = packetCountsOf(on.run.world!, on.run.protocol);
     const kinds = counters.purposes.flatMap((one) => one.kinds);
@@ -183,7 +183,7 @@ describe('message counts', () => {
     expect(cells).toEqual([packetsText(accept.total), packetsText(accept.recent), perValueText(accept.each)]);
   });
 
-  it('single-decree Paxos counts phase-1 messages for every instance', async () => {
+  it('single-decree Paxos counts phase-1 messages for every instance', SLOW, async () => {
     const on = await scene({ us: 60 * SECOND });
     show(MessagesPanel);
     await advanceClock(250);

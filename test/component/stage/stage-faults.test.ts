@@ -150,7 +150,7 @@ describe('links', () => {
 });
 
 describe('packets', () => {
-  it('held packets stay held while time advances, and are delivered oldest first', async () => {
+  it('held packets stay held while time advances, and are delivered oldest first', SLOW, async () => {
     const made = await stage(0);
     await made.run.command({ type: 'hold', on: true });
     await play(made, 6_000_000);
@@ -224,7 +224,7 @@ describe('faults of nodes on the stage', () => {
     expect(node(3).querySelector('.again')!.classList).toContain('unsafe');
   });
 
-  it("a node's menu can fire a timer", async () => {
+  it("a node's menu can fire a timer", SLOW, async () => {
     const made = await stage();
     const timer = [...made.run.world!.nodes.get(2)!.timers.keys()][0]!;
     await menuOf(node(2), placeOf(2));

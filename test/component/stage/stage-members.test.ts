@@ -69,7 +69,7 @@ describe('clients on the stage', () => {
 });
 
 describe('leaders on the stage', () => {
-  it('leaders on the stage show their ballot, and the older of two is marked as outdated', async () => {
+  it('leaders on the stage show their ballot, and the older of two is marked as outdated', SLOW, async () => {
     // Turns checkQuorum off, so that the first leader does not step down.
     const made = await cluster(undefined, { ...quiet, checkQuorum: false });
     const first = made.run.world!.terms.at(-1)!.node;

@@ -4,6 +4,7 @@ import { usePacketKinds } from '#renderer/stores/packet-kinds.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { one, play, press, settled, advanceClock } from '../mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -48,7 +49,7 @@ describe('the stage', () => {
     expect(one('[data-action="heal"]').textContent).toBe('Heal');
   });
 
-  it('the stage hides the gossip timer while gossip packets are hidden', async () => {
+  it('the stage hides the gossip timer while gossip packets are hidden', SLOW, async () => {
     const { run } = await stage();
     const kinds = usePacketKinds();
     expect([...run.world!.nodes.get(1)!.timers.keys()]).toContain(kinds.hiddenTimer);
@@ -96,7 +97,7 @@ describe('the stage', () => {
     expect(document.querySelectorAll('.caption')).toHaveLength(1);
   });
 
-  it('the stage forks a branch when a node is dropped in the past, without the islands flickering', async () => {
+  it('the stage forks a branch when a node is dropped in the past, without the islands flickering', SLOW, async () => {
     const made = await stage();
     useTimeline().seek(100);
     await advanceClock(50);

@@ -7,6 +7,7 @@ import { checkHistory, runScenario, startCluster, SynodError, testProgram, type 
 import { fileCommandSchema } from '#scenario/file-commands.ts';
 import { inProcess } from '../../released/in-process.ts';
 import { jsonLines } from '../../released/released.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-library-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -26,7 +27,7 @@ describe('runScenario', () => {
     expect(result).toMatchObject({ ...lines.at(-1), exitCode: code });
   });
 
-  it('a path, a URL, a text and an object give the same run, and another seed does not', async () => {
+  it('a path, a URL, a text and an object give the same run, and another seed does not', SLOW, async () => {
     const { digest } = await runScenario(raft);
     for (const source of [file, pathToFileURL(file), yaml]) expect((await runScenario(source)).digest).toBe(digest);
     expect((await runScenario(raft, { seed: 2 })).digest).not.toBe(digest);

@@ -16,6 +16,7 @@ import { eventsOf } from '../../support/events.ts';
 import { packedSave } from '../../support/packed-save.ts';
 import { puppet, puppetHeader } from '../../support/puppet.ts';
 import { wildRun } from '../../support/wild-run.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const save = (key: string, value: Json) => packedSave([{ key, value }]);
 
@@ -165,7 +166,7 @@ describe('a monitor', () => {
     expect(createMonitor(puppetHeader(2), puppet)).toBeNull();
   });
 
-  it('a monitor reports at most 100 violations, one per check and slot', () => {
+  it('a monitor reports at most 100 violations, one per check and slot', SLOW, () => {
     const quorum = { type: 'counted', phase1: 1, phase2: 1 };
     const client = { interval: 200_000, spread: 3 };
     const header = createHeader(protocolNamed('paxos'), { nodes: 5, seed: 3, config: { quorum }, client });

@@ -209,23 +209,27 @@ test('the summary says so when no value was proposed', () => {
   ).toContain('  chosen   nothing\n');
 });
 
-test.each([false, true])('an old run with a false alarm says that the check was corrected (JSON: %s)', async (json) => {
-  const text = readFileSync(new URL('../protocols/cases/snapshot-drops-conflict.yaml', import.meta.url), 'utf8');
-  const header = { ...scenarioRun(parseScenario(text, 'old.yaml'), 0).header, engine: 4 };
-  let output = '';
-  const report = new RunReport(header, {
-    title: '',
-    json,
-    only: [],
-    expected: null,
-    write: (line) => (output += line),
-  });
-  const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
-  const { signal } = new AbortController();
-  const { end, digest } = await driveInline({ header, until: 20_000_000, speed: 'max', signal, listener });
-  report.end({ at: end.at, digest });
-  expect(output).toContain('EntriesDurable has been corrected since this run was made');
-});
+test.each([false, true])(
+  'an old run with a false alarm says that the check was corrected (JSON: %s)',
+  SLOW,
+  async (json) => {
+    const text = readFileSync(new URL('../protocols/cases/snapshot-drops-conflict.yaml', import.meta.url), 'utf8');
+    const header = { ...scenarioRun(parseScenario(text, 'old.yaml'), 0).header, engine: 4 };
+    let output = '';
+    const report = new RunReport(header, {
+      title: '',
+      json,
+      only: [],
+      expected: null,
+      write: (line) => (output += line),
+    });
+    const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
+    const { signal } = new AbortController();
+    const { end, digest } = await driveInline({ header, until: 20_000_000, speed: 'max', signal, listener });
+    report.end({ at: end.at, digest });
+    expect(output).toContain('EntriesDurable has been corrected since this run was made');
+  },
+);
 
 test.each([
   ['local', 40, 'violation', 'NOT LINEARIZABLE'],

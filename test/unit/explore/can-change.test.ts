@@ -4,6 +4,7 @@ import { faceOf, protocols } from '#protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { libraryRun, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const RED = 'c1.1500#1 put x = red';
 
@@ -50,7 +51,7 @@ describe('a crashed coordinator', () => {
     expect(outcomes[values.indexOf('commit red')]!.restarted).toEqual([1]);
   });
 
-  it('after a coordinator crash, finding only one outcome is not reported as a proof', () => {
+  it('after a coordinator crash, finding only one outcome is not reported as a proof', SLOW, () => {
     const { canChange, verdict, basis } = asked('coordinator-gone', 10, 1);
     expect([canChange, verdict]).toEqual([null, 'In every future that was found, red is aborted.']);
     expect(basis).toMatch(/^This is not a proof\. The search covered 12 schedules of up to 600 steps/);

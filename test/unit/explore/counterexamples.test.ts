@@ -117,7 +117,7 @@ describe('a search that starts from a run', () => {
     return cluster;
   }
 
-  test('a search that starts from a run gives a counterexample that extends the journal of the run', () => {
+  test('a search that starts from a run gives a counterexample that extends the journal of the run', SLOW, () => {
     const cluster = begun('reported-votes-ignored');
     const from = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
     const { counterexample } = explored({ mutant: 'reported-votes-ignored', from, crashes: 0 });

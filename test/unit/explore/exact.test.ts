@@ -122,7 +122,7 @@ describe('Paxos', () => {
     expect(ask('paxos', 5, { commands }, 2.9, 1).values).toEqual(['anything', 'blue']);
   });
 
-  it('a cluster of fifteen gets an exact answer', () => {
+  it('a cluster of fifteen gets an exact answer', SLOW, () => {
     const given = Object.fromEntries(Array.from({ length: 8 }, (_, i) => [`n${i + 1}`, vote(`${i + 1}.1`, 'red')]));
     const promises = Object.fromEntries(Array.from({ length: 7 }, (_, i) => [`n${i + 9}`, { promised: '8.1' }]));
     expect(ask('paxos', 15, { given: { ...given, ...promises } }, 0, 1).canChange).toBe(false);

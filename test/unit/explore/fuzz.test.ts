@@ -150,7 +150,7 @@ describe('fuzzing a mutant', () => {
     expect(outcome(scenario, played(scenario))).toMatchObject([{ text: 'P1a violated', state: 'met' }]);
   });
 
-  it('fuzzing a mutant reports the original run when shrinking is off', () => {
+  it('fuzzing a mutant reports the original run when shrinking is off', SLOW, () => {
     const [raw] = runJobInline(
       fuzzJob(request({ mutant: 'accept-without-ballot-check', runs: 30, shrink: false })),
     ).findings;

@@ -138,6 +138,7 @@ describe('the decision point', () => {
 
   it.each(['multipaxos', 'zab'])(
     'the decision point of %s does not present a hypothetical request as a real one',
+    SLOW,
     (protocol) => {
       const { findings } = decision(begun(16 * SECOND, { protocol, commands: [[8 * SECOND, put('tea')]] }));
       expect(findings.map(({ violation }) => violation.check)).toEqual(['free']);

@@ -42,6 +42,7 @@ const limits = [
 
 it.each(sample(limits, 0, 1))(
   '%s warns that %i s is too long, but exports the last two seconds without a warning',
+  SLOW,
   async (format, seconds) => {
     const long = raft(seconds);
     expect((await exported(long, { format })).warnings).toEqual([expect.stringMatching(/\d.*Export less\.$/)]);
@@ -79,7 +80,7 @@ it('a film of a time range starts with the state and packets at the start of the
   expect(Math.min(...film.moves.map(([since]) => since))).toBe(from);
 });
 
-it('pictures show only the chosen kinds of events', async () => {
+it('pictures show only the chosen kinds of events', SLOW, async () => {
   const [{ film, lines }] = reelsIn((await exported(short, { format: 'handout', only: ['faults'] })).text);
   expect(film.moves).toEqual([]);
   expect(new Set(lines.map(({ text }) => text.slice(3)))).toEqual(new Set(['started']));

@@ -14,6 +14,7 @@ import { LevelStorage } from '#host/storage/level.ts';
 import { checkTarget, saveText } from '#host/write-file.ts';
 import { shortRunFile } from '../../support/run-files.ts';
 import { refuse, replace, useWindowsFiles } from '../../support/windows.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const { run, end, digest } = shortRunFile();
 const trunk = { id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run, end, digest };
@@ -45,7 +46,7 @@ describe('on Windows', () => {
     return handle;
   }
 
-  test('a journal continues after a fork and after compaction', async () => {
+  test('a journal continues after a fork and after compaction', SLOW, async () => {
     const onProblem = vi.fn<() => void>(() => void journal.close());
     const journal = new SessionJournal({ folder, session, onProblem, markEveryMs: 0, compactBytes: 1 });
     await journal.flush();

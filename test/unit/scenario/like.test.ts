@@ -10,6 +10,7 @@ import { sweepIn } from '#experiments/sweep/read.ts';
 import { systemOf } from '#protocols/systems.ts';
 import { comparisonText } from '#scenario/comparison-text.ts';
 import { defaultRun } from '#scenario/default-run.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const file = (rest: string) => `synod: 1\ntitle: T\n${rest}\n`;
 const read = (text: string, overrides = {}) =>
@@ -167,7 +168,7 @@ test.each([
   [AUTO + NEAR, { heartbeat: ['15ms'], latency: ['200ms'] }, AUTO + FAR + PINNED],
   [`${AUTO}regions: three-continents\nnodes: 2`, { servers: [5] }, `${AUTO}regions: three-continents`],
   ['like: etcd', { latency: ['200ms'], electionMin: ['5s'] }, `like: etcd\n${FAR}config: { electionMin: 5 s }`],
-])('a sweep of %j at %j has the timers of %j', (rest, vary, written) => {
+])('a sweep of %j at %j has the timers of %j', SLOW, (rest, vary, written) => {
   expect(sweepOf(rest, { vary }).cells[0].start.header.config).toEqual(headerOf(written).config);
 });
 

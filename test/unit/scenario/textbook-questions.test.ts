@@ -12,6 +12,7 @@ import { gradeText, Player } from '../../support/challenges.ts';
 import { LOG_START } from '../../support/events.ts';
 import { multisets, paxosDisks, possiblePaxosDisks } from '../../support/reachable-states.ts';
 import { played, runOf, unmet } from '../../support/scenarios.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const RELEASED = ENGINE_ALL_VIOLATIONS - 1;
 const scenario = (protocol: string, rest: string, nodes = 3): string =>
@@ -204,6 +205,7 @@ describe('a given state with whole-numbered ballots', () => {
 
   it.each(['paxos', 'multipaxos'])(
     'in %s, is plainly reachable exactly if a run with such ballots reaches it',
+    SLOW,
     (protocol) => {
       const scope = { count: 3, quorum: 2, ballots: 3, slots: 1, values: 'AB', overlaps: false };
       const reachable = paxosDisks(scope);

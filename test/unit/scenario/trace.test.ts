@@ -16,6 +16,7 @@ import { LOG_START } from '../../support/events.ts';
 import { drawGivenHeader } from '../../support/given.ts';
 import { outcome, played, runOf, unmet } from '../../support/scenarios.ts';
 import { Played } from '../../support/trace.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 const HEAD = 'synod: 1\ntitle: Trace\nprotocol: paxos\n';
 const STEPS = [
@@ -190,7 +191,7 @@ describe('one notation', () => {
     expect(steps!.at(-1)!.acceptors).toMatchObject([votes.A, votes.B, { accepted: null }]);
   });
 
-  it('the history of a reachable state is a trace that ends in that state', () => {
+  it('the history of a reachable state is a trace that ends in that state', SLOW, () => {
     let adoptions = 0;
     for (let seed = 1; seed <= breadth(60, 1000); seed++) {
       const header = drawGivenHeader('paxos', createRandom(seed));

@@ -177,7 +177,7 @@ describe('a failed set-up command', () => {
     expect(run.stderr).toBe('\nFailed at: the moon\nWhy:       it is far\nRun this:  npm run rocket\n');
   });
 
-  it('a failed set-up command prints one line and exits with code 2 for an unknown option', () => {
+  it('a failed set-up command prints one line and exits with code 2 for an unknown option', SLOW, () => {
     const script = `import { parseArgs } from 'node:util';
       import { runCommand } from ${JSON.stringify(setupModule('steps'))};
       await runCommand(async () => void parseArgs({ args: ['--moon'] }));`;

@@ -104,7 +104,7 @@ test.each([
   expect([status, unmeasured.join()]).toEqual(['unmeasured', expect.stringContaining(what)]);
 });
 
-test.each(nodeFaults)('$name before a measured crash is unmeasured', ({ name, offers }) => {
+test.each(nodeFaults)('$name before a measured crash is unmeasured', SLOW, ({ name, offers }) => {
   const fault = at(2.9, 'fault', { node: 'follower', fault: name, settings: offers[0].settings });
   expect(verdictOn({ commands: [fault, KILL] }).status).toBe('unmeasured');
 });

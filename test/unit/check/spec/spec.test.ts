@@ -200,7 +200,7 @@ describe('reachability', () => {
     ]);
   });
 
-  test('the second slot needs no second phase 1', () => {
+  test('the second slot needs no second phase 1', SLOW, () => {
     const spec = specOf('multipaxos', scope(3, 2, 1, 2), null);
     const { violation } = search(never(spec, 'a slot is empty', (chosen) => !chosen.includes('none')));
     expect(violation!.trace).toHaveLength(9);

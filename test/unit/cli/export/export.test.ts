@@ -12,6 +12,7 @@ import { replay } from '#cli/replay/replay.ts';
 import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { logGroups } from '#contract/log.ts';
 import { shortRunFile } from '#test/support/run-files.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const UNTIL = 10_000_000;
 const run = shortRunFile(7, UNTIL);
@@ -96,7 +97,7 @@ describe('synod export', () => {
     expect(readFileSync(out, 'utf8').split('\n')).toHaveLength(9);
   });
 
-  it('synod export exports only the time range from --from to --until', async () => {
+  it('synod export exports only the time range from --from to --until', SLOW, async () => {
     const times = (text: string): number[] =>
       text
         .trimEnd()

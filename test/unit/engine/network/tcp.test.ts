@@ -9,6 +9,7 @@ import { TwoChannelTransport } from '#engine/network/tcp/two-channels.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const MS = 1000;
 
@@ -239,6 +240,7 @@ describe('a run over TCP', () => {
 
   it.each(['crash, node: leader', 'fail-region, region: leader'])(
     'ZooKeeper notices "%s" at once, but a power cut only after its sync limit',
+    SLOW,
     (fault) => {
       const failover = (power: boolean) =>
         secondsTo(
@@ -251,7 +253,7 @@ describe('a run over TCP', () => {
     },
   );
 
-  it('etcd waits for a late resend after a long cut, except in a run of engine 6', () => {
+  it('etcd waits for a late resend after a long cut, except in a run of engine 6', SLOW, () => {
     const commands = ['at: 3 s, type: partition, groups: [[n1], [n2], [n3], [c1]]', 'at: 21 s, type: restore-region'];
     const run = scenario('like: etcd', 36, ...commands);
     const recovery = (engine: number) =>

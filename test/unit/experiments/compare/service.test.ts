@@ -83,7 +83,7 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
     expect(failover).toEqual({ from: 30 * S, us: S, open: true });
   });
 
-  test("a server with an erased disk counts towards the leader's quorum only after it is admitted again", () => {
+  test("a server with an erased disk counts towards the leader's quorum only after it is admitted again", SLOW, () => {
     const failovers = [false, true].map((isAdmitted) => {
       const one = play(headerOf(scenario(protocol, '')), 30);
       const [erased, other] = [1, 2, 3].filter((node) => node !== leaderOf(one.measures.world).node);
@@ -117,6 +117,7 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
 
   test.each(['crash', 'partition'])(
     'a %s of the leader is exported as "leader" and replays to the same digest',
+    SLOW,
     (type) => {
       const one = play(headerOf(scenario(protocol, '')), 30);
       const { node } = leaderOf(one.measures.world);
@@ -171,7 +172,7 @@ test('faults for one cluster and for all clusters keep their order at the same v
   expect(comparedFaultsOf(clusters).map(({ only }) => only)).toEqual([['B'], undefined]);
 });
 
-test('the 99th percentile is shown once there are 100 writes', () => {
+test('the 99th percentile is shown once there are 100 writes', SLOW, () => {
   const one = play(headerOf(scenario('raft', '')), 400);
   const writes = operationsOf(eventsOf(one.cluster.scheduler.log)).filter(({ isWrite, until }) => isWrite && until);
   const { p99 } = one.measured().service.latency;

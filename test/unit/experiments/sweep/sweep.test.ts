@@ -127,7 +127,7 @@ test('a command overrides only the settings of the load that it names', () => {
   ]);
 });
 
-test('the report says how often a fault hit the leader, and what skews the numbers', async () => {
+test('the report says how often a fault hit the leader, and what skews the numbers', SLOW, async () => {
   const text = file('raft', 'nodes: 3\ncommands: [{ at: 15 s, type: crash, node: n3 }]');
   const results = await swept(text, { vary: { loss: [0] }, protocols: ['raft', 'zab'], seeds: 6, until: 16e6 });
   const report = results.report(columnNamed('failover'));

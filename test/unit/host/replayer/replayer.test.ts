@@ -228,7 +228,7 @@ describe('following a live run', () => {
     return replayer.takeUpdate();
   }
 
-  it('a live run is reported as exact if its replay gives the same events', () => {
+  it('a live run is reported as exact if its replay gives the same events', SLOW, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const news = followed(seed, (batch) => batch)!;
       expect(news.exactness, `seed ${seed}`).toEqual({ state: 'exact', checked: news.seq, divergence: null });

@@ -5,6 +5,7 @@ import { historyOf } from '#check/linearizability/history.ts';
 import { layOut } from '#check/linearizability/picture/layout.ts';
 import { leaderFault } from '#engine/cluster/script/leader-faults.ts';
 import { primaryCopy, programRun, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 type Run = ReturnType<typeof programRun>;
 
@@ -125,7 +126,7 @@ describe('a lin-kv client', () => {
     expect(verdictOf(run)).toEqual({ state: 'unanswered', text: expect.stringMatching(/^Not passed: \d+ of \d+/) });
   });
 
-  it('a lin-kv client gets a verdict despite hundreds of timeouts among failed swaps', () => {
+  it('a lin-kv client gets a verdict despite hundreds of timeouts among failed swaps', SLOW, () => {
     const run = programRun('lock-step', proxyTo('lin-kv'), { nodes: 5 });
     run.cluster.command({ type: 'network', settings: { loss: { probability: 0.2 } } });
     run.cluster.runUntil(120e6);

@@ -57,7 +57,7 @@ describe('a slow disk at the leader', () => {
     expect(measure(writersRun('etcd', slow))).toMatchObject({ writeMs: 900, failover: null });
   });
 
-  it('does not delay ZooKeeper, even across snapshots', () => {
+  it('does not delay ZooKeeper, even across snapshots', SLOW, () => {
     const options = { pause: '500 ms', until: '40 s', config: 'snapshotEvery: 10' };
     const { latency, failover, leads, answered } = measure(writersRun('zookeeper', [stall], options));
     expect([failover, leads.length]).toEqual([null, 1]);

@@ -3,6 +3,7 @@ import { lessonTexts } from '#protocols/lessons.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { POINTS_MAX, questionsOf, scoreBlindRules, type Question } from '#test/support/blind-rules.ts';
 import { stepsOf } from './learner.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 /** How many times longer or shorter than all the wrong options the right one may be. */
 const LENGTH_RATIO_MAX = 1.5;
@@ -11,7 +12,7 @@ describe('the questions of the course', () => {
   const lessons = Object.entries(lessonTexts).map(([name, text]) => parseScenario(text, name).lesson!);
   const questions = lessons.flatMap((steps) => questionsOf(steps));
 
-  it('no blind rule beats chance by more than 10 points', () => {
+  it('no blind rule beats chance by more than 10 points', SLOW, () => {
     expect(scoreBlindRules(questions).filter(({ points }) => points > POINTS_MAX)).toEqual([]);
   });
 

@@ -284,7 +284,7 @@ test('playback pauses exactly at a question, and a fault on one cluster names th
   ]);
 });
 
-test('a command given in the past keeps the abandoned later commands available under Recent runs', async () => {
+test('a command given in the past keeps the abandoned later commands available under Recent runs', SLOW, async () => {
   const { comparisons, recent } = setUp();
   const { runs } = await work(comparisons);
   await comparisons.thread.ask('seek', { at: 1_000_000 });
@@ -295,7 +295,7 @@ test('a command given in the past keeps the abandoned later commands available u
   expect(await comparisons.thread.ask('runs', null)).toEqual(runs);
 });
 
-test('the last sweep is saved with the comparison, for the window and the command line', async () => {
+test('the last sweep is saved with the comparison, for the window and the command line', SLOW, async () => {
   const { comparisons, path, reopen } = setUp();
   await work(comparisons);
   const spec = { vary: { loss: ['0 %', '5 %'] }, seeds: 2 };

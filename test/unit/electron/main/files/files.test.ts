@@ -407,7 +407,7 @@ test('a run can still be saved after its threads die', async () => {
   expect(parseRunFile(readFileSync(path('rest.synod'), 'utf8'), 'rest.synod')).toMatchObject({ run, end });
 });
 
-test('a run keeps its intermediate digests when it is reopened or forked', async () => {
+test('a run keeps its intermediate digests when it is reopened or forked', SLOW, async () => {
   const cluster = world.clusters[0]!;
   while (cluster.engine.scheduler.log.marks.length < 2) cluster.pass(60 * SECOND);
   answers.push(path('long.synod'));

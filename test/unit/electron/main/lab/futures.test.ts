@@ -84,7 +84,7 @@ test('a decision point comes with a run that has another outcome', async () => {
   });
 });
 
-test('the alternative to a decision still opens after later questions and decisions', async () => {
+test('the alternative to a decision still opens after later questions and decisions', SLOW, async () => {
   await service.command({ type: 'propose', node: 2, value: 'gold', slot: 2 });
   pass(12 * SECOND);
   const { otherwise } = await futures.decision({ slot: 1 });

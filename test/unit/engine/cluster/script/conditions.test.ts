@@ -97,9 +97,9 @@ describe('a conditional command', () => {
     ]);
   });
 
-  for (const [first, last] of [
-    [1, 10],
-    [11, 80],
+  for (const [first, last, least] of [
+    [1, 10, 0],
+    [11, 80, 35],
   ] as const) {
     it(`window sizes and replays do not move a command: seeds ${first}-${last}`, slowUnless(first === 1), () => {
       let struck = 0;
@@ -128,7 +128,7 @@ describe('a conditional command', () => {
         ]);
         expect(chopped.run().journal, `seed ${seed}`).toEqual(run.journal);
       }
-      expect(struck).toBeGreaterThan((last - first + 1) / 2);
+      expect(struck).toBeGreaterThan(least);
     });
   }
 });

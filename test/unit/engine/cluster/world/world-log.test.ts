@@ -16,6 +16,7 @@ import {
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
 import { randomRun } from '#test/support/random-run.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const C1 = 16;
 const header = createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 2, seed: 1 });
@@ -306,7 +307,7 @@ describe('a forked world', () => {
   });
 });
 
-it('the world of a random Multi-Paxos run matches the scheduler', () => {
+it('the world of a random Multi-Paxos run matches the scheduler', SLOW, () => {
   for (let seed = 1; seed <= 20; seed++) {
     const { header: bare, script, until } = randomRun(seed, 10, { protocol: 'multipaxos' });
     const cluster = new InlineCluster({ ...bare, script });
