@@ -37,6 +37,10 @@ export interface IslandStatus {
   readonly share?: string;
   /** The main caption for this side of the partition: `can choose`. */
   readonly verdict: string;
+  /** Why the island cannot decide, if its count does not say so: `100 % loss`. */
+  readonly obstacle?: string;
+  /** Whether the island is able, yet gets nowhere, as in a duel. */
+  readonly isStalled?: boolean;
 }
 
 export type ReplyState =

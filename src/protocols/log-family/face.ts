@@ -99,14 +99,16 @@ export function majorityIsland(
   const able = isLinked(false);
   const hasNonVoting = all.some(({ view }) => view?.replica?.standing === 'non-voting');
   const leaderless = servers.every(({ leads }) => leads === null);
-  const obstacle = able || missing > 0 ? '' : isLinked(true) ? ': 100 % loss' : ': cuts leave no majority';
+  const obstacle = able || missing > 0 ? undefined : isLinked(true) ? '100 % loss' : 'cuts leave no majority';
+  const unable = obstacle === undefined ? 'cannot commit' : `cannot commit: ${obstacle}`;
   return {
     ...headCount(shares, hasNonVoting ? 'voter' : voter, goal),
     ...(groups.length === 1 ? { needed: `${goal} needed`, missing } : { needed: 'a majority of each needed' }),
     strength: present.length,
     able,
     leaderless,
-    verdict: !able ? `cannot commit${obstacle}` : leaderless ? 'can elect a leader' : 'can commit',
+    obstacle,
+    verdict: !able ? unable : leaderless ? 'can elect a leader' : 'can commit',
   };
 }
 

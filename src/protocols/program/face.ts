@@ -44,7 +44,7 @@ function island({ servers, voters }: FaceCluster, nodes: readonly NodeId[]): Isl
     needed: '',
     strength: counted.length,
     able,
-    verdict: able ? 'majority' : 'no majority',
+    ...(able ? { verdict: 'majority' } : { verdict: 'no majority', obstacle: 'no majority' }),
   };
 }
 

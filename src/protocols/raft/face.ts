@@ -85,7 +85,7 @@ function island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus {
   );
   const status = majorityIsland(cluster, servers, groupsAmong(servers) ?? [cluster.voters], 'member');
   const terms = status.able ? termsWithoutLeader(servers) : 0;
-  return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms` } : status;
+  return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms`, isStalled: true } : status;
 }
 
 /** Returns the membership that an island uses: that of its leader, or else that of its longest log. */

@@ -43,6 +43,7 @@ function island({ servers, reaches }: FaceCluster, nodes: readonly NodeId[]): Is
   );
   const able = here.includes(coordinator) && missing.length === 0;
   const lacks = here.includes(coordinator) ? namesOf(missing) : nameOf(coordinator);
+  const obstacle = inDoubt && !here.includes(coordinator) ? `waits for ${lacks}` : undefined;
   const members = participants.map(({ node }) => node);
   return {
     strength: here.length,
@@ -53,11 +54,8 @@ function island({ servers, reaches }: FaceCluster, nodes: readonly NodeId[]): Is
         ? 'links cut'
         : 'all needed',
     ...headCount([{ members, counted: members.filter((node) => here.includes(node)) }], 'participant'),
-    verdict: able
-      ? 'can commit'
-      : inDoubt && !here.includes(coordinator)
-        ? `blocked: waits for ${lacks}`
-        : `cannot commit without ${lacks}`,
+    obstacle,
+    verdict: able ? 'can commit' : obstacle === undefined ? `cannot commit without ${lacks}` : `blocked: ${obstacle}`,
   };
 }
 

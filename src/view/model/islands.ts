@@ -25,7 +25,7 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
   // leader do not elect another.
   const { heard, answering } = reachableVoters(world, leader, nodes);
   const isDeaf = answering.length < heard.length && statusOf(heard).able && !statusOf(answering).able;
-  return isDeaf ? { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum` } : status;
+  return isDeaf ? { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum`, isStalled: true } : status;
 }
 
 /** Returns alternative texts for an island's voter count, from longest to shortest. */
@@ -44,9 +44,8 @@ export function countTexts({
 }
 
 export const islandLacks = phrase('island', ({ status }) => {
-  const { verdict, missing = 0 } = status;
-  const reason = verdict.split(': ')[1] ?? (missing > 0 || verdict.startsWith('cannot') ? undefined : verdict);
-  return reason === undefined ? countTexts(status)[0] : `${countTexts({ ...status, missing: 0 })[0]}: ${reason}`;
+  const { obstacle } = status;
+  return obstacle === undefined ? countTexts(status)[0] : `${countTexts({ ...status, missing: 0 })[0]}: ${obstacle}`;
 });
 
 const isFrozenNow = phrase('status', () => 'It is frozen and cannot respond.');

@@ -142,7 +142,7 @@ function wordingsOf(world: World, isMutant: boolean, isBrisk: boolean): { facts:
   }
 
   function remarkOn(facts: readonly Statement[]): Statement[] {
-    if (face.isOpaque || !main?.status.able || !main.status.verdict.startsWith('can ')) return [];
+    if (face.isOpaque || !main?.status.able || main.status.isStalled) return [];
     const rest = from.filter((node) => !frozen.includes(node)).length;
     if (facts.length === 0) return isMutant ? [] : [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
     if (rest === servers.length || (leader !== null && !isLeaderAway)) return [];

@@ -35,18 +35,21 @@ export function islandOf(cluster: FaceCluster, nodes: readonly NodeId[]): Island
       ? acceptors.length - voters.length
       : 0;
   const leaderless = proposers.every(({ view, leads }) => view?.replica !== undefined && leads === null);
+  const missing = isAble(able) || !isCounted ? 0 : Math.max(0, goal - voters.length);
   return {
     strength: voters.length,
     able: isAble(able),
     needed: phase1 === phase2 ? `${phase1} needed` : `${phase1} needed to promise, ${phase2} to vote`,
-    missing: isAble(able) || !isCounted ? 0 : Math.max(0, goal - voters.length),
+    missing,
     ...headCount(
       [{ members: all, counted: voters.map(({ node }) => node) }],
       'acceptor',
       phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`,
     ),
     leaderless,
-    verdict: isAble(able) ? ableText(cluster, able, proposers, leaderless) : unableText(able, frozen(), isLossy),
+    ...(isAble(able)
+      ? ableVerdict(cluster, able, proposers, leaderless)
+      : unableVerdict(able, missing, frozen(), isLossy)),
   };
 }
 
@@ -119,27 +122,36 @@ function follows(server: FaceServer, leader: FaceServer): boolean {
   return own == null || (its != null && compareBallots(own, its) <= 0);
 }
 
-function ableText(
+type Verdict = Pick<IslandStatus, 'verdict' | 'obstacle' | 'isStalled'>;
+
+function ableVerdict(
   cluster: FaceCluster,
   { phase1, leader }: Abilities,
   proposers: readonly FaceServer[],
   leaderless: boolean,
-): string {
-  if (!phase1) return `can choose while ${nameOf(leader!)} leads`;
-  if (isDuel(cluster, proposers)) return 'proposers keep overtaking each other';
-  return leaderless ? 'can elect a leader' : 'can choose';
+): Verdict {
+  if (!phase1) return { verdict: `can choose while ${nameOf(leader!)} leads` };
+  if (isDuel(cluster, proposers)) return { verdict: 'proposers keep overtaking each other', isStalled: true };
+  return { verdict: leaderless ? 'can elect a leader' : 'can choose' };
 }
 
 /**
  * @param frozen the number of frozen acceptors, if thawing them would let the island choose
  * @param withoutLoss whether the island could choose without packet loss
  */
-function unableText({ phase1, phase2, proposer }: Abilities, frozen: number, withoutLoss: () => boolean): string {
-  if (frozen > 0 && !(phase1 && phase2)) return `cannot choose: ${frozen} frozen`;
-  if (!phase2) return phase1 ? 'phase 1 only' : 'cannot choose';
-  if (!phase1) return 'phase 2 only';
-  if (!proposer) return 'no proposer';
-  return withoutLoss() ? 'cannot choose: 100 % loss' : 'cuts leave no quorum';
+function unableVerdict(
+  { phase1, phase2, proposer }: Abilities,
+  missing: number,
+  frozen: number,
+  withoutLoss: () => boolean,
+): Verdict {
+  const because = (obstacle: string): Verdict => ({ verdict: `cannot choose: ${obstacle}`, obstacle });
+  const lacking = (verdict: string): Verdict => ({ verdict, obstacle: missing > 0 ? undefined : verdict });
+  if (frozen > 0 && !(phase1 && phase2)) return because(`${frozen} frozen`);
+  if (!phase2) return phase1 ? lacking('phase 1 only') : { verdict: 'cannot choose' };
+  if (!phase1) return lacking('phase 2 only');
+  if (!proposer) return lacking('no proposer');
+  return withoutLoss() ? because('100 % loss') : lacking('cuts leave no quorum');
 }
 
 function isDuel({ isChosen }: FaceCluster, proposers: readonly FaceServer[]): boolean {
