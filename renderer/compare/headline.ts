@@ -74,8 +74,7 @@ export function latestFaultText(
   const ago = Math.round((at - last.at) / 100_000) * 100_000;
   const text = faultText(last.command);
   const where = last.only === undefined ? `${together[count]} at once` : `in ${listText(last.only)} only`;
-  // Node names are not capitalised.
-  return `${/^[nc]\d/.test(text) ? text : capital(text)} ${ago === 0 ? 'just now' : `${latencyText(ago)} ago`}${count === 1 ? '' : `, ${where}`}.`;
+  return `${capital(text)} ${ago === 0 ? 'just now' : `${latencyText(ago)} ago`}${count === 1 ? '' : `, ${where}`}.`;
 }
 
 /** Describes a command. For a partition, names only the servers outside the largest island. */

@@ -17,7 +17,7 @@ const MARKS_MAX = 200;
 const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
 
 function markEntries(timeline: TimelineStore): PaletteEntry[] {
-  const titleOf = ({ text }: TimelineMark): string => (/^[nc]\d/.test(text) ? text : capital(text));
+  const titleOf = ({ text }: TimelineMark): string => capital(text);
   return timeline
     .marks()
     .slice(-MARKS_MAX)

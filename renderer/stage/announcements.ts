@@ -1,6 +1,7 @@
 /**
  * Builds screen reader announcements of violations, decisions, leaders, network faults, crashes and membership changes.
  */
+import { nodeChanges } from '#engine/cluster/events/fault-text.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
@@ -83,17 +84,12 @@ export class Announcer {
 
   private nodes(world: World): string[] {
     const changed = [...world.nodes.values()].filter(({ node, up }) => this.up.has(node) && this.up.get(node) !== up);
-    const added = [...world.nodes.keys()]
-      .filter((node) => !this.up.has(node))
-      .map((node) => `${nameOf(node)} was added.`);
-    const gone = [...this.up.keys()]
-      .filter((node) => !world.nodes.has(node))
-      .map((node) => `${nameOf(node)} was removed.`);
-    const crashes = changed.map(
-      ({ node, up, error, isStopped }) =>
-        `${nameOf(node)} ${up ? 'restarted' : isStopped ? 'stopped' : error === null ? 'crashed' : `crashed: ${error}`}.`,
+    const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map(nodeChanges.added);
+    const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map(nodeChanges.removed);
+    const crashes = changed.map(({ node, up, error, isStopped }) =>
+      up ? nodeChanges.restarted(node) : isStopped ? nodeChanges.stopped(node) : nodeChanges.crashed(node, error ?? ''),
     );
-    return [...added, ...gone, ...crashes];
+    return [...added, ...gone, ...crashes].map((sentence) => `${sentence}.`);
   }
 
   private partitions(world: World, withholds: boolean): string[] {

@@ -16,5 +16,5 @@ export function useViolationLocationText(): (violation: ViolationWorld) => strin
 
 /** Formats the conflicting facts as a sentence. A leading node name is not capitalised. */
 export function factsText({ text }: Pick<ViolationWorld, 'text'>): string {
-  return `${withoutCheckName(/^[nc]\d/.test(text) ? text : capital(text))}.`;
+  return `${withoutCheckName(capital(text))}.`;
 }

@@ -1,4 +1,5 @@
 /** Turns log rows into the story: short entries about requests, elections, faults and decisions. */
+import { nodeChanges } from '#engine/cluster/events/fault-text.ts';
 import { sentence, type LogRow } from '#contract/index.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { SessionInfo } from '#engine/cluster/events/frames.ts';
@@ -156,7 +157,7 @@ export class Story {
       case 'start':
         if (event.disk !== 'kept' && event.incarnation > 1) this.overwrites.forget(event.node);
         if (event.disk === 'new') return;
-        if (event.disk === 'kept') return this.add(event, `${nameOf(event.node)} restarted`);
+        if (event.disk === 'kept') return this.add(event, nodeChanges.restarted(event.node));
         // A log server whose disk was erased returns as a new member, which is safe.
         return event.disk === 'erased' && this.protocol.leaders
           ? this.add(event, `${nameOf(event.node)} restarted with an erased disk`)

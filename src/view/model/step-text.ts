@@ -5,6 +5,7 @@ import type { Face } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
+import { capital } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 
 /** A step's own event, followed by its effects. */
@@ -40,7 +41,7 @@ export function newsIn(rows: Iterable<LogRow>, hidden: ReadonlySet<number>): Ste
 export function stepText(words: MessageWords, [first, ...effects]: StepRows): string {
   const { protocol } = words;
   const { event, packet } = first;
-  if (!('node' in event)) return `${upperFirst(plainSentence(protocol, first))}.`;
+  if (!('node' in event)) return `${capital(plainSentence(protocol, first))}.`;
   const name = nameOf(event.node);
   const cause =
     event.type === 'deliver' && packet !== null
@@ -87,8 +88,4 @@ function addTo(groups: Map<string, NodeId[]>, text: string, node: NodeId): void 
     text,
     [...new Set([...(groups.get(text) ?? []), node])].sort((a, b) => a - b),
   );
-}
-
-function upperFirst(text: string): string {
-  return /^[nc]\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -20,21 +20,29 @@ export const diskTexts: Readonly<Record<DiskAtStart, string>> = {
   erased: 'with an erased disk: unsafe',
 };
 
+/** What happened to a node, in the fewest words. Screen readers hear these, too. */
+export const nodeChanges = {
+  added: (node: NodeId) => `${nameOf(node)} was added`,
+  removed: (node: NodeId) => `${nameOf(node)} was removed`,
+  restarted: (node: NodeId) => `${nameOf(node)} restarted`,
+  stopped: (node: NodeId) => `${nameOf(node)} stopped`,
+  crashed: (node: NodeId, error = '') => `${nameOf(node)} crashed${error === '' ? '' : `: ${error}`}`,
+} as const;
+
 /** The sentence of the log: `n2 restarted with its disk intact`. */
 export function faultSentence(event: Intervention): string {
   switch (event.type) {
     case 'start':
       return `${nameOf(event.node)} ${event.disk === 'new' ? 'started' : `restarted ${diskTexts[event.disk]}`}`;
     case 'added':
-      return `${nameOf(event.node)} was added`;
     case 'removed':
-      return `${nameOf(event.node)} was removed`;
+      return nodeChanges[event.type](event.node);
     case 'powerCut':
       return `${nameOf(event.node)} lost power`;
     case 'stopping':
       return `${nameOf(event.node)} began to shut down`;
     case 'crash':
-      if (event.point === 'orderly') return `${nameOf(event.node)} stopped`;
+      if (event.point === 'orderly') return nodeChanges.stopped(event.node);
       return event.error === ''
         ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
         : `${nameOf(event.node)} crashed with an error: ${event.error.replace(/\s*\n\s*/g, ' | ')}`;
@@ -73,9 +81,9 @@ export function faultSentence(event: Intervention): string {
 export function briefFaultSentence(event: Intervention): string {
   switch (event.type) {
     case 'start':
-      return `${nameOf(event.node)} restarted`;
+      return nodeChanges.restarted(event.node);
     case 'crash':
-      return `${nameOf(event.node)} ${event.point === 'orderly' ? 'stopped' : 'crashed'}${event.error === '' ? '' : `: ${event.error}`}`;
+      return event.point === 'orderly' ? nodeChanges.stopped(event.node) : nodeChanges.crashed(event.node, event.error);
     case 'partition':
       return event.groups.length > 1
         ? `the network is partitioned into ${event.groups.length} groups`
