@@ -1,7 +1,7 @@
 // Writes the figures of one bench run into the manual. A table stands between `<!-- measured: BENCH -->` and
-// `<!-- end -->`; a regular expression after the name picks rows by their metric.
+// `<!-- end -->`; a regular expression after the name picks rows by their metric. Rows with a `text` become sentences.
 
-/** @typedef {import('../test/bench/row.ts').Row} Row */
+/** @typedef {import('../test/bench/row.ts').BenchRow} Row */
 
 const PART = /^(<!-- measured: (\S+)(?: (.+))? -->\n)[\s\S]*?^(<!-- end -->)$/gm;
 // This part says where and when the run was made.
@@ -28,7 +28,8 @@ export function withFigures(page, rows, about) {
     if (name === RUN) return `${begin}\n${about}\n\n${end}`;
     const picked = rows.filter(({ bench, metric }) => bench === name && new RegExp(pattern ?? '').test(metric));
     if (picked.length === 0) throw new Error(`nothing was measured for ${begin.trim()}`);
-    return `${begin}\n${table(picked)}\n\n${end}`;
+    const body = picked.every(({ text }) => text) ? picked.map(({ text }) => text).join('\n') : table(picked);
+    return `${begin}\n${body}\n\n${end}`;
   });
 }
 

@@ -4,10 +4,11 @@
 //   npm run bench -- --write      the benches of docs/reference/performance.md, whose tables it writes
 //
 // A bench module default-exports `{ name: string, run(): Promise<Row[]> }`, where
-//   Row = { bench, metric, value, unit, reference?, ratio?, aim? }
+//   Row = { bench, metric, value, unit, reference?, ratio?, aim?, text? }
 // `reference` is measured in the same run, `ratio` is value / reference, and `aim` says in words what is aimed at
 // ('>= 0.4', '0.8 to 1.2'); with a ratio the aim is about the ratio, else about the value. Each bench runs in a Node process of its own,
 // one after the other, on a virtual display, with SYNOD_ELECTRON_PATH and SYNOD_ELECTRON_ARGS set as for tests.
+// test/tidy/benches.test.ts requires that the page shows every bench.
 import { execFileSync, fork } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
@@ -29,7 +30,7 @@ const COLUMNS = ['bench', 'metric', 'value', 'unit', 'reference', 'ratio', 'aim'
 const RIGHT_ALIGNED = new Set(['value', 'reference', 'ratio']);
 const FORMER_NAMES = new Map([['etcd', 'reality']]);
 // These need neither Electron nor the built app.
-const STANDALONE = new Set(['reality']);
+const STANDALONE = new Set(['exact', 'figure-16', 'fuzz', 'linearizability', 'multipaxos', 'practice', 'reality']);
 
 // As a child: run the one bundle that is named, hand its rows to the parent.
 if (process.send && process.argv[2] === '--child') {

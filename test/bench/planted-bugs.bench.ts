@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { makeWorkFolder } from '#host/work-folder.ts';
 import { EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
 import { edited, EXAMPLES, paxosBugs, raftBugs } from '../support/program-bugs.ts';
-import type { BenchRow } from './row.ts';
+import { median, type BenchRow } from './row.ts';
 
 const BENCH = 'planted-bugs';
 const SUBJECTS = [
@@ -16,7 +16,12 @@ const SUBJECTS = [
   { protocol: 'Paxos', runtime: 'python3', file: 'python/paxos.py', bugs: paxosBugs },
 ];
 
-function measure(name: string, program: string, cwd: string): BenchRow {
+interface Hunt extends BenchRow {
+  /** The run in which `synod fuzz` found the bug. */
+  readonly runs?: number;
+}
+
+function measure(name: string, program: string, cwd: string): Hunt {
   const isTest = process.env.SYNOD_COMMAND === 'test';
   const command = isTest ? ['test'] : ['fuzz', '--no-shrink', '--threads', '2'];
   const args = [resolve('out/cli/cli.cjs'), ...command, '--program', program, '--json'];
@@ -27,13 +32,22 @@ function measure(name: string, program: string, cwd: string): BenchRow {
   if (status !== EXIT_VIOLATION && !isTest) throw new Error(`${name}: exit code ${status}\n${stderr}`);
   const { violation, runs } = JSON.parse(stdout.trim().split('\n').at(-1)!);
   const how = isTest ? `exit code ${status}` : `${violation.check} in run ${runs}`;
-  return { bench: BENCH, metric: `${name}: ${how}`, value, unit: 's', aim: '<= 60' };
+  return { bench: BENCH, metric: `${name}: ${how}`, value, unit: 's', aim: '<= 60', ...(!isTest && { runs }) };
+}
+
+/** Runs, unlike seconds, do not depend on the machine. */
+function summaryOf(hunts: readonly Hunt[]): BenchRow[] {
+  const runs = hunts.flatMap((hunt) => hunt.runs ?? []);
+  if (runs.length === 0) return [];
+  const [value, first, most] = [median(runs), runs.filter((count) => count === 1).length, Math.max(...runs)];
+  const text = `It finds ${runs.length} of ${hunts.length}: ${first} in run 1, half by run ${value}, and the last in run ${most}.`;
+  return [{ bench: BENCH, metric: 'runs needed, median', value, unit: 'runs', text }];
 }
 
 async function run(): Promise<BenchRow[]> {
   const folder = await makeWorkFolder();
   const wanted = new RegExp(process.env.SYNOD_BUGS ?? '');
-  const rows: BenchRow[] = [];
+  const rows: Hunt[] = [];
   try {
     await cp(EXAMPLES, folder, { recursive: true });
     for (const { protocol, runtime, file, bugs } of SUBJECTS) {
@@ -45,7 +59,7 @@ async function run(): Promise<BenchRow[]> {
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-  return rows.sort((a, b) => a.value - b.value);
+  return [...rows.sort((a, b) => a.value - b.value), ...summaryOf(rows)];
 }
 
 export default { name: BENCH, run };

@@ -9,6 +9,8 @@ export interface BenchRow {
   readonly isBaseline?: boolean;
   readonly ratio?: number;
   readonly aim?: string;
+  /** A sentence that the performance page shows in place of a table. */
+  readonly text?: string;
 }
 
 export function median(values: readonly number[]): number {

@@ -7,7 +7,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { protocols } from '#protocols/kits.ts';
 import { BARE, Electron, SYNOD } from './electron.ts';
-import { watchFrames } from './frame-lengths.ts';
+import { frameRate } from './frame-rate.ts';
 import { memoryOf, processorTimeOf } from './processes.ts';
 import { median, type BenchRow } from './row.ts';
 
@@ -61,7 +61,7 @@ async function watch(program: string, args: readonly string[]): Promise<WindowLo
     const playing = await coresOf(electron);
     const begun = performance.now();
     const first = await memoryNow(electron);
-    const { perSecond: frames } = await watchFrames(electron);
+    const frames = await frameRate(electron);
     await wait(LATER_MS - (performance.now() - begun));
     const last = await memoryNow(electron);
     await play(false);

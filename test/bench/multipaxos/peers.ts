@@ -82,15 +82,10 @@ class ArrayLog implements LiferaftLog {
 }
 
 /**
- * Returns commands committed per second.
+ * Returns commands committed per second, over about `ms` of wall time.
  * @param packaged use liferaft's own log on an in-memory database instead of arrays
  */
-export async function liferaft(
-  servers: number,
-  inFlight: number,
-  commands: number,
-  packaged: boolean,
-): Promise<number> {
+export async function liferaft(servers: number, inFlight: number, ms: number, packaged: boolean): Promise<number> {
   // Nothing fails, so no heartbeats or elections are needed.
   const timers = { 'election min': '1 day', 'election max': '2 days', heartbeat: '1 day' };
   const log = packaged ? { Log: PackagedLog, adapter: memdown, path: '' } : { Log: ArrayLog };
@@ -110,12 +105,12 @@ export async function liferaft(
   await new Promise<void>((finish) => {
     leader.on('commit', () => {
       committed++;
-      if (committed === commands) finish();
-      else if (asked < commands) ask();
+      if (performance.now() - begun < ms) ask();
+      else if (committed === asked) finish();
     });
     for (let i = 0; i < inFlight; i++) ask();
   });
-  const rate = commands / ((performance.now() - begun) / 1000);
+  const rate = committed / ((performance.now() - begun) / 1000);
   await asking;
   for (const raft of rafts) raft.end();
   return rate;
@@ -144,20 +139,20 @@ function wire(raft: LiferaftNode, rafts: readonly LiferaftNode[]): void {
 /** Clock ticks for the `paxos` package to settle after a membership change. */
 const SETTLE_TICKS = 10;
 
-/** Returns commands committed per second. The package runs one proposal at a time. */
-export function paxosPackage(servers: number, inFlight: number, commands: number): number {
+/** Returns commands committed per second, over about `ms` of wall time. The package runs one proposal at a time. */
+export function paxosPackage(servers: number, inFlight: number, ms: number): number {
   const island = new PaxosPackageCluster(servers);
   const { leader } = island;
   let [asked, committed] = [0, 0];
   const entries = leader.log.shifter();
   const begun = performance.now();
-  while (committed < commands) {
-    for (; asked - committed < inFlight && asked < commands; asked++) leader.enqueue(island.now, 1, put(asked + 1));
+  while (performance.now() - begun < ms) {
+    for (; asked - committed < inFlight; asked++) leader.enqueue(island.now, 1, put(asked + 1));
     island.pass();
     for (let entry = entries.shift(); entry !== null; entry = entries.shift())
       if (entry.method === 'entry') committed++;
   }
-  return commands / ((performance.now() - begun) / 1000);
+  return committed / ((performance.now() - begun) / 1000);
 }
 
 /** A cluster of the `paxos` package. Its clock advances only when all nodes are idle. */

@@ -27,3 +27,8 @@ test('our own code is called a baseline, not a reference', () => {
   const own = rows.map((row) => ({ ...row, isBaseline: true }));
   expect(withFigures(page, own, 'new')).toContain('| Value | Baseline |');
 });
+
+test('a row with a text is shown as that sentence', () => {
+  const told = [{ ...rows[0], text: 'It is fast.' }];
+  expect(withFigures(page, told, 'new')).toContain(part('search ^(speed|size)', 'It is fast.'));
+});
