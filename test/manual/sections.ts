@@ -11,7 +11,7 @@ import { exercises } from '#scenario/exercises.ts';
 import { stepMeanings } from '#scenario/step-schema.ts';
 import { scenarioSchema } from '#scenario/schema.ts';
 import { inUnits } from '#scenario/units.ts';
-import { rulesSource } from './source-parts.ts';
+import { ruleSource } from './source-parts.ts';
 import { code, table } from './table.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
 
@@ -37,14 +37,7 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       ['Condition', 'Comes true when'],
       Object.entries(conditionMeanings).map(([form, meaning]) => [code(form), meaning]),
     ),
-  config: (protocol) => {
-    const { fields = {} } = protocolNamed(protocol);
-    const defaults = configDefaults(protocolNamed(protocol));
-    return table(
-      ['Field', 'Default', 'Meaning'],
-      Object.entries(fields).map(([field, meaning]) => [code(field), defaultOf(defaults, field), meaning]),
-    );
-  },
+  config: (protocol) => logTable(['Field', 'Default', 'Meaning'], protocol, 'settings', settingRows),
   events: () => eventTypes.map(code).join(', '),
   fault: (name) => faultText(faults.find((fault) => fault.name === name)!),
   fields: () =>
@@ -66,17 +59,13 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
           title,
         ]),
     ),
-  messages: (protocol) =>
-    table(
-      ['Message', 'Meaning'],
-      protocolNamed(protocol).messages.map((kind) => [code(kind.name), kind.meaning]),
-    ),
+  messages: (protocol) => logTable(['Message', 'Meaning'], protocol, 'messages', messageRows),
   presets: () =>
     table(
       ['Preset', 'Meaning', 'Settings'],
       presets.map(({ name, meaning, network }) => [code(name), meaning, settingsText(network)]),
     ),
-  'twophase-rules': () => `\`\`\`ts\n${rulesSource()}\n\`\`\``,
+  'twophase-rule': () => `\`\`\`ts\n${ruleSource()}\n\`\`\``,
   steps: () =>
     table(
       ['Field', 'Meaning'],
@@ -88,6 +77,26 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       Object.entries(timingMeanings).map(([field, meaning]) => [code(field), meaning]),
     ),
 };
+
+function settingRows(protocol: string): string[][] {
+  const { fields = {} } = protocolNamed(protocol);
+  const defaults = configDefaults(protocolNamed(protocol));
+  return Object.entries(fields).map(([field, meaning]) => [code(field), defaultOf(defaults, field), meaning]);
+}
+
+function messageRows(protocol: string): string[][] {
+  return protocolNamed(protocol).messages.map(({ name, meaning }) => [code(name), meaning]);
+}
+
+/** The rows that all log protocols have are written once, in logs.md, whose marker names `logs` for a protocol. */
+function logTable(heads: string[], protocol: string, heading: string, rowsOf: (name: string) => string[][]): string {
+  const logs = protocols.filter(({ clients }) => clients > 0).map(({ name }) => name);
+  const isShared = (row: string[]) => logs.every((log) => rowsOf(log).map(String).includes(String(row)));
+  if (protocol === 'logs') return table(heads, rowsOf(logs[0]!).filter(isShared));
+  if (!logs.includes(protocol)) return table(heads, rowsOf(protocol));
+  const own = rowsOf(protocol).filter((row) => !isShared(row));
+  return `${table(heads, own)}\n\nAll logs have [further ${heading}](logs.md#${heading}).`;
+}
 
 /** A rule that an earlier protocol has too is only named. */
 function rulesText(heads: string[], protocol: string, rowsOf: (protocol: string) => string[][]): string {
@@ -118,7 +127,7 @@ function settingsText(network: NetworkSettings): string {
 
 function fieldsOf(type: string): string[] {
   const { shape } = fileCommandSchema.options.find((option) => option.shape.type.value === type)!;
-  return Object.keys(shape).filter((field) => !['type', 'at', 'when', 'after', 'plus'].includes(field));
+  return Object.keys(shape).filter((field) => field !== 'type' && !(field in timingMeanings));
 }
 
 const required = scenarioJsonSchema().required as readonly string[];
