@@ -152,6 +152,46 @@ const golden: { readonly [engine: number]: Readonly<Record<string, string>> } = 
     'like zookeeper': '79e7e7a89fb12c2a',
     'paxos, given': '8f7e181beb613b23',
   },
+  8: {
+    'network classroom': 'd1b6403a1b239071',
+    'network lan': '31dafe1236f3367e',
+    'network wan': '6534b3fdec9eb680',
+    'network terrible': '3c06267a29d5f786',
+    'every command': 'dfa27611110a5acb',
+    'every command of a log': 'e251c1255d781702',
+    'multipaxos, network classroom': 'aaa4526b0e5dc09f',
+    'multipaxos, network lan': 'e13f0db224404e5d',
+    'multipaxos, network wan': 'a118e304376f421b',
+    'multipaxos, network terrible': '17e85f314deae8b9',
+    'raft, network classroom': '6d7342cd834d1e8b',
+    'raft, network lan': 'b10eb38d5c04b821',
+    'raft, network wan': 'c6515ccc3dcb3420',
+    'raft, network terrible': '635e9b56513227a5',
+    'zab, network classroom': '598c623a894e8826',
+    'zab, network lan': '4363215394e7b02b',
+    'zab, network wan': '152893a5654b2269',
+    'zab, network terrible': 'bc552149c5ccc565',
+    'twophase, network classroom': 'ac4f8a20e077ab23',
+    'twophase, network lan': '68881ff02141f06b',
+    'twophase, network wan': '31e50835feff4eeb',
+    'twophase, network terrible': '006468c7f0a610b0',
+    'multipaxos, every command': '0c168f75bf4c5361',
+    'raft, every command': '0c3c6668d2186017',
+    'zab, every command': 'e08c1db534faac9d',
+    'multipaxos, regions': 'f8009f0d131a4a39',
+    'raft, regions': 'cf558118789a0af2',
+    'zab, regions': 'd532092413cd4687',
+    'raft, given': '4861069875b10d8e',
+    'multipaxos, tcp': 'c98963c0a9a9539d',
+    'raft, tcp': '5defb0f8fa47f051',
+    'zab, tcp': 'f30415e5ccfcd5d5',
+    'raft, pipelining': 'e46c134ef047e606',
+    'like etcd': 'eca5555d357f330c',
+    'like zookeeper': '79e7e7a89fb12c2a',
+    'paxos, given': '3e0ec61948dcdb84',
+    'paxos, trace': '4be69d3ffac3f850',
+    'raft, trace': '50609f5b33fa5b6b',
+  },
 };
 
 /** Every kind of command, and every fault with settings that make it take effect. */
@@ -262,6 +302,7 @@ function digests(engine: number): Record<string, string> {
     ...(engine >= 5 && sinceEngine5(engine)),
     ...(engine >= 6 && sinceEngine6(engine)),
     ...(engine >= 7 && sinceEngine7(engine)),
+    ...(engine >= 8 && sinceEngine8(engine)),
   };
 }
 
@@ -342,6 +383,26 @@ given:
   n2: { promised: 2.2, accepted: { ballot: 2.2, value: blue } }
 commands: [{ at: 0 s, type: propose, node: n3, value: green }]`,
   };
+  return digestsOfScenarios(engine, scenarios);
+}
+
+/** Steps by hand and a step's further violations, which came with engine 8. */
+function sinceEngine8(engine: number): Record<string, string> {
+  const steps = [
+    'n1 prepares 1 for red with n1, n2',
+    'n1 sends accept to n1, n2',
+    'n2 crashes',
+    'n2 restarts with an erased disk',
+    'n3 prepares 2 for blue with n2, n3',
+    'n3 sends accept to n2, n3',
+  ];
+  return digestsOfScenarios(engine, {
+    'paxos, trace': `protocol: paxos\ntrace: ${JSON.stringify(steps)}`,
+    'raft, trace': 'protocol: raft\ntrace: [n1 times out, deliver pre-vote from n1 to n2]',
+  });
+}
+
+function digestsOfScenarios(engine: number, scenarios: Readonly<Record<string, string>>): Record<string, string> {
   const found: Record<string, string> = {};
   for (const [name, text] of Object.entries(scenarios)) {
     const { header } = scenarioRun(parseScenario(`synod: 1\ntitle: Golden\nnodes: 3\n${text}`, name), 9);
