@@ -17,7 +17,9 @@ test('every bench has its rows on the performance page, and every table there ha
 });
 
 test('every other module of test/bench is imported, or named by a build script', () => {
-  const users = repositoryFiles(/^(?:test\/bench\/.*\.ts|build\/(?:bench|mutants)\.mjs)$/).map(read).join('\n');
+  const users = repositoryFiles(/^(?:test\/bench\/.*\.ts|build\/(?:bench|mutants)\.mjs)$/)
+    .map(read)
+    .join('\n');
   const modules = repositoryFiles(/^test\/bench\/.*(?<!\.bench|\.d)\.ts$/);
   expect(modules.filter((name) => !new RegExp(`[/']${basename(name)}'`).test(users))).toEqual([]);
 });
