@@ -10,7 +10,7 @@ export interface LiferaftNode {
     address: string,
     write: (packet: LiferaftPacket, done: (error?: Error, reply?: LiferaftPacket) => void) => void,
   ): void;
-  on(event: 'commit', listener: () => void): void;
+  on(event: 'commit', listener: (command: { readonly sequence: number }) => void): void;
   listeners(event: 'data'): unknown[];
   promote(): Promise<void>;
   command(command: unknown): Promise<void>;

@@ -94,7 +94,8 @@ export async function liferaft(servers: number, inFlight: number, ms: number, pa
   const [leader] = rafts as [LiferaftNode];
   await leader.promote();
   while (leader.state !== Raft.LEADER) await new Promise((resume) => setImmediate(resume));
-  let [asked, committed] = [0, 0];
+  let asked = 0;
+  const committed = new Set<number>();
   // liferaft takes one command at a time, but does not wait for its commit.
   let asking = Promise.resolve();
   const ask = (): void => {
@@ -103,14 +104,16 @@ export async function liferaft(servers: number, inFlight: number, ms: number, pa
   };
   const begun = performance.now();
   await new Promise<void>((finish) => {
-    leader.on('commit', () => {
-      committed++;
+    leader.on('commit', ({ sequence }) => {
+      // liferaft can announce a commit once per acknowledgement, which would multiply the commands in flight.
+      if (committed.has(sequence)) return;
+      committed.add(sequence);
       if (performance.now() - begun < ms) ask();
-      else if (committed === asked) finish();
+      else if (committed.size === asked) finish();
     });
     for (let i = 0; i < inFlight; i++) ask();
   });
-  const rate = committed / ((performance.now() - begun) / 1000);
+  const rate = committed.size / ((performance.now() - begun) / 1000);
   await asking;
   for (const raft of rafts) raft.end();
   return rate;
