@@ -2,11 +2,12 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { serveRouter } from '#host/thread/router-server.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { commandRate, serveMeasuredNode, type BenchWorkload } from './multipaxos/cluster.ts';
+import { serveMeasuredNode, withCluster, type BenchWorkload } from './multipaxos/cluster.ts';
 import { liferaft, paxosPackage } from './multipaxos/peers.ts';
 import { median, type BenchRow } from './row.ts';
 
-const ROUNDS = 3;
+/** The first rounds are slower, until the code is compiled. */
+const ROUNDS = 5;
 /** Wall time per measurement. */
 const MEASURE_MS = 1000;
 const SERVERS = 3;
@@ -45,7 +46,8 @@ async function rowsOf(inFlight: number): Promise<BenchRow[]> {
   // The faster of the libraries as they are published.
   const reference = Math.max(paxos, packaged);
   for (const [name, ours] of Object.entries(OURS)) {
-    const rate = await medianOf(() => commandRate({ ...ours, servers: SERVERS, inFlight }, MEASURE_MS, __filename));
+    const load = { ...ours, servers: SERVERS, inFlight };
+    const rate = await withCluster(load, __filename, (rateOver) => medianOf(() => rateOver(MEASURE_MS)));
     rows.push({ ...row(name, rate), reference, ratio: rate / reference });
   }
   return rows;

@@ -19,8 +19,10 @@ export interface BenchWorkload {
   readonly inFlight: number;
 }
 
-/** Virtual time by which a leader exists and requests are flowing. */
-const STEADY_US = 3_000;
+/** Virtual time at which n1 campaigns. */
+const CAMPAIGN_US = 1_000;
+/** A step of virtual time is doubled while it takes less wall time than this. */
+const STEP_MS = 25;
 
 /** A node's thread tells its storage from the name of its folder. */
 const FOLDERS = { memory: 'synod-bench-memory-', synced: 'synod-bench-' };
@@ -40,7 +42,7 @@ function headerOf({ protocol, servers, inFlight }: BenchWorkload): RunHeader {
     },
   });
   const script = [
-    { at: 1_000, command: { type: 'request' as const, node: 1, request: { type: 'campaign' as const } } },
+    { at: CAMPAIGN_US, command: { type: 'request' as const, node: 1, request: { type: 'campaign' as const } } },
   ];
   return { ...header, script };
 }
@@ -87,10 +89,14 @@ export function serveMeasuredNode(): void {
 }
 
 /**
- * Returns commands answered per second, over about `ms` of wall time.
+ * Starts a cluster, and lends `work` a function that returns commands answered per second over about `ms` of wall time.
  * @param entry the worker entry file
  */
-export async function commandRate(load: BenchWorkload, ms: number, entry: string): Promise<number> {
+export async function withCluster<T>(
+  load: BenchWorkload,
+  entry: string,
+  work: (rateOver: (ms: number) => Promise<number>) => Promise<T>,
+): Promise<T> {
   const directory = mkdtempSync(join(tmpdir(), FOLDERS[load.storage]));
   const cluster = await ThreadCluster.start({
     header: headerOf(load),
@@ -101,17 +107,21 @@ export async function commandRate(load: BenchWorkload, ms: number, entry: string
     observe: false,
   });
   const replies = async (): Promise<number> => (await cluster.inspect(CLIENT_FIRST)).memory as number;
-  try {
-    await cluster.runUntil(STEADY_US);
+  let until = CAMPAIGN_US;
+  let stepUs = 16;
+  const rateOver = async (ms: number): Promise<number> => {
     const before = await replies();
     const begun = performance.now();
-    let until = STEADY_US;
-    // Advance in small steps, because progress per wall second depends on the disks.
-    for (let ahead = 16; performance.now() - begun < ms; ahead = Math.min(2 * ahead, 1_000)) {
-      await cluster.runUntil((until += ahead));
+    for (let now = begun; now - begun < ms; now = performance.now()) {
+      await cluster.runUntil((until += stepUs));
+      if (performance.now() - now < STEP_MS) stepUs *= 2;
     }
     const seconds = (performance.now() - begun) / 1000;
     return ((await replies()) - before) / seconds;
+  };
+  try {
+    while ((await replies()) === 0) await cluster.runUntil((until += stepUs));
+    return await work(rateOver);
   } finally {
     await cluster.close();
     rmSync(directory, { recursive: true, force: true });
