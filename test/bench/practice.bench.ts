@@ -21,7 +21,7 @@ function secondsFor(protocol: string, seed: number): number {
 
 function rowsOf(protocol: string): BenchRow[] {
   const seconds = median(Array.from({ length: TIMED_SETS }, (_, seed) => secondsFor(protocol, seed)));
-  const timed = `${protocol}: a set of ten, median of ${TIMED_SETS}`;
+  const timed = `a set of ten, median of ${TIMED_SETS}`;
   const sets = Array.from({ length: GUESSED_SETS }, (_, at) =>
     writtenQuestions(lessonFileOf(finish(sampleSet({ protocol, seed: 101 + at, questions: 20 })))),
   );
@@ -30,13 +30,13 @@ function rowsOf(protocol: string): BenchRow[] {
   const named = misconceptionsOf(protocol).map((name) => diagnosedShare(protocol, sets, name));
   const percent = (metric: string, value: number, aim: string): BenchRow => ({
     bench: 'practice',
-    metric: `${protocol}: ${metric}`,
+    metric,
     value,
     unit: '%',
     aim,
   });
   const best = leads.find(({ rule }) => rule.endsWith('(all)'))!;
-  const guessed = `${protocol}: lead of the best blind rule over chance`;
+  const guessed = 'lead of the best blind rule over chance';
   return [
     { bench: 'practice', metric: timed, value: seconds, unit: 's', aim: '<= 2' },
     { bench: 'practice', metric: guessed, value: best.points, unit: 'points', aim: `<= ${POINTS_MAX}` },
@@ -46,4 +46,12 @@ function rowsOf(protocol: string): BenchRow[] {
   ];
 }
 
-export default { name: 'practice', run: async () => Object.keys(practiceKits).flatMap(rowsOf) };
+/** Returns each figure of the protocol that does worst by its aim. */
+async function run(): Promise<BenchRow[]> {
+  const badness = ({ aim, value }: BenchRow): number => (aim!.startsWith('<') ? value : -value);
+  return Object.keys(practiceKits)
+    .map(rowsOf)
+    .reduce((worst, rows) => worst.map((row, i) => (badness(rows[i]!) > badness(row) ? rows[i]! : row)));
+}
+
+export default { name: 'practice', run };
