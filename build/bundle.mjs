@@ -49,7 +49,7 @@ const asciiOnly = {
 };
 
 /**
- * Writes a bundle. It is not minified and names each module's source file, so it has no source map.
+ * Writes a bundle. It is not minified, so stack traces are readable without a source map.
  * @param {string} entry absolute path of the module to start from
  * @param {string} file absolute path of the bundle
  * @param {{ external?: (string | RegExp)[], split?: boolean }} [options] what is left out besides Node's own modules, and
