@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { releaseProgram } from './distribution.ts';
-import { emptyFolder } from './npm.ts';
+import { emptyFolder, OFFLINE } from './npm.ts';
 import { POSIX, PYTHON } from '../support/system.ts';
 
 const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];
@@ -18,7 +18,7 @@ interface PackagedCommandResult {
 /** @param interrupt sends SIGINT once standard output matches */
 function synod(words: readonly string[], interrupt?: RegExp): Promise<PackagedCommandResult> {
   const { DISPLAY: _display, WAYLAND_DISPLAY: _wayland, ...env } = process.env;
-  const program = spawn(releaseProgram, [...sandbox, ...words], { env, detached: true });
+  const program = spawn(releaseProgram, [...sandbox, ...words], { env: { ...env, ...OFFLINE }, detached: true });
   let [out, error] = ['', ''];
   program.stdout.on('data', (chunk: Buffer) => {
     const before = interrupt?.test(out) ?? true;

@@ -11,7 +11,7 @@ import { root } from '#build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { LINUX, POSIX } from '../support/system.ts';
 import { zipOf } from '../unit/build/zip-writer.ts';
-import { emptyFolder, run } from './npm.ts';
+import { emptyFolder, OFFLINE, run } from './npm.ts';
 
 /** Its executable prints the version, which is all that set-up asks of it. */
 const zip = zipOf([{ name: 'electron', content: `#!/bin/sh\necho ${officialVersion()}\n`, mode: 0o100755 }]);
@@ -28,6 +28,7 @@ async function firstStart(answer: (response: ServerResponse) => void, env: NodeJ
   const home = join(folder, 'home');
   mkdirSync(home);
   const ended = await run(process.execPath, ['-e', "require('./out/app/app.cjs').main([])"], folder, {
+    ...OFFLINE,
     ELECTRON_MIRROR: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     ELECTRON_GET_USE_PROXY: '',
     ELECTRON_OVERRIDE_DIST_PATH: '',

@@ -17,9 +17,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { withVirtualDisplay } from '#build/setup/display.mjs';
 import { root as checkout } from '#build/setup/paths.mjs';
 import { blocksOf, pages, wordsOf } from '../manual/pages.ts';
-import { emptyFolder, expectCommands, run, shell } from './npm.ts';
+import { emptyFolder, expectCommands, OFFLINE, run, shell } from './npm.ts';
 import { POSIX } from '../support/system.ts';
 
+const INSTALL = ['install', '--no-audit', '--prefer-offline'];
 const folder = mkdtempSync(join(tmpdir(), 'synod-npm-packed-'));
 let file: string;
 
@@ -38,12 +39,12 @@ describe('the library, installed from the tarball into a project', () => {
   const installed = join(project, 'node_modules', 'synod');
   const page = pages.find(({ name }) => name === 'docs/reference/library.md')!;
   const examples = blocksOf(page, 'js');
-  const node = (...args: string[]) => run(process.execPath, args, project);
+  const node = (...args: string[]) => run(process.execPath, args, project, OFFLINE);
 
   beforeAll(async () => {
     mkdirSync(project);
     writeFileSync(join(project, 'package.json'), '{}');
-    const { code, error } = await run('npm', ['install', '--no-audit', '--prefer-offline', file], project);
+    const { code, error } = await run('npm', [...INSTALL, file], project);
     if (code !== 0) throw new Error(error);
   });
 
@@ -56,7 +57,7 @@ describe('the library, installed from the tarball into a project', () => {
         void synod.runScenario('figure-8', { seed: 'x' });`,
     };
     for (const [name, text] of Object.entries(sources)) writeFileSync(join(project, name), text);
-    const tsc = join(checkout, 'node_modules', 'typescript', 'bin', 'tsc');
+    const tsc = join(checkout, 'node_modules', 'typescript-native', 'bin', 'tsc');
     const options = ['--strict', '--module', 'node16', '--target', 'es2022', '--skipDefaultLibCheck'];
     expect(await node(tsc, ...options, ...Object.keys(sources))).toEqual({ code: 0, out: '', error: '' });
     for (const line of blocksOf(page, 'sh'))
@@ -89,7 +90,7 @@ describe('the library, installed from the tarball into a project', () => {
 
 it.runIf(POSIX)('the npm package installs globally from a tarball, runs commands and opens the window', async () => {
   const prefix = emptyFolder('machine');
-  const installed = await run('npm', ['install', '--global', '--prefix', prefix, file], folder);
+  const installed = await run('npm', [...INSTALL, '--global', '--prefix', prefix, file], folder);
   expect(installed.code, installed.error).toBe(0);
   const synod = join(prefix, 'bin', 'synod');
   await expectCommands([synod], emptyFolder('somewhere'));

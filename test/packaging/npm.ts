@@ -11,6 +11,9 @@ export const shell = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITE|NODE_ENV$|INIT_CWD)/.test(name)),
 );
 
+/** For commands that use no network: every Node process parses extra CA certificates at start. */
+export const OFFLINE = { NODE_EXTRA_CA_CERTS: '' };
+
 interface CommandResult {
   readonly code: number;
   readonly out: string;
@@ -43,6 +46,7 @@ export async function expectCommands(synod: readonly [string, ...string[]], cwd:
     program,
     [...first, 'run', '--until', '5', '--seed', '7', '--json', '--out', 'run.synod'],
     cwd,
+    OFFLINE,
   );
   expect([ended.code, ended.error]).toEqual([0, '']);
   expect(ended.out).toContain('"type":"chosen"');
@@ -52,7 +56,7 @@ export async function expectCommands(synod: readonly [string, ...string[]], cwd:
     ['new', 'own', '--language', 'javascript'],
     ['run', '--program', 'node own/node.mjs', '--nodes', '1', '--until', '5'],
   ]) {
-    const { code, error } = await run(program, [...first, ...words], cwd);
+    const { code, error } = await run(program, [...first, ...words], cwd, OFFLINE);
     expect([words[0], code, error]).toEqual([words[0], 0, '']);
   }
 }

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
-import { emptyFolder, run } from './npm.ts';
+import { emptyFolder, OFFLINE, run } from './npm.ts';
 
 it.each([
   ['1', 'CONNECT'],
@@ -26,6 +26,7 @@ it.each([
   const folder = emptyFolder('proxy');
   for (const name of ['package.json', 'out/app']) cpSync(join(root, name), join(folder, name), { recursive: true });
   const { error } = await run(process.execPath, ['-e', "require('./out/app/app.cjs').main([])"], folder, {
+    ...OFFLINE,
     ELECTRON_GET_USE_PROXY: useProxy,
     ELECTRON_MIRROR: address,
     ELECTRON_OVERRIDE_DIST_PATH: '',
