@@ -104,7 +104,7 @@ async function scrollPanelIntoView(part: string): Promise<void> {
 
 /**
  * The components around the stage, loaded after the stage's first paint. Mounting them cannot stall an animation,
- * because the node threads have not started yet.
+ * because the run has not started yet.
  */
 const deferred = shallowRef<typeof import('./deferred-components.ts') | null>(null);
 onMounted(async () => {

@@ -14,7 +14,7 @@ const begun = initialSession.then((answer) => {
   // While a file is still opening, the session arrives later as a message.
   if (answer.ok && answer.value !== null) run.begin(answer.value);
 });
-// Attaching starts the node threads. Wait until the window is built, so they do not compete with it.
+// Attaching starts the run. Wait until the window is built, so that the run does not compete with it.
 const app = createApp(App, { begun, onBuilt: () => void run.attach() }).use(pinia);
 const run = useRun(pinia);
 // Create these stores now, so their listeners exist before the main process sends anything.

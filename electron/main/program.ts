@@ -38,9 +38,9 @@ import { ProgressFile } from './teaching/progress-file.ts';
 
 const CLEANUP_DELAY_MS = 2000;
 
-/** The first run's threads start when the page attaches, or after this delay at the latest. */
+/** The first run starts when the page attaches, or after this delay at the latest. */
 const PAGE_DRAWN_TIMEOUT_MS = 5000;
-/** The replayer thread and the autosave start this long after the first run's node threads. */
+/** The replayer thread and the autosave start this long after the first run. */
 const SETTLED_AFTER_MS = 400;
 
 const ANOTHER_RUN = 'It ended because another run was started.';

@@ -1,4 +1,4 @@
-/** A cluster's threads can start late, so that the window is drawn first. */
+/** A cluster can start late, so that the window is drawn first. */
 import { expect, test } from 'vitest';
 import { createHeader } from '#engine/cluster/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -6,7 +6,7 @@ import { startCluster } from '../support/thread-cluster.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
 
-test('requests made before the threads start are carried out afterwards', async () => {
+test('requests made before a late start are carried out afterwards', async () => {
   let start: () => void = () => {};
   const { cluster, problems } = await startCluster(header, { after: new Promise((resolve) => (start = resolve)) });
   const late = cluster.runUntil(2_000_000);
@@ -16,7 +16,7 @@ test('requests made before the threads start are carried out afterwards', async 
   expect(problems).toEqual([]);
 });
 
-test('a cluster closed before its threads start rejects all requests', async () => {
+test('a cluster closed before its late start rejects all requests', async () => {
   let start: () => void = () => {};
   const { cluster } = await startCluster(header, { after: new Promise((resolve) => (start = resolve)) });
   const asked = cluster.status();

@@ -22,7 +22,7 @@ import { realClock } from '#host/jobs/real-clock.ts';
 
 interface RealEngineOptions extends Pick<Engine, 'version' | 'settled' | 'report'> {
   readonly journals: string;
-  /** Delays the cluster's threads until the window is drawn, so that they do not compete with it. */
+  /** Delays the run until the window is drawn, so that they do not compete. */
   readonly seen?: Promise<void>;
 }
 

@@ -53,7 +53,7 @@ export interface ThreadClusterOptions {
   readonly resume?: Resumption;
   /** The port to a replayer that has loaded the run up to its starting position. */
   readonly replayer?: MessagePort;
-  /** Delays the threads' start until this resolves. Messages are queued meanwhile. */
+  /** Until this resolves, the threads only load: the router gets neither the nodes' ports nor requests. */
   readonly after?: Promise<void>;
   readonly nodeHeapMb?: number;
 }
@@ -81,8 +81,9 @@ export class ThreadCluster {
   /** Called if the router thread dies, which ends the run. */
   onLost: () => void = () => {};
   private readonly options: ThreadClusterOptions;
-  private router: Worker | null = null;
-  private queuedMessages: { readonly message: ToRouter; readonly transfer: readonly MessagePort[] }[] = [];
+  private readonly router: Worker;
+  /** `null` once messages go straight to the router. */
+  private queuedMessages: [ToRouter, readonly MessagePort[]][] | null;
   private readonly nodes = new Map<NodeId, NodeThread>();
   /** Disk reads in progress for nodes that are down. Only one thread at a time can open a disk. */
   private readonly reads = new Map<NodeId, Promise<NodeInspection['disk']>>();
@@ -93,13 +94,8 @@ export class ThreadCluster {
   private constructor(options: ThreadClusterOptions) {
     this.options = options;
     this.journal = [...(options.resume?.run.journal ?? [])];
-    if (options.after === undefined) this.begin();
-    else void options.after.then(() => this.begin());
-  }
-
-  private begin(): void {
-    if (this.requests.closed) return;
-    const { options } = this;
+    this.queuedMessages = options.after === undefined ? null : [];
+    void options.after?.then(() => this.sendQueued());
     const { header, run, playback, observe, headStart = 0, resume, replayer, launch = null } = options;
     const program = programOf(header);
     const worker = options.workers.program;
@@ -124,7 +120,6 @@ export class ThreadCluster {
     this.router.on('error', (error) => this.onRouterEnded(`the router's thread ended: ${error.message}`, error));
     this.router.on('exit', () => this.onRouterEnded("the router's thread ended", null));
     if (program === null) this.startFirstThreads();
-    for (const { message, transfer } of this.queuedMessages.splice(0)) this.toRouter(message, transfer);
   }
 
   /** @throws Error if the storage folder cannot be created */
@@ -219,10 +214,11 @@ export class ThreadCluster {
   }
 
   async close(): Promise<void> {
-    if (this.router !== null && programOf(this.options.header) !== null)
+    this.sendQueued();
+    if (programOf(this.options.header) !== null)
       await Promise.race([this.stop().catch(() => {}), delay(STOP_WITHIN_MS, null, { ref: false })]);
     this.requests.close(new Error('the cluster was closed'));
-    await this.router?.terminate();
+    await this.router.terminate();
     await Promise.all([...this.nodes.values()].map((thread) => thread.terminate()));
     await Promise.allSettled(this.reads.values());
   }
@@ -353,8 +349,14 @@ export class ThreadCluster {
 
   private toRouter(message: ToRouter, transfer: readonly MessagePort[] = []): void {
     if (this.requests.closed) return;
-    if (this.router === null) this.queuedMessages.push({ message, transfer });
-    else this.router.postMessage(message, transfer);
+    if (this.queuedMessages === null) this.router.postMessage(message, transfer);
+    else this.queuedMessages.push([message, transfer]);
+  }
+
+  private sendQueued(): void {
+    const queued = this.queuedMessages ?? [];
+    this.queuedMessages = null;
+    for (const sending of queued) this.toRouter(...sending);
   }
 
   private onRouterEnded(reason: string, error: Error | null): void {
