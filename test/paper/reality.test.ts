@@ -4,6 +4,7 @@ import { measuredCases, type MeasuredCase } from '#check/reality/table.ts';
 import { cases, isMiss, systemsOf, TOLERANCE, variesWidely } from '../bench/reality/cases.ts';
 import { predict } from '../bench/reality/predict.ts';
 import { breadth } from '../support/breadth.ts';
+import { slowUnless } from '../support/tiers.ts';
 
 /** The misses that the manual marks, and the relative error that they must not exceed. */
 const KNOWN_MISSES = {
@@ -19,7 +20,7 @@ const KNOWN_MISSES = {
 };
 
 /** One case for each mechanism. */
-const QUICK = [
+const MECHANISMS = [
   'cut',
   'short-cut',
   'latency',
@@ -32,6 +33,7 @@ const QUICK = [
   'stalled-disk',
   'stalled-writes',
 ];
+const CHEAP = ['latency', 'partition-40', 'partition-180', 'rejoin-idle', 'stalled-writes'];
 
 function expectNearReal(name: string, predictionOf: (row: MeasuredCase) => number): void {
   const rows = measuredCases
@@ -53,14 +55,17 @@ test('every case is measured, and its recorded predictions are near the real fig
   for (const name of Object.keys(cases)) expectNearReal(name, ({ predicted }) => predicted);
 });
 
-test.each(breadth(QUICK, Object.keys(cases)))(
-  'new predictions for %s are near the real figures, in the right order',
-  (name) => {
-    expectNearReal(name, ({ system }) =>
-      predict(cases[name], system, variesWidely(cases[name], system) ? breadth(9, 41) : breadth(1, 5)),
-    );
-  },
-);
+for (const name of breadth(MECHANISMS, Object.keys(cases))) {
+  test(
+    `new predictions for ${name} are near the real figures, in the right order`,
+    slowUnless(CHEAP.includes(name)),
+    () => {
+      expectNearReal(name, ({ system }) =>
+        predict(cases[name], system, variesWidely(cases[name], system) ? breadth(9, 41) : breadth(1, 5)),
+      );
+    },
+  );
+}
 
 test('a prediction over 20 % off in either direction is a miss', () => {
   expect([79, 81, 119, 121, Infinity].filter((predicted) => isMiss(predicted, 100))).toEqual([79, 121, Infinity]);
