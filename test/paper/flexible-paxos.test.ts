@@ -1,6 +1,7 @@
 /** Tests the claims of Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). */
 import { describe, expect, it } from 'vitest';
 import { isSafe } from '#kit/votes/quorum.ts';
+import * as multi from '../support/multipaxos-server.ts';
 import { NO_VOTE, PaxosTestNode, b, sent } from './paxos-cluster.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'prepare', instance: 1, ballot: b(round, node) }) as const;
@@ -79,6 +80,25 @@ describe('FPaxos: only quorums of different phases must intersect', () => {
       'accept',
     );
     expect(proposals[0]!.message).toEqual(accept(4, 1, 'high'));
+  });
+
+  it('Multi-Paxos waits for the quorum of each phase too', () => {
+    const n1 = new multi.Server(1, 5, { quorum });
+    n1.leads([2, 3]);
+    expect(n1.replica().leader).toBeNull();
+    n1.receives(4, multi.promise(b(1, 1), 1));
+    n1.clientAsks({ type: 'begin' });
+    expect(multi.learned(n1.receives(5, multi.accepted(b(1, 1), 1)))).toHaveLength(1);
+  });
+
+  it('a Multi-Paxos read needs a phase-2 quorum, which the next leader’s phase 1 must meet', () => {
+    const n1 = new multi.Server(1, 5, { quorum: { type: 'counted', phase1: 2, phase2: 4 }, reads: 'quorum' });
+    const alive = (node: number, round: number) =>
+      n1.receives(node, { type: 'alive', ballot: b(1, 1), epoch: 1, round });
+    n1.leads([2]);
+    for (const node of [2, 3, 4]) alive(node, 1);
+    n1.clientAsks({ type: 'get', key: 'x' });
+    expect([2, 3, 4].map((node) => multi.sent(alive(node, 2), 'response').length)).toEqual([0, 0, 1]);
   });
 });
 

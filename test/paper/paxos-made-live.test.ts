@@ -125,6 +125,48 @@ describe('Section 5.2, master leases', () => {
     n2.fires('grant');
     expect(sent(n2.receives(3, prepare(2, 3)), 'promise')).toHaveLength(1);
   });
+
+  it('a server grants a lease to one master at a time, for as long as it was asked', () => {
+    const n2 = new Server(2, 3, { reads: 'lease' });
+    expect(n2.receives(1, heartbeat(1, 3_000_000))).toContainEqual({
+      type: 'setTimer',
+      name: 'grant',
+      after: 3_000_000,
+    });
+    expect(sent(n2.receives(3, { ...heartbeat(1, 3_000_000), ballot: b(2, 3) }), 'alive')).toEqual([]);
+  });
+
+  it('a server starts no election during a lease, however often it times out or is asked', () => {
+    const n2 = new Server(2, 3, { reads: 'lease', preVote: false });
+    n2.receives(1, heartbeat(1, 3_000_000));
+    const effects = [...n2.fires('election'), ...n2.fires('election'), ...n2.asked({ type: 'campaign' })];
+    expect(sent(effects, 'prepare')).toEqual([]);
+  });
+
+  it('despite its lease, a new master answers no read while earlier slots are open', () => {
+    const n1 = new Server(1, 3, { reads: 'lease' });
+    n1.receives(3, prepare(1, 3));
+    n1.leads([2], [{ slot: 1, ballot: b(1, 2), command: put('x', 'told') }]);
+    n1.receives(2, { ...alive(1), ballot: b(2, 1) });
+    expect(sent(n1.clientAsks(get, 9), 'response')).toEqual([]);
+  });
+
+  it('a membership change ends the lease', () => {
+    const n1 = new Server(1, 3, { reads: 'lease', window: 1 });
+    n1.leads([2, 3]);
+    n1.receives(2, alive(1));
+    n1.asked({ type: 'change-members', add: [], remove: [2] });
+    n1.receives(3, accepted(b(1, 1), 1));
+    expect(sent(n1.clientAsks(get), 'response')).toEqual([]);
+  });
+
+  it('heartbeats from before lease reads were configured grant no lease', () => {
+    const n1 = new Server(1, 3, { reads: 'quorum' });
+    n1.leads([2]);
+    n1.receives(2, alive(1));
+    n1.asked({ type: 'configure', config: { ...n1.state.config, reads: 'lease' } });
+    expect(sent(n1.clientAsks(get), 'response')).toEqual([]);
+  });
 });
 
 describe('Ongaro, section 6.4, reads without the log', () => {
@@ -174,6 +216,24 @@ describe('Ongaro, section 6.4, reads without the log', () => {
     expect(sent(effects, 'response')).toEqual([]);
     expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
   });
+
+  it('a server refuses the heartbeat of an earlier ballot than it has promised', () => {
+    const n2 = new Server(2, 3);
+    n2.receives(3, prepare(2, 3));
+    const effects = n2.receives(1, heartbeat(1));
+    expect([sent(effects, 'alive').length, sent(effects, 'refuse').length]).toEqual([0, 1]);
+  });
+
+  it('a heartbeat reply confirms no read from another ballot or another disk', () => {
+    const n1 = new Server(1, 3, { reads: 'quorum' });
+    n1.receives(3, prepare(1, 3));
+    n1.leads([2]);
+    n1.clientAsks(get);
+    const reply = { ...alive(2), ballot: b(2, 1) };
+    n1.receives(2, { ...reply, round: 1 });
+    const answers = [{ ballot: b(1, 1) }, { epoch: 2 }, {}].map((other) => n1.receives(2, { ...reply, ...other }));
+    expect(answers.map((effects) => sent(effects, 'response').length)).toEqual([0, 0, 1]);
+  });
 });
 
 describe('Section 5.4, group membership; Reconfiguring a State Machine, method Rα', () => {
@@ -214,6 +274,24 @@ describe('Section 5.4, group membership; Reconfiguring a State Machine, method R
     expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
     expect(n1.replica().standing).toBe('removed');
     expect(n1.fires('election')).toEqual([]);
+  });
+
+  it('the leader refuses a change until the one before has taken effect', () => {
+    const n1 = new Server(1, 3, { window: 2 });
+    const refusal = expect.objectContaining({ type: 'reply', reply: expect.objectContaining({ outcome: 'retry' }) });
+    n1.leads([2]);
+    n1.asked({ type: 'change-members', add: [], remove: [3] });
+    expect(n1.asked({ type: 'change-members', add: [4], remove: [] })).toContainEqual(refusal);
+    n1.receives(2, accepted(b(1, 1), 1));
+    expect(n1.asked({ type: 'change-members', add: [4], remove: [] })).toContainEqual(refusal);
+  });
+
+  it('a replica knows the new members after a restart', () => {
+    const n2 = new Server(2, 3, { window: 1 });
+    const members = [1, 3].map((node) => ({ node, epoch: 1 }));
+    n2.receives(1, accept(b(1, 1), 1, { type: 'members', members }, 1));
+    n2.restarts();
+    expect(n2.replica().standing).toBe('removed');
   });
 });
 

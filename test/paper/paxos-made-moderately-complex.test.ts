@@ -67,6 +67,23 @@ describe('Section 2, acceptors', () => {
     }
     expect(slots).toEqual(Array.from({ length: 150 }, (_, i) => i + 1));
   });
+
+  it('A2: a vote is also a promise, before and after a restart', () => {
+    const n1 = new Server(1, 3);
+    n1.receives(3, accept(b(5, 3), 1, NO_OP));
+    expect(sent(n1.receives(2, accept(b(4, 2), 2, NO_OP)), 'accepted')).toEqual([]);
+    n1.restarts();
+    expect(sent(n1.receives(2, accept(b(4, 2), 2, NO_OP)), 'accepted')).toEqual([]);
+  });
+
+  it('A3: a vote in a higher ballot replaces the earlier vote of its slot', () => {
+    const n1 = new Server(1, 3);
+    n1.receives(2, accept(b(1, 2), 1, put('x', 'old')));
+    n1.receives(3, accept(b(2, 3), 1, put('x', 'new')));
+    n1.restarts();
+    const [answer] = sent(n1.receives(2, prepare(3, 2)), 'promise');
+    expect(answer!.message.items).toEqual([{ slot: 1, ballot: b(2, 3), command: put('x', 'new') }]);
+  });
 });
 
 describe('Section 2, scouts and commanders', () => {
@@ -119,6 +136,51 @@ describe('Section 2, scouts and commanders', () => {
     expect(sent(n1.clientAsks({ type: 'begin' }), 'accept')).toEqual([]);
     expect(sent(n1.asked({ type: 'campaign' }), 'prepare')[0]!.message.ballot).toEqual(b(5, 1));
   });
+
+  it('a candidate saves its ballot before it prepares, and does not reuse it after a restart', () => {
+    const n1 = new Server(1, 3);
+    expect(savedBefore(n1.asked({ type: 'campaign' }), 'prepare')).toBe(true);
+    n1.restarts();
+    expect(sent(n1.asked({ type: 'campaign' }), 'prepare')[0]!.message.ballot).toEqual(b(2, 1));
+  });
+
+  it('a candidate promises its own ballot, before and after a restart', () => {
+    const n3 = new Server(3, 3);
+    n3.asked({ type: 'campaign' });
+    expect(sent(n3.receives(2, accept(b(1, 2), 1, NO_OP)), 'accepted')).toEqual([]);
+    n3.restarts();
+    expect(sent(n3.receives(2, accept(b(1, 2), 1, NO_OP)), 'accepted')).toEqual([]);
+  });
+
+  it.each([
+    ['another ballot', { ballot: b(1, 1) }],
+    ['another disk', { epoch: 2 }],
+    ['a later slot on', { from: 5 }],
+  ])('a promise counts only for its ballot, disk and slots, and not from %s', (_, other) => {
+    const n1 = new Server(1, 3);
+    n1.receives(3, prepare(1, 3));
+    n1.asked({ type: 'campaign' });
+    n1.receives(2, { ...promise(b(2, 1), 1), ...other });
+    expect(n1.replica().leader).toBeNull();
+    n1.receives(2, promise(b(2, 1), 1));
+    expect(n1.replica().leader).toBe(1);
+  });
+
+  it('C2: a candidate’s own votes count as reported, and yield only to higher ones', () => {
+    const n1 = new Server(1, 3);
+    for (const slot of [1, 2]) n1.receives(2, accept(b(1, 2), slot, put('x', 'own', slot)));
+    n1.receives(3, prepare(2, 3));
+    const effects = n1.leads([2], [{ slot: 2, ballot: b(2, 3), command: put('x', 'higher') }]);
+    const proposals = sent(effects, 'accept').filter(({ to }) => to === 2);
+    expect(proposals.map(({ message }) => message.command)).toEqual([put('x', 'own'), put('x', 'higher')]);
+  });
+
+  it('a leader saves its own vote before it counts it', () => {
+    const n1 = new Server(1, 1);
+    n1.asked({ type: 'campaign' });
+    const types = n1.clientAsks({ type: 'begin' }).map(({ type }) => type);
+    expect(types.filter((type) => type === 'save' || type === 'chosen')).toEqual(['save', 'chosen']);
+  });
 });
 
 describe('Section 2, replicas', () => {
@@ -164,6 +226,17 @@ describe('Section 2, replicas', () => {
     expect(learned(n1.receives(3, accepted(b(1, 1), 3)))).toEqual([]);
     expect(learned(n1.receives(2, accepted(b(1, 1), 3)))).toHaveLength(1);
   });
+
+  it('a command that is decided after a later one of its session takes no effect, and a new one is not answered', () => {
+    const n2 = new Server(2, 3);
+    n2.receives(1, accept(b(1, 1), 1, put('x', 'second', 2)));
+    n2.receives(1, accept(b(1, 1), 2, put('x', 'first', 1)));
+    n2.receives(1, { type: 'decide', ballot: b(1, 1), upTo: 2 });
+    expect(n2.replica()).toMatchObject({ applied: 2, database: { entries: [{ value: 'second' }] } });
+    expect([1, 2, 3].map((sequence) => sent(n2.clientAsks({ type: 'begin' }, sequence), 'response').length)).toEqual([
+      0, 1, 0,
+    ]);
+  });
 });
 
 describe('Section 4.2, garbage collection', () => {
@@ -184,6 +257,20 @@ describe('Section 4.2, garbage collection', () => {
     // A promise from an acceptor that has not truncated those slots also works.
     n3.receives(1, promise(b(1, 3), 1));
     expect(n3.replica().leader).toBe(3);
+  });
+
+  it('a promise does not cover the last truncated slot', () => {
+    const n3 = new Server(3, 3);
+    n3.asked({ type: 'campaign' });
+    n3.receives(2, { ...promise(b(1, 3), 1), edge: 1, upTo: 1 });
+    expect(n3.replica().leader).toBeNull();
+  });
+
+  it('an acceptor does not vote in a truncated slot, but sends its snapshot', () => {
+    const n2 = new Server(2, 3, { snapshotEvery: 1, snapshotKeep: 0 });
+    n2.receives(1, accept(b(1, 1), 1, put('x', '1'), 1));
+    const effects = n2.receives(3, accept(b(2, 3), 1, NO_OP));
+    expect([sent(effects, 'accepted').length, sent(effects, 'snapshot').length]).toEqual([0, 1]);
   });
 });
 
@@ -222,5 +309,11 @@ describe('Paxos Made Simple, section 3', () => {
     expect(learned(effects)).toEqual([]);
     expect(sent(effects, 'query')).toHaveLength(1);
     expect(learned(n3.receives(1, { type: 'decide', ballot: b(1, 1), upTo: 1 }))).toEqual(['1 c1.1#1 put x = old']);
+  });
+
+  it('a decide message covers no later slot than it names', () => {
+    const n3 = new Server(3, 3);
+    for (const slot of [1, 2]) n3.receives(1, accept(b(1, 1), slot, NO_OP));
+    expect(learned(n3.receives(1, { type: 'decide', ballot: b(1, 1), upTo: 1 }))).toEqual(['1 no-op']);
   });
 });

@@ -116,6 +116,20 @@ describe('Section 2.2, choosing a value', () => {
     n2.receives(1, accept(2, 1, 'red'));
     expect(n2.slot()!.accepted).toBeNull();
   });
+
+  it('a vote is also a promise: after it, an acceptor accepts no lower proposal', () => {
+    const n2 = new PaxosTestNode(2, 3);
+    n2.receives(3, accept(2, 3, 'blue'));
+    expect(sent(n2.receives(1, accept(1, 1, 'red')), 'accepted')).toEqual([]);
+  });
+
+  it('P2c: of two reported proposals of one round, a proposer adopts that of the higher node', () => {
+    const subject = proposer(3);
+    subject.retries();
+    subject.receives(2, promise(2, 1, vote(1, 2, 'low')));
+    const proposals = sent(subject.receives(3, promise(2, 1, vote(1, 3, 'high'))), 'accept');
+    expect(proposals[0]!.message).toEqual(accept(2, 1, 'high'));
+  });
 });
 
 describe('Section 2.2, the algorithm', () => {
@@ -184,6 +198,19 @@ describe('Section 2.2, the algorithm', () => {
     expect(subject.slot()!.proposing!.phase).toBe('waiting');
     expect(sent(subject.receives(3, promise(1, 1)), 'accept')).toEqual([]);
     expect(sent(subject.retries(), 'prepare')[0]!.message).toEqual(prepare(6, 1));
+  });
+
+  it('phase 2a: promises for an abandoned proposal do not count for the next', () => {
+    const subject = proposer(3);
+    subject.retries();
+    expect(sent(subject.receives(2, promise(2, 1)), 'accept')).toEqual([]);
+  });
+
+  it('phase 2a: a promise that arrives after the accepts have left changes nothing', () => {
+    const subject = proposer(3);
+    subject.retries();
+    for (const node of [1, 2]) subject.receives(node, promise(2, 1));
+    expect(subject.receives(3, promise(2, 1, vote(1, 3, 'late')))).toEqual([]);
   });
 });
 
@@ -287,6 +314,14 @@ describe('Section 2.5, the implementation', () => {
     expect(savedBefore(subject.proposes('own'), 'prepare')).toBe(true);
     subject.restarts();
     expect(sent(subject.proposes('own'), 'prepare')[0]!.message).toEqual(prepare(2, 1));
+  });
+
+  it('a vote alone survives a restart', () => {
+    const acceptor = new PaxosTestNode(2, 3);
+    acceptor.receives(1, prepare(1, 1));
+    acceptor.receives(1, accept(1, 1, 'red'));
+    acceptor.restarts();
+    expect(acceptor.slot()!.accepted).toEqual({ ballot: b(1, 1), value: 'red' });
   });
 });
 

@@ -110,6 +110,13 @@ describe('Section 4.1, one server at a time', () => {
     for (let attempt = 0; attempt < 3; attempt++) cluster.elects(1, 4, 5);
     expect(cluster.n(1).replica.mode).toBe('candidate');
   });
+
+  it('several servers are added one at a time', () => {
+    const n1 = establishedLeader(3);
+    n1.asked(add(4, 5));
+    for (const node of [4, 5]) n1.receives(node, appended(1, 1));
+    expect(n1.replica.members).toEqual([1, 2, 3, 4]);
+  });
 });
 
 describe('Section 4.2.1, new servers catch up first', () => {
@@ -176,6 +183,13 @@ describe('Section 4.2.2, a leader removes itself', () => {
     cluster.elects(1, 2).connects();
     expect(cluster.n(2).replica.members).toEqual([2]);
     expect(cluster.n(1).replica.standing).toBe('removed');
+  });
+
+  it('a departing leader tells each follower no higher commit index than it has acknowledged', () => {
+    const n1 = establishedLeader(4);
+    n1.asked(remove(1));
+    n1.receives(2, appended(1, 2));
+    expect(sent(n1.receives(3, appended(1, 2)), 'heartbeat').map(({ message }) => message.commit)).toEqual([2, 2, 1]);
   });
 });
 
@@ -248,5 +262,13 @@ describe('Section 4.3, joint consensus', () => {
     expect(cluster.n(2).terms).toEqual([1, 1]);
     cluster.connects(1).elects(2, 1, 3).connects();
     expect(cluster.n(2).replica).toMatchObject({ mode: 'leader', members: [1, 2] });
+  });
+
+  it('the old members alone do not commit a joint configuration', () => {
+    const n1 = establishedLeader(3, joint);
+    n1.asked({ type: 'change-members', add: [4, 5], remove: [2, 3] });
+    for (const node of [4, 5]) n1.receives(node, appended(1, 1));
+    expect([2, 3].flatMap((node) => committed(n1.receives(node, appended(1, 2))))).toEqual([]);
+    expect(committed(n1.receives(4, appended(1, 2)))).toHaveLength(1);
   });
 });

@@ -84,6 +84,18 @@ describe('Section 5.1, snapshots of a state machine in memory', () => {
     expect(other.terms).toEqual([]);
     expect(other.state.last).toBe(2);
   });
+
+  it('a snapshot leaves out an uncommitted membership change', () => {
+    const n2 = new Server(2, 3, config).takes(1, 1, 1, 1);
+    n2.receives(1, append(1, 3, 1, [entry(1, members(1, 2))], 3));
+    expect(n2.state.snapshot).toMatchObject({ upTo: 3, config: { members: { length: 3 } } });
+  });
+
+  it('a compacted log still wins an election against a log of an earlier term', () => {
+    const n2 = new Server(2, 3, { ...BASIC, ...config }).takes(1, 1, 2);
+    n2.receives(1, append(2, 2, 2, [entry(2)], 3));
+    expect(sent(n2.receives(3, requestVote(3, 9, 1)), 'refuse')).toMatchObject([{ message: { why: 'log' } }]);
+  });
 });
 
 describe('Section 6.2, finding the leader', () => {
@@ -189,6 +201,15 @@ describe('Section 6.4, reads without the log', () => {
       expect.objectContaining({ result: { type: 'value', value: null } }),
     );
   });
+
+  it('a heartbeat reply from an earlier term confirms no read', () => {
+    const n1 = new Server(1, 3, config);
+    n1.receives(3, { type: 'refuse', term: 1, why: 'term' });
+    n1.leads(2);
+    n1.receives(2, appended(2, 1));
+    n1.clientAsks(get);
+    expect([1, 2].map((term) => sent(n1.receives(2, alive(term, 1)), 'response').length)).toEqual([0, 1]);
+  });
 });
 
 describe('Section 6.4.1, lease reads', () => {
@@ -249,6 +270,14 @@ describe('Section 6.4.1, lease reads', () => {
     cluster.n(1).clientAsks(get, 2);
     expect(cluster.clientMessages.at(-1)).toMatchObject({ type: 'response', result: { value: null } });
   });
+
+  it('neither the election timer nor entries end a lease that a follower has granted', () => {
+    const n2 = new Server(2, 3, { ...config, preVote: false });
+    n2.receives(1, heartbeat(1, 1, 0, 1_000_000));
+    n2.receives(1, append(1, 0, 0, [entry(1)]));
+    expect(sent(n2.fires('election'), 'request-vote')).toEqual([]);
+    expect(sent(n2.receives(3, requestVote(2, 1, 1)), 'vote')).toEqual([]);
+  });
 });
 
 describe('Section 9.6, PreVote', () => {
@@ -288,5 +317,30 @@ describe('Section 9.6, PreVote', () => {
     const cluster = rejoined(BASIC);
     expect(cluster.leaders).not.toContain(1);
     expect(cluster.n(1).replica.term).toBe(7);
+  });
+
+  it('a server grants a pre-vote only to an up-to-date log, and only while it hears no leader', () => {
+    const n2 = new Server(2, 3).takes(1, 1);
+    const isGranted = (last: number) => {
+      const effects = n2.receives(3, { type: 'pre-vote', term: 2, epoch: 1, lastIndex: last, lastTerm: last });
+      return sent(effects, 'pre-voted')[0]!.message.granted;
+    };
+    expect(isGranted(1)).toBe(false);
+    n2.fires('contact');
+    expect([isGranted(0), isGranted(1)]).toEqual([false, true]);
+  });
+
+  it('a refused pre-vote does not count', () => {
+    const n1 = new Server(1, 3);
+    n1.fires('election');
+    n1.receives(2, { type: 'pre-voted', term: 1, epoch: 1, granted: false, own: 0 });
+    expect(n1.replica.term).toBe(0);
+  });
+
+  it('a late pre-vote is no vote', () => {
+    const n1 = new Server(1, 3);
+    n1.fires('election');
+    for (const node of [2, 3]) n1.receives(node, { type: 'pre-voted', term: 1, epoch: 1, granted: true, own: 0 });
+    expect(n1.replica.mode).toBe('candidate');
   });
 });

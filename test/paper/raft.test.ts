@@ -106,6 +106,13 @@ describe('Section 3.4, leader election', () => {
     expect(Math.max(...timeouts)).toBeLessThanOrEqual(300_000);
     expect(new Set(timeouts).size).toBeGreaterThan(90);
   });
+
+  it('a candidate keeps its vote when it follows the leader of its term', () => {
+    const n1 = new Server(1, 3, BASIC);
+    n1.fires('election');
+    n1.receives(2, heartbeat(1));
+    expect(sent(n1.receives(3, requestVote(1)), 'vote')).toEqual([]);
+  });
 });
 
 describe('Section 3.5, log replication', () => {
@@ -185,6 +192,29 @@ describe('Section 3.5, log replication', () => {
     for (const node of [1, 2, 3, 4, 5, 6, 7]) expect(cluster.n(node).terms).toEqual([...logs[0]!, 8]);
     expect(cluster.n(1).replica.applied).toBe(11);
   });
+
+  it('a follower also checks the first entry after its commit index', () => {
+    const n2 = new Server(2, 3).takes(1, 1);
+    expect(sent(n2.receives(3, append(3, 1, 2, [entry(3)])), 'appended')).toEqual([]);
+  });
+
+  it('a follower acknowledges only the entries that the message covers, and commits only as far as told', () => {
+    const n2 = new Server(2, 3).takes(1, 1, 1, 1);
+    const effects = n2.receives(3, append(2, 1, 1, [entry(1)], 1));
+    expect(sent(effects, 'appended')).toMatchObject([{ message: { upTo: 2 } }]);
+    expect(committed(effects)).toEqual(['1 no-op']);
+  });
+
+  it('a new leader assumes nothing about its followers’ logs', () => {
+    expect(committed(new Server(1, 3).takes(2, 1).leads(2))).toEqual([]);
+  });
+
+  it('a heartbeat tells each follower no higher commit index than it has acknowledged', () => {
+    const n1 = new Server(1, 3);
+    n1.leads(2);
+    n1.receives(2, appended(1, 1));
+    expect(sent(n1.fires('heartbeat'), 'heartbeat').map(({ message }) => message.commit)).toEqual([1, 0]);
+  });
 });
 
 describe('Section 3.6, safety', () => {
@@ -216,6 +246,8 @@ describe('Section 3.6, safety', () => {
     cluster.n(1).restarts();
     cluster.elects(1, 2, 3).elects(1, 2, 3);
     cluster.delivers(1, 3).delivers(3, 1).delivers(1, 3).delivers(3, 1);
+    // S1 must also know of S2's copy, or it has no majority to count.
+    cluster.delivers(1, 2).delivers(2, 1);
     expect(cluster.n(1).replica).toMatchObject({ mode: 'leader', term: 4 });
     expect([1, 2, 3, 4, 5].map((node) => cluster.n(node).terms[1])).toEqual([2, 2, 2, undefined, 3]);
     return cluster;
@@ -242,6 +274,11 @@ describe('Section 3.6, safety', () => {
     cluster.elects(2, 3, 4, 5).connects();
     expect(cluster.n(5).terms).toEqual(cluster.n(2).terms);
     expect(cluster.n(5).terms[1]).toBe(2);
+  });
+
+  it('3.6.1: a candidate states the index and term of its last entry', () => {
+    const n1 = new Server(1, 3, BASIC).takes(2, 1, 2, 2);
+    expect(sent(n1.fires('election'), 'request-vote')[0]!.message).toEqual(requestVote(3, 3, 2));
   });
 });
 
@@ -293,6 +330,29 @@ describe('Section 3.8, persisted state and restarts', () => {
     cluster.elects(3, 2);
     expect(cluster.n(2).replica).toMatchObject({ standing: 'rebuilding', vote: 3 });
     expect(cluster.n(3).replica.mode).toBe('candidate');
+  });
+
+  it('a vote in a term that the server already knows is saved too', () => {
+    const n2 = new Server(2, 3, BASIC).takes(1, 1);
+    n2.receives(3, requestVote(2));
+    expect(savedBefore(n2.receives(1, requestVote(2, 1, 1)), 'vote')).toBe(true);
+    n2.restarts();
+    expect(n2.replica).toMatchObject({ term: 2, vote: 1 });
+  });
+
+  it('after a lost disk, a heartbeat commits no entry of an earlier term', () => {
+    const n2 = new Server(2, 3);
+    n2.restarts(true);
+    n2.takes(3, 1);
+    // The leader may still count what the lost disk held.
+    expect(committed(n2.receives(1, heartbeat(2, 1, 1)))).toEqual([]);
+  });
+
+  it('a leader saves an entry before it counts its own copy', () => {
+    const n1 = new Server(1, 1);
+    n1.fires('election');
+    const types = n1.clientAsks(put('x', '1')).map(({ type }) => type);
+    expect(types.filter((type) => type === 'save' || type === 'chosen')).toEqual(['save', 'chosen']);
   });
 });
 

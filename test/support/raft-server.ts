@@ -1,4 +1,5 @@
 /** Raft servers that a test steps by hand: a single server, or a cluster that checks every invariant. */
+import { fail } from 'node:assert';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '#kit/protocol.ts';
 import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
@@ -221,7 +222,7 @@ export class Cluster {
       | { readonly node: NodeId; readonly effect: Effects[number] },
   ): void {
     const violation = raftInvariants.observe(this.facts, { seq: ++this.seq, ...fact });
-    if (violation !== null) throw new Error(`${violation.check}: ${violation.text}`);
+    if (violation !== null) fail(`${violation.check}: ${violation.text}`);
   }
 }
 

@@ -1,6 +1,7 @@
 /**
  * ZAB servers that a test steps by hand, over ordered connections that can break. A violated invariant fails the test.
  */
+import { fail } from 'node:assert';
 import { ENGINE_VERSION } from '#kit/engine.ts';
 import {
   CLIENT_FIRST,
@@ -223,7 +224,7 @@ export class Cluster {
     this.seq++;
     for (const { checker, facts } of this.checkers) {
       const violation = checker.observe(facts, { seq: this.seq, ...fact });
-      if (violation !== null) throw new Error(`${violation.check}: ${violation.text}`);
+      if (violation !== null) fail(`${violation.check}: ${violation.text}`);
     }
   }
 }

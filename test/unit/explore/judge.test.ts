@@ -85,6 +85,7 @@ describe('recovery', () => {
     ['none', 9, /^n1 never recovered.*"type":"image"/s],
   ])('a server that stays behind is named, with reports=%s', (reports, seed, account) => {
     const executed = player(snapshotRaft(stuck, `reports=${reports}`))(seed);
+    expect(executed.recovery).toBe('stuck');
     expect(explained(executed.violation!, executed)).toMatchObject({
       check: 'Recovery',
       text: expect.stringMatching(account),
@@ -166,6 +167,7 @@ describe('recovery', () => {
     const [idle, correct] = [[IDLE_FOLLOWERS], []].map((edits) =>
       trial(snapshotRaft(edits, 'snap=999'), requestOf([], 'go-lab .')),
     );
+    expect(idle!.violation?.check).toBe('Recovery');
     expect(idle!.violation!.text).toMatch(/^n\d did not catch up in 10 s: it had applied up to index 0.*course/s);
     expect(required(idle!, 'go-lab .')).toMatch(/did not reach index 1/);
     expect([correct!.violation, required(correct!, 'go-lab .')]).toEqual([null, null]);
@@ -174,6 +176,7 @@ describe('recovery', () => {
   it('in a lab, the last entry must be applied without a later one', () => {
     const programs = snapshotRaft([[IDLE_FOLLOWERS[0], `if (m.entries.length) ${IDLE_FOLLOWERS[0]}`]]);
     const executed = trial(programs, requestOf([], 'go-lab .'));
+    expect(executed.violation?.check).toBe('Recovery');
     expect(executed.violation!.text).toMatch(/did not catch up in 10 s.*none after it/s);
     expect(missingIndexIn(executed.violation!.text)).toBe(executed.coverage!.longestLog);
     expect(required(executed, 'go-lab .')).toMatch(/did not reach/);

@@ -174,6 +174,19 @@ describe('a session journal', () => {
     expect(most).toBeLessThan(200);
     expect(read(journal).branches[0]).toMatchObject({ run: { journal: [first] }, end: { seq: 1999 } });
   });
+
+  test('an append resolves only after the file is synced', async () => {
+    const order: string[] = [];
+    const replace: JournalFiles['replace'] = async (path, text) => {
+      const handle = await replaceFile(path, text);
+      const sync = handle.datasync.bind(handle);
+      return Object.assign(handle, { datasync: () => sync().then(() => void order.push('synced')) });
+    };
+    const { journal } = begin(scratch(), { files: { replace } });
+    await journal.flush();
+    await journal.append(batchOf(first));
+    expect(order).toEqual(['synced']);
+  });
 });
 
 test('a command appended while the journal stats its file is still synced', async () => {

@@ -158,3 +158,19 @@ it('historyOf builds the client history from the events of a run', () => {
     },
   ]);
 });
+
+it('the checker orders the operations of every key', () => {
+  const calls = ['x', 'y', 'y'].map(
+    (key, at) =>
+      ({
+        client: 'c1',
+        session: 1,
+        operation: { type: 'put', key, value: `${at}` },
+        result: { type: 'done' },
+        invoked: 2 * at,
+        returned: 2 * at + 1,
+        at: null,
+      }) as const,
+  );
+  expect(checkHistory({ model: 'register', calls })).toMatchObject({ type: 'linearizable', order: [0, 1, 2] });
+});

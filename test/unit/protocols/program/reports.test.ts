@@ -177,3 +177,8 @@ it.each<[string, Step[], number]>([
   expect(found).toEqual([expect.stringMatching(/^Agreement/)]);
   expect(cluster.warnings.filter(({ mistake }) => mistake === 'snapshot')).toHaveLength(hints);
 });
+
+it('a lying disk excuses entries that are lost in a restart', () => {
+  const lying: Step = { type: 'fault', node: 1, fault: 'lying-disk', settings: { lies: 'yes' } };
+  expect(play([lying, [1, raft, log('a1 b1', 1)], ...restart(), [1, log('', 0)]]).found).toEqual([]);
+});

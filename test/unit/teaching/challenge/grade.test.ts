@@ -154,7 +154,8 @@ describe('the grader does not trust a submitted file', () => {
 test('the shortest solution among the branches counts, whatever happened in the others', () => {
   const start = new Player(homework).file;
   const branches = Branches.of(start.run, start.end);
-  for (const attempt of [new Player(homework).crash(1), solution(), new Player(homework).cut(12, 13, 23).at(10)]) {
+  const longer = () => new Player(homework).cut(12, 13, 23).at(10);
+  for (const attempt of [longer(), solution(), new Player(homework).crash(1), longer()]) {
     branches.park(attempt.file);
     branches.fork(start.run, start.end);
   }
