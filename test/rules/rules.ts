@@ -1,0 +1,39 @@
+/** Rules that must not go unnoticed: for each, an edit that removes it from the source, and the test that then fails. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { architecture } from './architecture.ts';
+import { judging } from './judging.ts';
+import { multipaxos } from './multipaxos.ts';
+import { paxos } from './paxos.ts';
+import { raft } from './raft.ts';
+import type { Removal } from './table.ts';
+import { twophase } from './twophase.ts';
+import { zab } from './zab.ts';
+
+export interface Rule extends Removal {
+  readonly source: string;
+}
+
+export const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** The name of each rule starts with that of its table. */
+export const rules: readonly Rule[] = Object.entries({
+  architecture,
+  paxos,
+  multipaxos,
+  raft,
+  zab,
+  twophase,
+  judging,
+}).flatMap(([name, table]) =>
+  Object.entries(table).flatMap(([source, removals]) =>
+    removals.map((removal) => ({ ...removal, source, rule: `${name}: ${removal.rule}` })),
+  ),
+);
+
+/** Returns the parts of a rule's source around its text: two, unless the table is out of date. */
+export function partsAround({ source, edit: [text] }: Rule): string[] {
+  const pattern = text.replace(/[^\w ]/g, '\\$&').replaceAll(' ', '\\s+');
+  return readFileSync(join(root, source), 'utf8').split(new RegExp(pattern));
+}
