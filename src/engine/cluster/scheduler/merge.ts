@@ -2,6 +2,7 @@
  * Merges the nodes' outputs for a time slice into the event log, ordered by (time, node, position in the output), and
  * passes sent messages to the network. Packet losses are ordered as events of node 0.
  */
+import { assert } from '#util/assert.ts';
 import { Reader } from '#util/codec.ts';
 import { fieldsOf, readRecorded, recordedEffects, type RecordedType } from '#kit/effects.ts';
 import {
@@ -69,9 +70,15 @@ export function mergeOutputs(cluster: Cluster, window: Window, outputs: readonly
       packet.time < window.until &&
       (first === null || packet.time < first.at || (packet.time === first.at && packet.place < first.state.node))
     ) {
+      assert(
+        packet.place === 0 || cluster.nodes.get(packet.to)?.up !== true,
+        'no packet arrives in the slice that sent it',
+      );
       cluster.router.takeNext();
       cluster.lose(packet);
     } else if (first !== null) {
+      assert(first.at >= cluster.log.at, 'steps are merged in the order of time');
+      assert(first.at < window.until, 'a node steps only within its slice');
       mergeStep(cluster, first);
       advance(first);
     } else break;
@@ -94,7 +101,8 @@ function mergeStep(cluster: Cluster, cursor: Cursor): void {
   const node = state.node;
   switch (cursor.type) {
     case STEP_INPUT: {
-      const input = state.given.shift()!;
+      const input = state.given.shift();
+      assert(input !== undefined, 'a node takes only the inputs that it was given');
       if ('packet' in input && isBreakNotice(input)) {
         cluster.router.onBreakNotice(input);
         log.write(at, { type: 'broken', node, peer: input.from });

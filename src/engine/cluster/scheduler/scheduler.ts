@@ -8,6 +8,7 @@
  * The scheduler does no I/O. A driver (simulator/inline.ts, host/thread/router-worker.ts) requests a slice, runs its batches
  * and returns the outputs.
  */
+import { assert } from '#util/assert.ts';
 import { ENGINE_LATE_FIRST_START, ENGINE_LOG_RULES } from '#kit/engine.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { progressAt, type Packet } from '../../network/packet.ts';
@@ -201,6 +202,7 @@ export class Scheduler implements Cluster {
         this.now = at + 1;
         return { from: at, until: at, single: true, batches: [] };
       }
+      assert(at === this.now, 'no step or packet is due in the past');
       if (single || this.isStepwise || this.script.armed) {
         if (fireRouterTimer(this, at) || this.loseNextPacket(at)) {
           if (single) return { from: at, until: at, single, batches: [] };
@@ -210,6 +212,7 @@ export class Scheduler implements Cluster {
         return this.singleWindow(at);
       }
       const until = Math.min(at + this.router.latencyMin, limit, this.nextTurnAt, this.script.next());
+      assert(until > at, 'a time slice is not empty');
       return this.fullWindow(at, until);
     }
   }
@@ -416,6 +419,7 @@ export class Scheduler implements Cluster {
   }
 
   bringUp(state: NodeState, requested: DiskAtStart): void {
+    assert(!state.up, 'a node starts only while it is down');
     state.up = true;
     state.startedAt = this.now;
     this.router.up(state.node, this.now);
@@ -493,7 +497,7 @@ export class Scheduler implements Cluster {
     const packet = this.router.next();
     const receiver = packet !== undefined && packet.time <= at ? packet.to : Infinity;
     const state = this.nodeList.find((one) => one.node === receiver || nodeNext(one, this.now) <= at);
-    if (state === undefined) throw new Error(`a step was due at ${at} µs, but no node has work`);
+    assert(state !== undefined, 'a step that is due has a node');
     let count = 0;
     if (!state.busy) {
       if (state.inputs.length === 0 && state.node === receiver) state.inputs.push(this.router.takeNext()!);

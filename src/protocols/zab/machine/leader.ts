@@ -3,6 +3,7 @@
  * the most recent history from its followers. Here, as in ZooKeeper, the leader must already have that history;
  * otherwise it starts a new election.
  */
+import { assert } from '#util/assert.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import type { Rank } from '#kit/votes/rank.ts';
@@ -107,6 +108,7 @@ export function advanceLeader(state: ServerState, leading: LeaderState, out: Out
   const accepts = ({ node, epoch: disk }: Member): boolean => leading.epochAcks.get(node) === disk;
   if (state.phase === 'discovery' && leading.epoch > 0 && isQuorum(state, accepts)) beginEpoch(state, leading, out);
   if (state.phase === 'discovery') return;
+  assert(state.accepted === leading.epoch && state.current === leading.epoch, 'a leader stays in its own epoch');
   do {
     propose(state, leading, out);
     // Save after sending, so that leader and followers write in parallel. The leader's copy counts only once saved.
@@ -189,6 +191,8 @@ function synchronize(
 function propose(state: ServerState, leading: LeaderState, out: Out): void {
   for (let index = leading.proposed + 1; index <= state.last; index++) {
     const entry = entryAt(state, index)!;
+    assert(entry.epoch === leading.epoch, 'a leader proposes only transactions of its own epoch');
+    assert(index === leading.base + 1 || compare(entry, zxidAt(state, index - 1)) > 0, 'a leader’s zxids increase');
     for (const [node, { stage }] of leading.followers)
       if (stage !== 'called') send(node, { type: 'propose', index, entry }, out);
   }

@@ -1,4 +1,5 @@
 /** A server's entry point: dispatches messages, timers and requests, and recovers from disk on start. */
+import { assert } from '#util/assert.ts';
 import { nameOf, type Input, type NodeId, type Saved } from '#kit/protocol.ts';
 import { onAnswer } from '#service/members/change-replies.ts';
 import { recoverLog, staleEntryDeletions } from '../../log-family/machine/log.ts';
@@ -38,10 +39,17 @@ import { LEADER_TIMEOUT, PING, FINALIZE, VOTE } from './timers.ts';
 import { onClose, stepZooKeeperElection } from './zookeeper-election.ts';
 
 export function stepServer(state: ServerState, input: Input<ZabMessage, ZabRequest>, out: Out): void {
+  const { accepted, commit, snapshot } = state;
   const isHandled = state.config.election === 'zookeeper' && stepZooKeeperElection(state, input, out);
   if (!isHandled) onInput(state, input, out);
   if (state.mode === 'looking') tryEndElection(state, out);
   if (state.leading !== null) advanceLeader(state, state.leading, out);
+  // A damaged disk can break stronger rules, such as `commit <= last`. Those are the checks' to report.
+  assert(state.accepted >= accepted, 'the accepted epoch never falls');
+  assert(state.commit >= commit || state.snapshot !== snapshot, 'only a snapshot replaces what was delivered');
+  assert(state.compacted <= state.commit, 'only delivered transactions are compacted');
+  assert(state.saved === state.last, 'a step saves all that it appends');
+  assert(state.sync === null || state.mode === 'following', 'only a follower takes over a history');
 }
 
 function onInput(state: ServerState, input: Input<ZabMessage, ZabRequest>, out: Out): void {
