@@ -2,6 +2,7 @@
 /** The stage of one compared cluster, with its own stores and a settings overlay. */
 import { X } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
+import IconButton from '../components/IconButton.vue';
 import ActionButton from '../components/ActionButton.vue';
 import ProposeDialog from '../dialogs/ProposeDialog.vue';
 import { useKeyboard } from '../actions/keyboard.ts';
@@ -37,14 +38,7 @@ useKeyboard();
       <NodePanel v-else />
     </Teleport>
     <aside v-if="panel.open" class="settings" aria-label="Settings" @keydown.esc.stop="panel.open = false">
-      <button
-        type="button"
-        class="button ghost square close"
-        aria-label="Close the settings"
-        @click="panel.open = false"
-      >
-        <X aria-hidden="true" />
-      </button>
+      <IconButton class="close" :icon="X" label="Close the settings" :tip="false" @click="panel.open = false" />
       <SettingsColumn />
     </aside>
     <ProposeDialog v-if="ui.dialog?.name === 'propose'" :node="ui.dialog.node" @close="ui.closeDialog" />

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue';
 import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
 import { systemNamed, systems } from '#protocols/systems.ts';
 import UiSelect from '../components/UiSelect.vue';
-import UiTip from '../components/UiTip.vue';
+import IconButton from '../components/IconButton.vue';
 import type { DeploymentPlan } from '../dialogs/deployment/deployment.ts';
 import { defaultClusterChoice, settingsOf, type ClusterChoice } from './choice.ts';
 import ClusterSettings from './ClusterSettings.vue';
@@ -41,29 +41,21 @@ const all = [
       :choices="variants"
       @update:model-value="(name) => (choice = { ...choice, mutant: name === HEALTHY ? '' : name })"
     />
-    <UiTip text="Settings of this cluster">
-      <button
-        type="button"
-        class="button ghost square"
-        :aria-label="`Settings ${number}`"
-        :aria-expanded="isOpen"
-        :aria-disabled="settingsOf(protocol).length === 0"
-        @click="isOpen = !isOpen"
-      >
-        <SlidersHorizontal aria-hidden="true" />
-      </button>
-    </UiTip>
-    <UiTip text="Removes this cluster">
-      <button
-        type="button"
-        class="button ghost square"
-        :aria-label="`Remove cluster ${number}`"
-        :aria-disabled="!removable"
-        @click="removable && emit('remove')"
-      >
-        <X aria-hidden="true" />
-      </button>
-    </UiTip>
+    <IconButton
+      :icon="SlidersHorizontal"
+      :label="`Settings ${number}`"
+      tip="Settings of this cluster"
+      :aria-expanded="isOpen"
+      :aria-disabled="settingsOf(protocol).length === 0"
+      @click="isOpen = !isOpen"
+    />
+    <IconButton
+      :icon="X"
+      :label="`Remove cluster ${number}`"
+      tip="Removes this cluster"
+      :aria-disabled="!removable"
+      @click="removable && emit('remove')"
+    />
     <p>{{ (systemNamed(choice.like) ?? protocol).meaning }}</p>
     <ClusterSettings
       :model-value="choice.config"

@@ -7,7 +7,7 @@ import { nameOf } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import RealityChip from '../components/RealityChip.vue';
-import UiTip from '../components/UiTip.vue';
+import IconButton from '../components/IconButton.vue';
 import { slotWord } from '#view/model/words.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { useUi } from '../stores/ui.ts';
@@ -173,33 +173,21 @@ onUnmounted(scope.close);
         }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
       </p>
       <!-- v-memo keeps these buttons from re-rendering when the leader changes. -->
-      <UiTip
+      <IconButton
         v-memo="[scope.panel.open]"
-        text="Settings of this cluster. Network changes apply to all clusters, unless you choose “On one”."
-      >
-        <button
-          type="button"
-          class="button ghost square"
-          :aria-label="`Settings of ${title}`"
-          :aria-pressed="scope.panel.open"
-          @click="scope.panel.open = !scope.panel.open"
-        >
-          <SlidersHorizontal aria-hidden="true" />
-        </button>
-      </UiTip>
-      <UiTip
+        :icon="SlidersHorizontal"
+        :label="`Settings of ${title}`"
+        tip="Settings of this cluster. Network changes apply to all clusters, unless you choose “On one”."
+        :aria-pressed="scope.panel.open"
+        @click="scope.panel.open = !scope.panel.open"
+      />
+      <IconButton
         v-memo="[]"
-        text="Opens this run alone, with its past, its events and its checks. The comparison stays open."
-      >
-        <button
-          type="button"
-          class="button ghost square"
-          :aria-label="`Open ${title} alone`"
-          @click="comparison.openAlone(cluster)"
-        >
-          <Maximize2 aria-hidden="true" />
-        </button>
-      </UiTip>
+        :icon="Maximize2"
+        :label="`Open ${title} alone`"
+        tip="Opens this run alone, with its past, its events and its checks. The comparison stays open."
+        @click="comparison.openAlone(cluster)"
+      />
     </header>
     <div class="votes">
       <template v-if="votes !== null">

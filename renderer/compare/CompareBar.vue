@@ -57,7 +57,7 @@ function save(kind: 'csv' | 'svg'): void {
     <span class="space" />
     <UiSegments v-model="comparison.view" label="View" :choices="views" />
     <MenuButton label="Open another comparison or run" look="ghost">
-      <template #icon><FolderOpen aria-hidden="true" />Open</template>
+      <template #face><FolderOpen aria-hidden="true" />Open</template>
       <DropdownMenuItem class="menu-item" @select="ui.open({ name: 'protocols' })"
         ><Columns3 aria-hidden="true" />New comparison…</DropdownMenuItem
       >
@@ -67,7 +67,7 @@ function save(kind: 'csv' | 'svg'): void {
       <RecentRuns />
     </MenuButton>
     <MenuButton label="Save the comparison or its table" look="ghost">
-      <template #icon><Download aria-hidden="true" />Save</template>
+      <template #face><Download aria-hidden="true" />Save</template>
       <DropdownMenuItem class="menu-item" @select="comparison.save(false)"
         >Save{{ comparison.document.file === '' ? '…' : '' }}</DropdownMenuItem
       >

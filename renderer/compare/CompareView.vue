@@ -10,6 +10,7 @@ import { latencyText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import NoteDialog from '../dialogs/NoteDialog.vue';
 import UiSegments from '../components/UiSegments.vue';
+import IconButton from '../components/IconButton.vue';
 import UiTip from '../components/UiTip.vue';
 import { asSentences } from '#view/model/moment-text.ts';
 import { stableList } from '../lib/stable.ts';
@@ -192,14 +193,7 @@ const remark = computed(() => {
     >
       <header>
         <h2 class="truncate">{{ inspected.title }}</h2>
-        <button
-          type="button"
-          class="button ghost square"
-          aria-label="Close the details"
-          @click="comparison.inspected = null"
-        >
-          <X aria-hidden="true" />
-        </button>
+        <IconButton :icon="X" label="Close the details" :tip="false" @click="comparison.inspected = null" />
       </header>
       <div ref="side" class="panel" />
     </section>

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { useActions } from '../actions/actions.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import IconButton from './IconButton.vue';
 import UiTip from './UiTip.vue';
 
 const props = withDefaults(
@@ -18,7 +19,7 @@ const props = withDefaults(
     /** The state of a toggle action. */
     pressed?: boolean | undefined;
   }>(),
-  { pressed: undefined },
+  { look: 'plain', side: 'bottom', pressed: undefined },
 );
 
 const { bind } = useActions();
@@ -32,22 +33,32 @@ const tip = computed(() => {
   if (blocked.value !== null) return blocked.value;
   return props.square === true ? `${title.value.replace('…', '')}. ${action.value.meaning}` : action.value.meaning;
 });
+const attributes = computed(() => ({
+  class: { danger: action.value.tone === 'danger' },
+  'aria-disabled': blocked.value !== null,
+  'aria-pressed': props.pressed,
+  'data-action': action.value.id,
+}));
 </script>
 
 <template>
-  <UiTip :text="tip" :chord="chord" :side="side ?? 'bottom'">
-    <button
-      type="button"
-      class="button"
-      :class="[look === 'plain' ? '' : look, { square, word, danger: action.tone === 'danger' }]"
-      :aria-label="square ? title : undefined"
-      :aria-disabled="blocked !== null"
-      :aria-pressed="pressed"
-      :data-action="action.id"
-      @click="bound.perform()"
-    >
+  <IconButton
+    v-if="square"
+    :icon="action.icon"
+    :label="title"
+    :tip="tip"
+    :chord="chord"
+    :side="side"
+    :look="look"
+    v-bind="attributes"
+    @click="bound.perform()"
+  >
+    <slot name="icon" />
+  </IconButton>
+  <UiTip v-else :text="tip" :chord="chord" :side="side">
+    <button type="button" class="button" :class="[look, { word }]" v-bind="attributes" @click="bound.perform()">
       <slot v-if="!word" name="icon"><component :is="action.icon" aria-hidden="true" /></slot>
-      <slot v-if="!square">{{ title }}</slot>
+      <slot>{{ title }}</slot>
     </button>
   </UiTip>
 </template>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
-import { shallowRef } from 'vue';
+import { shallowRef, type Component } from 'vue';
 import type { Chord } from '../actions/keys.ts';
 import UiTip from './UiTip.vue';
 
 defineProps<{
   label: string;
-  /** CSS classes of the button. */
-  look: string;
+  /** Makes it an icon button. Otherwise the `face` slot is its content, and `look` its CSS classes. */
+  icon?: Component;
+  look?: string;
   chord?: Chord;
   disabled?: boolean;
 }>();
@@ -18,9 +19,14 @@ const trigger = shallowRef<{ readonly $el: HTMLElement } | null>(null);
 <template>
   <DropdownMenuRoot>
     <UiTip :text="label" :chord="chord">
-      <DropdownMenuTrigger ref="trigger" class="button" :class="look" :aria-label="label" :disabled="disabled"
-        ><slot name="icon"
-      /></DropdownMenuTrigger>
+      <DropdownMenuTrigger
+        ref="trigger"
+        class="button"
+        :class="look ?? 'ghost square'"
+        :aria-label="label"
+        :disabled="disabled"
+        ><slot name="face"><component :is="icon" aria-hidden="true" /></slot
+      ></DropdownMenuTrigger>
     </UiTip>
     <DropdownMenuPortal>
       <!-- The trigger registers as the anchor of the surrounding tooltip instead of the menu, so the menu needs an

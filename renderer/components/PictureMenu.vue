@@ -10,8 +10,7 @@ const offers = usePictureOffers(props);
 </script>
 
 <template>
-  <MenuButton label="Take a picture" look="ghost square" :disabled="disabled">
-    <template #icon><Camera aria-hidden="true" /></template>
+  <MenuButton label="Take a picture" :icon="Camera" :disabled="disabled">
     <DropdownMenuItem v-for="{ title, perform } in offers" :key="title" class="menu-item" @select="perform">{{
       title
     }}</DropdownMenuItem>

@@ -22,7 +22,7 @@ const danger = computed(() => bind(props.name).action.tone === 'danger');
   <div class="split">
     <ActionButton :name="name" :look="look" />
     <MenuButton :label="label" :look="danger ? `${look} danger` : look">
-      <template #icon><ChevronDown aria-hidden="true" /></template>
+      <template #face><ChevronDown aria-hidden="true" /></template>
       <DropdownMenuItem
         v-for="entry in entries"
         :key="entry.action.id"

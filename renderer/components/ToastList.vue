@@ -2,6 +2,7 @@
 /** The toasts at the lower right of the window. Only those that need no attention expire. */
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
+import IconButton from './IconButton.vue';
 import TaskCard from './TaskCard.vue';
 import { useSize } from '../lib/use-size.ts';
 import { useColumn } from '../stores/column.ts';
@@ -78,9 +79,7 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
             {{ toast.action.label }}
           </button>
         </div>
-        <button type="button" class="button ghost square" aria-label="Close this message" @click="ui.dismiss(toast.id)">
-          <X aria-hidden="true" />
-        </button>
+        <IconButton :icon="X" label="Close this message" :tip="false" @click="ui.dismiss(toast.id)" />
       </div>
     </TransitionGroup>
   </div>

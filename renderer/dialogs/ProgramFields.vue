@@ -3,6 +3,7 @@
 import { FolderOpen, X } from '@lucide/vue';
 import { shallowRef } from 'vue';
 import type { KnownProgram } from '#contract/index.ts';
+import IconButton from '../components/IconButton.vue';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from '../stores/run.ts';
 
@@ -48,15 +49,13 @@ void refresh();
           <span class="mono truncate">{{ program.command }}</span>
           <span class="folder truncate">{{ program.folder }}</span>
         </label>
-        <button
-          type="button"
-          class="button ghost square"
-          :aria-label="`Forget ${program.command}`"
+        <IconButton
+          :icon="X"
+          :label="`Forget ${program.command}`"
+          :tip="false"
           title="Forgets this program. Synod asks before it runs it again."
           @click="forget(program)"
-        >
-          <X aria-hidden="true" />
-        </button>
+        />
       </li>
     </ul>
     <div class="choose">

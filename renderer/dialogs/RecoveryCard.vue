@@ -4,7 +4,7 @@ import { ArchiveRestore, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { RecentRun } from '#engine/cluster/timeline.ts';
 import { dateText, recentText } from '#util/format.ts';
-import UiTip from '../components/UiTip.vue';
+import IconButton from '../components/IconButton.vue';
 import { useFiles } from '../stores/files.ts';
 
 const files = useFiles();
@@ -28,16 +28,12 @@ async function whileBusy(work: Promise<void>): Promise<void> {
     <div class="text">
       <header>
         <h2>{{ several ? 'Some runs were not closed properly' : 'A run was not closed properly' }}</h2>
-        <UiTip text="Decide later: they stay under Recent runs">
-          <button
-            type="button"
-            class="button ghost square later"
-            aria-label="Later"
-            @click="files.recoveryPostponed = true"
-          >
-            <X aria-hidden="true" />
-          </button>
-        </UiTip>
+        <IconButton
+          :icon="X"
+          label="Later"
+          tip="Decide later: they stay under Recent runs"
+          @click="files.recoveryPostponed = true"
+        />
       </header>
       <ul>
         <li v-for="found in files.interrupted" :key="found.id">

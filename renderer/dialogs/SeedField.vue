@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Dices } from '@lucide/vue';
 import { computed } from 'vue';
-import UiTip from '../components/UiTip.vue';
+import IconButton from '../components/IconButton.vue';
 import DialogLine from './DialogLine.vue';
 import { randomSeedText, parseSeedText } from './seed.ts';
 
@@ -23,11 +23,7 @@ const isWrong = computed(() => parseSeedText(seed.value) === null);
         :aria-invalid="isWrong"
         :aria-describedby="`${id}-error`"
       />
-      <UiTip text="Random seed">
-        <button type="button" class="button square" aria-label="Random seed" @click="seed = randomSeedText()">
-          <Dices aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton :icon="Dices" label="Random seed" look="plain" @click="seed = randomSeedText()" />
     </div>
   </DialogLine>
   <p :id="`${id}-error`" class="error" role="status">{{ isWrong ? 'A whole number from 0 to 4294967295.' : '' }}</p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue';
+import IconButton from '../components/IconButton.vue';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
 
@@ -11,9 +12,7 @@ const progress = useProgress();
   <section v-if="progress.isNewcomer" class="offer" aria-label="First lesson">
     New here?
     <button type="button" class="button ghost word take" @click="lesson.open()">Take lesson 1</button>
-    <button type="button" class="button ghost square" aria-label="No thanks" @click="progress.decline()">
-      <X aria-hidden="true" />
-    </button>
+    <IconButton :icon="X" label="No thanks" :tip="false" @click="progress.decline()" />
   </section>
 </template>
 

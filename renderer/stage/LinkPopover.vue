@@ -5,6 +5,7 @@ import { PopoverContent, PopoverPortal, PopoverRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
 import type { Direction } from '#engine/network/topology.ts';
 import { nameOf } from '#kit/protocol.ts';
+import IconButton from '../components/IconButton.vue';
 import LinkEditor from '../panels/settings/LinkEditor.vue';
 import { useStage } from '../stores/stage.ts';
 import { pointReference } from './point-reference.ts';
@@ -44,17 +45,8 @@ function shut(open: boolean): void {
       >
         <div class="head">
           <h2>{{ title }}</h2>
-          <button
-            type="button"
-            class="button ghost square"
-            aria-label="All links in a table"
-            @click="stage.openMatrix(direction)"
-          >
-            <Grid3x3 aria-hidden="true" />
-          </button>
-          <button type="button" class="button ghost square" aria-label="Close" @click="stage.link = null">
-            <X aria-hidden="true" />
-          </button>
+          <IconButton :icon="Grid3x3" label="All links in a table" :tip="false" @click="stage.openMatrix(direction)" />
+          <IconButton :icon="X" label="Close" :tip="false" @click="stage.link = null" />
         </div>
         <LinkEditor v-model="direction" v-model:both="both" class="editor" />
       </PopoverContent>

@@ -2,7 +2,7 @@
 /** The note at the current moment. A question also counts the audience's answers, by click or digit key. */
 import { Pencil, Play, X } from '@lucide/vue';
 import { onMounted, onUnmounted, useTemplateRef } from 'vue';
-import UiTip from '../components/UiTip.vue';
+import IconButton from '../components/IconButton.vue';
 import { isTakingKeys } from '../actions/keys.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
@@ -59,14 +59,8 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
       <button v-if="notes.isAsking" type="button" class="button primary" @click="notes.playOn()">
         <Play aria-hidden="true" />Continue
       </button>
-      <UiTip text="Edit this note"
-        ><button type="button" class="button ghost square" aria-label="Edit this note" @click="notes.edit(notes.shown)">
-          <Pencil aria-hidden="true" /></button
-      ></UiTip>
-      <UiTip text="Close this note"
-        ><button type="button" class="button ghost square" aria-label="Close this note" @click="notes.show(null)">
-          <X aria-hidden="true" /></button
-      ></UiTip>
+      <IconButton :icon="Pencil" label="Edit this note" @click="notes.edit(notes.shown)" />
+      <IconButton :icon="X" label="Close this note" @click="notes.show(null)" />
     </div>
   </section>
   <VoteTally />

@@ -2,6 +2,7 @@
 /** The audience's votes on the last question. They stay visible while the run plays out the answer. */
 import { X } from '@lucide/vue';
 import { computed, useTemplateRef } from 'vue';
+import IconButton from '../components/IconButton.vue';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
 import { useCardBounds } from './layout/use-card-bounds.ts';
@@ -22,9 +23,7 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
   >
     <header>
       <p>{{ notes.tally.question.text }}</p>
-      <button type="button" class="button ghost square" aria-label="Close the votes" @click="notes.tally = null">
-        <X aria-hidden="true" />
-      </button>
+      <IconButton :icon="X" label="Close the votes" :tip="false" @click="notes.tally = null" />
     </header>
     <p
       v-for="(count, i) in notes.tally.votes"

@@ -94,7 +94,7 @@ async function saveChart(): Promise<void> {
           @update:model-value="(next) => (sweep.chart = next)"
         />
         <MenuButton label="Export the sweep" look="ghost">
-          <template #icon><Download aria-hidden="true" />Export</template>
+          <template #face><Download aria-hidden="true" />Export</template>
           <DropdownMenuItem class="menu-item" @select="saveChart">Chart as a picture…</DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="save('csv')">Results as CSV…</DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="save('scenario')">Sweep as a scenario…</DropdownMenuItem>

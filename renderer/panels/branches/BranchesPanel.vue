@@ -6,7 +6,7 @@ import { BRANCH_NAME_MAX } from '#contract/index.ts';
 import type { Branch } from '#engine/cluster/timeline.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useRun } from '../../stores/run.ts';
@@ -143,40 +143,29 @@ function compare(branch: Branch): void {
           <span class="fact truncate" :title="countsText(branch)">{{ countsText(branch) }}</span>
         </button>
         <div v-if="editing !== branch.id" class="tools">
-          <UiTip text="Rename it" side="left">
-            <button
-              type="button"
-              class="button ghost square"
-              :aria-label="`Rename ${branch.name}`"
-              @click="edit(branch)"
-            >
-              <Pencil aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip
-            v-if="branches.list.length > 1"
-            :text="branch.current ? 'Compare it with another branch' : 'Compare it with the current branch'"
+          <IconButton
+            :icon="Pencil"
+            :label="`Rename ${branch.name}`"
+            tip="Rename it"
             side="left"
-          >
-            <button
-              type="button"
-              class="button ghost square"
-              :aria-label="`Compare ${branch.name}`"
-              @click="compare(branch)"
-            >
-              <GitCompareArrows aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip v-if="!branch.current" text="Delete it. Undo brings it back." side="left">
-            <button
-              type="button"
-              class="button ghost square"
-              :aria-label="`Delete ${branch.name}`"
-              @click="branches.remove(branch)"
-            >
-              <Trash2 aria-hidden="true" />
-            </button>
-          </UiTip>
+            @click="edit(branch)"
+          />
+          <IconButton
+            v-if="branches.list.length > 1"
+            :icon="GitCompareArrows"
+            :label="`Compare ${branch.name}`"
+            :tip="branch.current ? 'Compare it with another branch' : 'Compare it with the current branch'"
+            side="left"
+            @click="compare(branch)"
+          />
+          <IconButton
+            v-if="!branch.current"
+            :icon="Trash2"
+            :label="`Delete ${branch.name}`"
+            tip="Delete it. Undo brings it back."
+            side="left"
+            @click="branches.remove(branch)"
+          />
         </div>
       </li>
     </ul>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The frame of a failure in the right column: its title, its account, and what the user can do next. */
 import { TriangleAlert, X } from '@lucide/vue';
+import IconButton from '../../components/IconButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
@@ -22,9 +23,7 @@ const timeline = useTimeline();
     <header>
       <TriangleAlert class="icon" aria-hidden="true" />
       <h2>{{ title }}</h2>
-      <button type="button" class="button ghost square" aria-label="Close" @click="$emit('close')">
-        <X aria-hidden="true" />
-      </button>
+      <IconButton :icon="X" label="Close" :tip="false" @click="$emit('close')" />
     </header>
     <div class="body">
       <slot />

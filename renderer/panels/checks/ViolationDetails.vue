@@ -3,6 +3,7 @@
 import { ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, onUnmounted, ref, watch } from 'vue';
 import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import IconButton from '../../components/IconButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';
 import { useTimeline } from '../../stores/timeline.ts';
@@ -36,29 +37,14 @@ onUnmounted(() => (checks.marked = []));
 <template>
   <div class="details">
     <div v-if="violations.length > 1" class="pager" role="group" aria-label="Violations of this check">
-      <UiTip text="Previous violation">
-        <button
-          type="button"
-          class="button ghost square"
-          aria-label="Previous violation"
-          :aria-disabled="at === 0"
-          @click="go(-1)"
-        >
-          <ChevronLeft aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton :icon="ChevronLeft" label="Previous violation" :aria-disabled="at === 0" @click="go(-1)" />
       <span aria-live="polite">{{ at + 1 }} of {{ violations.length }}</span>
-      <UiTip text="Next violation">
-        <button
-          type="button"
-          class="button ghost square"
-          aria-label="Next violation"
-          :aria-disabled="at === violations.length - 1"
-          @click="go(1)"
-        >
-          <ChevronRight aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton
+        :icon="ChevronRight"
+        label="Next violation"
+        :aria-disabled="at === violations.length - 1"
+        @click="go(1)"
+      />
     </div>
     <p class="text selectable">{{ factsText(violation) }}</p>
     <p class="place">{{ placeText(violation) }}</p>

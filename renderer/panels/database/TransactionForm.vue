@@ -3,6 +3,7 @@ import { X } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, onMounted, ref, watch } from 'vue';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '#service/operation.ts';
+import IconButton from '../../components/IconButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useDatabase } from '../../stores/database.ts';
@@ -105,11 +106,14 @@ onMounted(takeFocus);
           Commit
         </button>
       </UiTip>
-      <UiTip text="Abort: discards all writes of the transaction.">
-        <button type="button" class="button square" aria-label="Abort" :aria-disabled="!canEnd" @click="end('abort')">
-          <X aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton
+        :icon="X"
+        label="Abort"
+        tip="Abort: discards all writes of the transaction."
+        look="plain"
+        :aria-disabled="!canEnd"
+        @click="end('abort')"
+      />
       <button
         ref="begin"
         type="button"
@@ -224,7 +228,7 @@ onMounted(takeFocus);
   flex: 0 1 72px;
 }
 
-.button {
+:deep(.button) {
   flex: none;
 }
 </style>

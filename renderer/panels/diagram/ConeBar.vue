@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Minus, Plus, X } from '@lucide/vue';
 import { computed } from 'vue';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import { countText } from '#view/model/moment-text.ts';
 import { useCone } from '../../stores/cone.ts';
 
@@ -22,40 +22,11 @@ const text = computed(() => {
         Effects
       </button>
     </div>
-    <UiTip text="One step fewer" side="top">
-      <button
-        type="button"
-        class="button ghost square"
-        aria-label="One step fewer"
-        :disabled="cone.depth === 1"
-        @click="cone.grow(-1)"
-      >
-        <Minus aria-hidden="true" />
-      </button>
-    </UiTip>
+    <IconButton :icon="Minus" label="One step fewer" side="top" :disabled="cone.depth === 1" @click="cone.grow(-1)" />
     <span class="steps">{{ cone.levels.length }} {{ cone.levels.length === 1 ? 'step' : 'steps' }}</span>
-    <UiTip text="One step more" side="top">
-      <button
-        type="button"
-        class="button ghost square"
-        aria-label="One step more"
-        :disabled="!cone.canGrow"
-        @click="cone.grow(1)"
-      >
-        <Plus aria-hidden="true" />
-      </button>
-    </UiTip>
+    <IconButton :icon="Plus" label="One step more" side="top" :disabled="!cone.canGrow" @click="cone.grow(1)" />
     <span class="text truncate" role="status" :title="text">{{ text }}</span>
-    <UiTip text="Clear the highlight" side="top">
-      <button
-        type="button"
-        class="button ghost square"
-        aria-label="Clear the highlight"
-        @click="cone.select(null, null)"
-      >
-        <X aria-hidden="true" />
-      </button>
-    </UiTip>
+    <IconButton :icon="X" label="Clear the highlight" side="top" @click="cone.select(null, null)" />
   </div>
 </template>
 

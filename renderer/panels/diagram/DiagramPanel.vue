@@ -3,7 +3,6 @@
  * The space-time diagram: a lane per node, with packets as arrows. It is drawn on a canvas, and also accessible by
  * keyboard and screen reader.
  */
-import { ArrowRightToLine, Maximize2, Minus, Plus } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { packetText, plainSentence } from '#contract/index.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
@@ -14,6 +13,7 @@ import { latencyText, tickText } from '#util/format.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
+import ZoomButtons from '../../chart/ZoomButtons.vue';
 import UiTip from '../../components/UiTip.vue';
 import { paintShapes } from '../../lib/shape-painter.ts';
 import { useCone } from '../../stores/cone.ts';
@@ -77,7 +77,7 @@ const viewport = useDiagramView({
   now: () => now.value,
   isSparse: () => run.program !== null,
 });
-const { view, unseen, following } = viewport;
+const { view, unseen } = viewport;
 function visibleRange() {
   const [from, until] = timesIn(view.value);
   return { from, until };
@@ -283,34 +283,7 @@ watch(
         </UiTip>
         <ConeBar />
         <PictureMenu name="diagram" :svg="svg" :canvas="() => canvas" :disabled="isEmpty" />
-        <div class="zoom" role="group" aria-label="Visible range">
-          <UiTip text="Zoom out" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom out" @click="viewport.zoom(1 / 1.6)">
-              <Minus aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Zoom in" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom in" @click="viewport.zoom(1.6)">
-              <Plus aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Show all" side="top">
-            <button type="button" class="button ghost square" aria-label="Show all" @click="viewport.fit">
-              <Maximize2 aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Follow the latest" side="top">
-            <button
-              type="button"
-              class="button ghost square"
-              aria-label="Follow the latest"
-              :aria-pressed="following"
-              @click="viewport.follow"
-            >
-              <ArrowRightToLine aria-hidden="true" />
-            </button>
-          </UiTip>
-        </div>
+        <ZoomButtons :viewport="viewport" />
       </div>
     </LowerTools>
     <UiEmpty
@@ -364,11 +337,6 @@ watch(
 
 .tools > :nth-last-child(2) {
   margin-left: auto;
-}
-
-.zoom {
-  display: flex;
-  flex: none;
 }
 
 .field-of-packets {

@@ -3,7 +3,7 @@
  * The client history as bars on a time axis, with its linearization order. It is drawn on a canvas, and also accessible
  * by keyboard and screen reader.
  */
-import { ArrowRightToLine, FileDown, Maximize2, Minus, Plus } from '@lucide/vue';
+import { FileDown } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onUnmounted, ref, watch } from 'vue';
 import { historyText } from '#check/linearizability/file.ts';
@@ -15,7 +15,7 @@ import { svgOf } from '#picture/svg.ts';
 import { tickText } from '#util/format.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import UiTip from '../../components/UiTip.vue';
+import ZoomButtons from '../../chart/ZoomButtons.vue';
 import { useFiles } from '../../stores/files.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
@@ -67,7 +67,7 @@ const isEmpty = computed(() => props.picture === null || props.picture.bars.leng
  */
 const isLoading = computed(() => props.picture === null && (props.judged === null || props.judged.checked > 0));
 const viewport = useHistoryView(() => props.picture);
-const { view, following } = viewport;
+const { view } = viewport;
 const { pointer, pointed, focused, ...pointing } = useHistoryPointer({
   field,
   history: viewport,
@@ -194,40 +194,12 @@ watch(failure, (now, before) => {
   <div ref="panel" class="history-chart">
     <LowerTools v-if="shown">
       <div class="tools">
-        <div class="zoom" role="group" aria-label="Visible range">
-          <UiTip text="Zoom out" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom out" @click="viewport.zoom(1 / 1.6)">
-              <Minus aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Zoom in" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom in" @click="viewport.zoom(1.6)">
-              <Plus aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Show all" side="top">
-            <button type="button" class="button ghost square" aria-label="Show all" @click="viewport.fit">
-              <Maximize2 aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip text="Follow the latest" side="top">
-            <button
-              type="button"
-              class="button ghost square"
-              aria-label="Follow the latest"
-              :aria-pressed="following"
-              @click="viewport.follow"
-            >
-              <ArrowRightToLine aria-hidden="true" />
-            </button>
-          </UiTip>
-        </div>
+        <ZoomButtons :viewport="viewport" />
         <MenuButton
           :label="isEmpty ? 'There is no history to save yet' : 'Save the history'"
-          look="ghost square"
+          :icon="FileDown"
           :disabled="isEmpty"
         >
-          <template #icon><FileDown aria-hidden="true" /></template>
           <DropdownMenuItem class="menu-item" @select="save('svg')">Picture as shown (SVG)…</DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="copyPicture">Copy picture</DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="save('json')">History (JSON)…</DropdownMenuItem>
@@ -302,11 +274,6 @@ watch(failure, (now, before) => {
   justify-content: flex-end;
   gap: var(--space-3);
   min-width: 0;
-}
-
-.zoom {
-  display: flex;
-  flex: none;
 }
 
 .field-of-operations {

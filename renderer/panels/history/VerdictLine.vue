@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight, CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 import { verdictHeadline, reasonText, scopeText, verdictStateOf } from './history-text.ts';
 
@@ -34,27 +34,19 @@ const icon = computed(
         why === '' ? reasonText(judged) : why
       }}</span>
       <div v-if="partials > 1" class="which" role="group" aria-label="Longest partial orders">
-        <UiTip text="Previous partial order" side="top">
-          <button
-            type="button"
-            class="button ghost square"
-            aria-label="Previous partial order"
-            @click="$emit('which', (which + partials - 1) % partials)"
-          >
-            <ChevronLeft aria-hidden="true" />
-          </button>
-        </UiTip>
+        <IconButton
+          :icon="ChevronLeft"
+          label="Previous partial order"
+          side="top"
+          @click="$emit('which', (which + partials - 1) % partials)"
+        />
         <span aria-live="polite">{{ which + 1 }} of {{ partials }}</span>
-        <UiTip text="Next partial order" side="top">
-          <button
-            type="button"
-            class="button ghost square"
-            aria-label="Next partial order"
-            @click="$emit('which', (which + 1) % partials)"
-          >
-            <ChevronRight aria-hidden="true" />
-          </button>
-        </UiTip>
+        <IconButton
+          :icon="ChevronRight"
+          label="Next partial order"
+          side="top"
+          @click="$emit('which', (which + 1) % partials)"
+        />
       </div>
       <button
         v-if="judged.verdict.type === 'unknown' && canSearchOn"
@@ -129,7 +121,7 @@ strong {
   align-items: center;
 }
 
-.which .button {
+.which :deep(.button) {
   width: 24px;
   height: 24px;
 }

@@ -2,6 +2,7 @@
 import { Dices } from '@lucide/vue';
 import { capital } from '#util/format.ts';
 import UiSwitch from '../../components/UiSwitch.vue';
+import IconButton from '../../components/IconButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useLab } from '../../stores/lab.ts';
 import type { FuzzForm } from './lab-form.ts';
@@ -42,11 +43,7 @@ function startJob(): void {
       <UiTip text="The seed of the first run; the others follow it. The same seeds give the same runs." side="right"
         ><label for="lab-seed">First seed</label></UiTip
       >
-      <UiTip text="Random seed">
-        <button type="button" class="button ghost square" aria-label="Random seed" @click="drawSeed">
-          <Dices aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton :icon="Dices" label="Random seed" @click="drawSeed" />
       <input
         id="lab-seed"
         v-model="seed"

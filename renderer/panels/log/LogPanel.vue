@@ -4,7 +4,7 @@ import { ArrowDown, Copy } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, shallowRef, watch } from 'vue';
 import type { LogRow } from '#contract/index.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
@@ -284,9 +284,11 @@ onUnmounted(() => request !== null && cancelAnimationFrame(request));
   <section class="log" aria-label="Event list">
     <LowerTools
       ><template v-if="shown"
-        ><LogFilterBar v-model="filter" :error="text.error" /><UiTip :text="copyLabel" side="top"
-          ><button type="button" class="button ghost square" :aria-label="copyLabel" @click="marked.copyRows">
-            <Copy aria-hidden="true" /></button></UiTip></template
+        ><LogFilterBar v-model="filter" :error="text.error" /><IconButton
+          :icon="Copy"
+          :label="copyLabel"
+          side="top"
+          @click="marked.copyRows" /></template
     ></LowerTools>
     <div class="body">
       <div

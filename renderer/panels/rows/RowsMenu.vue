@@ -79,8 +79,7 @@ useFindable(() => [
   >
     Back to latest
   </button>
-  <MenuButton label="Options of the rows" look="ghost square">
-    <template #icon><Ellipsis aria-hidden="true" /></template>
+  <MenuButton label="Options of the rows" :icon="Ellipsis">
     <template v-for="(group, i) in groups" :key="i">
       <DropdownMenuSeparator v-if="i > 0" class="menu-line" />
       <template v-for="{ title, checked, perform } in group" :key="title">

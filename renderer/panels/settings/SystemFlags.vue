@@ -3,7 +3,7 @@
 import { Copy } from '@lucide/vue';
 import { computed } from 'vue';
 import type { KnownSystem } from '#protocols/systems.ts';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import { useFiles } from '../../stores/files.ts';
 
 const props = defineProps<{ system: KnownSystem; config: unknown }>();
@@ -16,16 +16,12 @@ const flags = computed(() => props.system.flags(props.config));
     <code class="mono">
       <span v-for="flag in flags.split(/\s/)" :key="flag">{{ flag }}</span>
     </code>
-    <UiTip :text="`Copies these settings for a real ${system.title}`">
-      <button
-        type="button"
-        class="button ghost square"
-        :aria-label="`Copy for ${system.title}`"
-        @click="files.copy(flags)"
-      >
-        <Copy aria-hidden="true" />
-      </button>
-    </UiTip>
+    <IconButton
+      :icon="Copy"
+      :label="`Copy for ${system.title}`"
+      :tip="`Copies these settings for a real ${system.title}`"
+      @click="files.copy(flags)"
+    />
     <p v-for="{ text } in system.objections(config)" :key="text" role="status">{{ text }}.</p>
   </div>
 </template>

@@ -3,6 +3,7 @@
 import { ChevronDown, ChevronUp, X } from '@lucide/vue';
 import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
+import IconButton from '../../components/IconButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import WithheldNote from '../../components/WithheldNote.vue';
@@ -85,9 +86,7 @@ function toggleStory(): void {
     <section v-else-if="panel !== null" class="detail" :aria-label="`${labelOf(panel)} panel`" :data-panel="panel">
       <div class="heading">
         <h2>{{ labelOf(panel) }}</h2>
-        <button type="button" class="button ghost square" :aria-label="`Close ${labelOf(panel)}`" @click="close">
-          <X aria-hidden="true" />
-        </button>
+        <IconButton :icon="X" :label="`Close ${labelOf(panel)}`" :tip="false" @click="close" />
       </div>
       <div class="content">
         <component :is="run.withholds && verdicts.includes(panel) ? WithheldNote : panels[panel]" />

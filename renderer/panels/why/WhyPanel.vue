@@ -7,7 +7,7 @@ import { clockText } from '#util/format.ts';
 import { useActions } from '../../actions/actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
-import UiTip from '../../components/UiTip.vue';
+import IconButton from '../../components/IconButton.vue';
 import { slotInFocus } from '#view/model/slots.ts';
 import { slotWord } from '#view/model/words.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -66,11 +66,7 @@ async function copy(): Promise<void> {
     <header>
       <button type="button" class="button ghost" @click="why.close()"><ArrowLeft aria-hidden="true" />Back</button>
       <button v-if="!ui.compared" type="button" class="button ghost" @click="ui.showBelow('diagram')">Diagram</button>
-      <UiTip text="Copy as text">
-        <button type="button" class="button ghost square" aria-label="Copy as text" @click="copy">
-          <Copy aria-hidden="true" />
-        </button>
-      </UiTip>
+      <IconButton :icon="Copy" label="Copy as text" @click="copy" />
     </header>
     <div v-if="explanation !== null" class="body">
       <h2>{{ explanation.title }}</h2>
