@@ -8,7 +8,6 @@ import { useActions } from './actions/actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';
 import { useKeyboard } from './actions/keyboard.ts';
-import { menuOverrideFor } from './actions/menu.ts';
 import { onDemand } from './lib/on-demand.ts';
 import { preferredRowsHeight } from './panels/rows/size.ts';
 import StageView from './stage/StageView.vue';
@@ -126,10 +125,7 @@ function focusStage(): void {
 
 const unsubscribe = window.synod.on('menu', (message) => {
   const id = mainMessages.menu.safeParse(message);
-  if (!id.success) return;
-  const taken = menuOverrideFor(id.data);
-  if (taken === undefined) actions.perform(id.data);
-  else taken();
+  if (id.success) actions.perform(id.data);
 });
 onUnmounted(() => {
   unsubscribe();
@@ -178,7 +174,7 @@ onUnmounted(() => {
           }"
         >
           <StageView />
-          <component :is="deferred.NoteCard" v-if="deferred !== null" />
+          <component :is="deferred.StageNote" v-if="deferred !== null" />
         </div>
         <PaneHandle
           v-if="ui.lowerOpen && !isStageCovered"

@@ -7,4 +7,4 @@ export { default as TopBar } from './panels/bar/TopBar.vue';
 export { default as LowerPanel } from './panels/lower/LowerPanel.vue';
 export { default as SidePanel } from './panels/side/SidePanel.vue';
 export { default as TimelineStrip } from './panels/timeline/TimelineStrip.vue';
-export { default as NoteCard } from './stage/NoteCard.vue';
+export { default as StageNote } from './stage/StageNote.vue';

@@ -58,6 +58,7 @@ interface BoundAction {
   readonly action: Action;
   readonly title: string;
   readonly blocked: string | null;
+  readonly isIdle: boolean;
   perform(): void;
 }
 
@@ -108,17 +109,22 @@ export function useActions() {
     return (action.group === 'Node' || action.group === 'Network') && action.looks !== true ? run.locked : null;
   }
 
-  function bindTo(action: Action, node?: NodeId | null): BoundAction {
+  function bindTo(given: Action, node?: NodeId | null): BoundAction {
+    const override = ui.cover?.actions[given.id];
+    const action = override === undefined ? given : { ...given, ...override };
     const about = context(node);
     return {
       action,
       title: typeof action.title === 'string' ? action.title : action.title(about),
-      blocked: lockReason(action) ?? action.blocked?.(about) ?? null,
-      perform: () => perform(action, node),
+      blocked: override === undefined ? (lockReason(action) ?? action.blocked?.(about) ?? null) : null,
+      isIdle: override?.isIdle?.() === true,
+      perform: () => perform(given, node),
     };
   }
 
   function perform(action: Action, node?: NodeId | null, key: string | null = null): void {
+    const override = ui.cover?.actions[action.id];
+    if (override !== undefined) return void override.perform();
     const lock = lockReason(action);
     if (lock !== null) return run.refuse('', lock);
     const about = context(node, key);

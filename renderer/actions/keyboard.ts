@@ -8,12 +8,13 @@ import { belongsToFocus, isTakingKeys, matches } from './keys.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
 
+/** Whether the focus was last moved with Tab rather than the pointer. All stages on screen must agree on it. */
+let tabbed = false;
+
 export function useKeyboard(): void {
   const { bind, perform } = useActions();
   const ui = useUi();
   const notes = useNotes();
-  /** Whether the focus was last moved with Tab rather than the pointer. */
-  let tabbed = false;
 
   function point(): void {
     tabbed = false;
@@ -22,7 +23,7 @@ export function useKeyboard(): void {
   function pressBeforeControls(event: KeyboardEvent): void {
     if (event.key === 'Tab' && !isTakingKeys(event)) tabbed = true;
     // Escape goes to open menus and dialogs first.
-    if (ui.covered || tabbed || event.key === 'Escape' || event.isComposing || isTakingKeys(event)) return;
+    if (event.defaultPrevented || tabbed || event.key === 'Escape' || event.isComposing || isTakingKeys(event)) return;
     const action = actionOf(event);
     if (action === undefined || notes.takesKey(event)) return;
     // If the run is already live, End scrolls the clicked list.
@@ -32,7 +33,7 @@ export function useKeyboard(): void {
   }
 
   function press(event: KeyboardEvent): void {
-    if (ui.covered || event.defaultPrevented || event.isComposing || belongsToFocus(event)) return;
+    if (event.defaultPrevented || event.isComposing || belongsToFocus(event)) return;
     const action = actionOf(event);
     if (action !== undefined) act(action, event);
   }
@@ -43,7 +44,13 @@ export function useKeyboard(): void {
     perform(action.id, undefined, event.key);
   }
 
+  function actionOf(event: KeyboardEvent): Action | undefined {
+    const action = actions.find(({ chords }) => chords?.some((chord) => matches(chord, event)));
+    return action !== undefined && (!ui.covered || ui.cover?.takesKeysOf(action.id) === true) ? action : undefined;
+  }
+
   onMounted(() => {
+    tabbed = false;
     window.addEventListener('pointerdown', point, true);
     window.addEventListener('keydown', pressBeforeControls, true);
     window.addEventListener('keydown', press);
@@ -53,8 +60,4 @@ export function useKeyboard(): void {
     window.removeEventListener('keydown', pressBeforeControls, true);
     window.removeEventListener('keydown', press);
   });
-}
-
-function actionOf(event: KeyboardEvent): Action | undefined {
-  return actions.find(({ chords }) => chords?.some((chord) => matches(chord, event)));
 }

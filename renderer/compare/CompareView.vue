@@ -6,23 +6,23 @@ import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '#cont
 import type { World } from '#engine/cluster/world/world.ts';
 import type { Face } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { latencyText } from '#util/format.ts';
+import { clockText, latencyText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import NoteDialog from '../dialogs/NoteDialog.vue';
+import NoteCard from '../components/NoteCard.vue';
 import UiSegments from '../components/UiSegments.vue';
 import IconButton from '../components/IconButton.vue';
 import UiTip from '../components/UiTip.vue';
 import { asSentences } from '#view/model/moment-text.ts';
 import { stableList } from '../lib/stable.ts';
 import type { useRun } from '../stores/run.ts';
+import { useComparisonActions } from './actions.ts';
 import ClusterPane from './ClusterPane.vue';
 import CompareBar from './CompareBar.vue';
 import CompareLines from './CompareLines.vue';
-import CompareNote from './CompareNote.vue';
 import CompareResults from './CompareResults.vue';
 import CompareTime from './CompareTime.vue';
 import { firstViolationIn, latestFaultText, hasAbleIsland, headline, canDecideAt } from './headline.ts';
-import { useCompareKeys } from './keys.ts';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 import { otherViews } from './views.ts';
@@ -42,7 +42,7 @@ const props = defineProps<{ info: ComparisonInfo }>();
 const comparison = useComparison();
 const notes = useComparisonNotes();
 const bridge = useBridge();
-useCompareKeys();
+useComparisonActions();
 
 const otherView = computed(() => otherViews.find(({ id }) => id === comparison.view));
 
@@ -156,7 +156,7 @@ const remark = computed(() => {
           <Repeat2 aria-hidden="true" />Repeat with {{ REPEAT_SEEDS }} seeds
         </button>
       </UiTip>
-      <CompareNote v-for="(note, i) in notes.shown" :key="`${note.at} ${i}`" :note="note" />
+      <NoteCard v-slot="{ note }" :notes="notes"><time class="mono">{{ clockText(note.at) }}</time></NoteCard>
     </div>
 
     <div class="clusters" :style="{ '--count': info.clusters.length }">
@@ -279,6 +279,28 @@ h1 {
 
 .title .segments {
   flex-wrap: nowrap;
+}
+
+.note {
+  display: flex;
+  flex: 0 0 100%;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-2);
+  align-items: center;
+  min-width: 0;
+  padding: 2px var(--space-1) 2px var(--space-4);
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius-2);
+}
+
+.note time {
+  color: var(--text-2);
+  font-size: var(--size-s);
+}
+
+.note :deep(.text) {
+  flex: 1 1 240px;
+  font: inherit;
 }
 
 .clusters {

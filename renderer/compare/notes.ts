@@ -1,8 +1,10 @@
+/** The notes of a comparison. The latest one up to the moment on screen stays open until the user closes it. */
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { computed, watch } from 'vue';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { noteReached } from '#view/model/notes.ts';
 import { useBridge } from '../run/bridge.ts';
-import type { useNotes } from '../stores/notes.ts';
+import { createNotebook } from '../stores/notebook.ts';
 import { useRun } from '../stores/run.ts';
 import { useComparison } from './store.ts';
 
@@ -10,53 +12,50 @@ export const useComparisonNotes = defineStore('comparison-notes', () => {
   const bridge = useBridge();
   const run = useRun();
   const comparison = useComparison();
-  const list = computed(() => comparison.document.notes);
-  const draft = shallowRef<ReturnType<typeof useNotes>['draft']>(null);
-  /** The time of the latest note up to the moment that is shown, µs. */
-  const reached = computed(() => list.value.findLast(({ at }) => at <= comparison.at)?.at);
-  const isClosed = shallowRef(false);
-  const shown = computed(() => (isClosed.value ? [] : list.value.filter(({ at }) => at === reached.value)));
+  const notebook = createNotebook({
+    // Event numbers differ between the clusters, so only the time counts.
+    here: () => ({ at: comparison.at, seq: 0, isPaused: !comparison.playing }),
+    waitsFor: ({ at }) => comparison.showsClusters && !comparison.playing && comparison.at === at,
+    async store(notes, apply) {
+      const { info } = comparison;
+      if (info === null) return false;
+      const request = bridge.request('compare:notes', { comparison: info.comparison, notes: [...notes] });
+      const answer = await run.withErrorToast('Save the note', request);
+      if (!answer.ok || comparison.info !== info) return answer.ok;
+      comparison.document = answer.value;
+      apply();
+      return true;
+    },
+  });
+  const { list, shown, show } = notebook;
+  const marked = computed(() => list.value.filter(({ at }) => at <= comparison.end));
+  const reached = computed(() => list.value.filter(({ at }) => at <= comparison.at).length);
 
-  watch([reached, () => comparison.info], () => (isClosed.value = false));
   watch(
     () => comparison.info,
-    () => (draft.value = null),
+    () => notebook.load(comparison.document.notes),
+    { immediate: true },
+  );
+  watch(
+    () => list.value[reached.value - 1],
+    (latest) => {
+      // Among several notes of one time, keep the one that the user chose.
+      if (latest?.at !== shown.value?.at) show(latest ? noteReached(list.value, latest.at - 1, latest.at) : null);
+    },
+    { immediate: true },
   );
 
-  function write(of: RunNote | null = null): void {
-    draft.value = { at: of?.at ?? comparison.at, seq: 0, of };
+  function goTo(note: RunNote): void {
+    void comparison.seek(note.at);
+    show(note);
   }
 
-  async function save(text: string, answers: readonly string[]): Promise<boolean> {
-    if (draft.value === null) return false;
-    const { at, seq, of } = draft.value;
-    return replace(of, { at, seq, text, ...(answers.length >= 2 && { answers: [...answers] }) });
-  }
-
-  async function remove(note: RunNote): Promise<void> {
-    await replace(note);
-  }
-
-  async function replace(old: RunNote | null, ...next: RunNote[]): Promise<boolean> {
-    const number = comparison.info?.comparison;
-    if (number === undefined) return false;
-    // Compare by value: the main process sends a new copy of the list with every change.
-    const index = list.value.findIndex((one) => JSON.stringify(one) === JSON.stringify(old));
-    const notes = index < 0 ? [...list.value, ...next] : list.value.toSpliced(index, 1, ...next);
-    const answer = await run.withErrorToast(
-      'Save the note',
-      bridge.request('compare:notes', { comparison: number, notes }),
-    );
-    // Another comparison may be open by now, with notes of its own.
-    if (answer.ok && comparison.info?.comparison === number) comparison.document = answer.value;
-    isClosed.value = false;
-    return answer.ok;
-  }
-
-  function goTo({ at }: RunNote): void {
-    isClosed.value = false;
-    void comparison.seek(at);
-  }
-
-  return { list, draft, shown, isClosed, write, save, remove, goTo };
+  return {
+    ...notebook,
+    marked,
+    reached,
+    moments: () => marked.value.map(({ at }) => at),
+    goTo,
+    playOn: () => void comparison.setPlayback({ playing: true }),
+  };
 });

@@ -55,8 +55,11 @@ export const useComparison = defineStore('comparison', () => {
   let awaited = 0;
   /** The virtual time shown, or being sought, µs. */
   const at = computed(() => aim.value ?? status.value?.at ?? 0);
+  /** The live virtual time, µs. */
+  const end = computed(() => status.value?.end ?? 0);
+  const playing = computed(() => status.value?.playback.playing === true);
   /** The virtual time shown while the user views the past; `null` when live. */
-  const past = computed(() => (status.value !== null && at.value < status.value.end ? at.value : null));
+  const past = computed(() => (at.value < end.value ? at.value : null));
 
   bridge.on('comparison', (message) => {
     const told = mainMessages.comparison.safeParse(message);
@@ -296,6 +299,8 @@ export const useComparison = defineStore('comparison', () => {
     info,
     status,
     at,
+    end,
+    playing,
     past,
     shown,
     view,

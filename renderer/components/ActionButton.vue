@@ -14,7 +14,7 @@ const props = withDefaults(
     square?: boolean;
     /** Shows only the title. */
     word?: boolean;
-    look?: 'plain' | 'ghost' | 'primary';
+    look?: 'plain' | 'ghost' | 'primary' | 'past';
     side?: 'top' | 'right' | 'bottom' | 'left';
     /** The state of a toggle action. */
     pressed?: boolean | undefined;
@@ -27,6 +27,7 @@ const bound = computed(() => bind(props.name, props.node));
 // `bound` is a new object on every frame. These computeds re-render the button only when a value changes.
 const title = computed(() => bound.value.title);
 const blocked = computed(() => bound.value.blocked);
+const isIdle = computed(() => bound.value.isIdle);
 const action = computed(() => bound.value.action);
 const chord = computed(() => (action.value.chordsText === undefined ? action.value.chords?.[0] : undefined));
 const tip = computed(() => {
@@ -35,7 +36,7 @@ const tip = computed(() => {
 });
 const attributes = computed(() => ({
   class: { danger: action.value.tone === 'danger' },
-  'aria-disabled': blocked.value !== null,
+  'aria-disabled': blocked.value !== null || isIdle.value,
   'aria-pressed': props.pressed,
   'data-action': action.value.id,
 }));

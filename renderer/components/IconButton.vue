@@ -12,7 +12,7 @@ const { tip = undefined, look = 'ghost' } = defineProps<{
   tip?: string | false;
   chord?: Chord | undefined;
   side?: 'top' | 'right' | 'bottom' | 'left';
-  look?: 'plain' | 'ghost' | 'primary';
+  look?: 'plain' | 'ghost' | 'primary' | 'past';
 }>();
 defineOptions({ inheritAttrs: false });
 </script>

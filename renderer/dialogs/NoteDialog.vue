@@ -2,11 +2,11 @@
 import { computed, onMounted, ref } from 'vue';
 import UiDialog from '../components/UiDialog.vue';
 import { preciseTime } from '#view/model/moment-text.ts';
-import type { useNotes } from '../stores/notes.ts';
+import type { Notes } from '../stores/notebook.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from './use-dialog-draft.ts';
 
-const { notes } = defineProps<{ notes: Pick<ReturnType<typeof useNotes>, 'draft' | 'save' | 'remove'> }>();
+const { notes } = defineProps<{ notes: Notes }>();
 const emit = defineEmits<{ close: [] }>();
 
 const ANSWERS_MAX = 4;

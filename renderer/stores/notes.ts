@@ -1,22 +1,16 @@
 /** The store of timeline notes. A note appears when its time is reached; a question also pauses the run. */
 import { defineStore } from 'pinia';
-import { computed, nextTick, ref, shallowRef, watch } from 'vue';
+import { computed, nextTick, watch } from 'vue';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import { useBridge } from '../run/bridge.ts';
 import { noteReached } from '#view/model/notes.ts';
 import { eventsUpTo } from '../run/past.ts';
+import { createNotebook } from './notebook.ts';
 import { useTimeline } from './timeline.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useFuture } from './future.ts';
 import { isSameRun } from '../run/same-run.ts';
-
-interface NoteDraft {
-  readonly at: number;
-  readonly seq: number;
-  /** The note being edited; `null` for a new one. */
-  readonly of: RunNote | null;
-}
 
 /** While the run plays, a note closes after `READ_MS` plus `READ_LETTER_MS` per letter, in wall time. */
 const READ_MS = 5000;
@@ -30,81 +24,39 @@ export const useNotes = defineStore('notes', () => {
   const bridge = useBridge();
   const ui = useUi();
   const timeline = useTimeline();
-  /** The notes, sorted by time. */
-  const list = shallowRef<readonly RunNote[]>([]);
-  const draft = shallowRef<NoteDraft | null>(null);
-  const shown = shallowRef<RunNote | null>(null);
-  const votes = ref<number[]>([]);
-  const isAsking = computed(() => shown.value?.answers !== undefined);
-  /** The votes on the last question, shown until the user closes them. */
-  const tally = shallowRef<{ readonly question: RunNote; readonly votes: readonly number[] } | null>(null);
+  const future = useFuture();
+  const notebook = createNotebook({
+    // Round down, because a replay can stop at a fractional microsecond.
+    here: () => ({ at: Math.floor(run.now()), seq: timeline.position, isPaused: !run.playing }),
+    waitsFor: () => !ui.covered,
+    onDraft: () => ui.open({ name: 'note' }),
+    async store(notes, apply) {
+      const { session } = run;
+      if (session === null) return false;
+      const request = bridge.request('notes:set', { run: session.run, notes: [...notes] });
+      const answer = await run.withErrorToast('Save the note', request);
+      if (!answer.ok || run.session?.run !== session.run) return answer.ok;
+      apply();
+      run.changes++;
+      return true;
+    },
+  });
+  const { list, shown, tally, isAsking, show } = notebook;
+  const reached = computed(() => list.value.filter(({ at }) => at <= run.frameNow).length);
+  const marked = computed(() =>
+    future.isHidden ? list.value.slice(0, Math.max(reached.value, list.value.indexOf(shown.value!) + 1)) : list.value,
+  );
 
   // Hide later events while a question is open or a replay is approaching one, since they would reveal the answer.
-  useFuture().askWhile(() => isAsking.value);
-  useFuture().hideWhile(() => timeline.replaying && timeline.stops.some((at) => at > run.frameNow));
-
-  function write(): void {
-    const seq = timeline.position;
-    // Round down, because a replay can stop at a fractional microsecond.
-    draft.value = { at: Math.floor(run.now()), seq, of: null };
-    ui.open({ name: 'note' });
-  }
-
-  function edit(note: RunNote): void {
-    draft.value = { at: note.at, seq: note.seq, of: note };
-    ui.open({ name: 'note' });
-  }
-
-  async function save(text: string, answers: readonly string[]): Promise<boolean> {
-    if (draft.value === null) return false;
-    const { at, seq, of } = draft.value;
-    const note: RunNote = { at, seq, text, ...(answers.length >= 2 && { answers: [...answers] }) };
-    const isRead = of !== null && shown.value === of;
-    const isSaved = await saveNotes([...list.value.filter((one) => one !== of), note]);
-    const isNow = of === null && !run.playing && timeline.position === seq;
-    if ((isRead || isNow) && list.value.includes(note)) show(note);
-    return isSaved;
-  }
-
-  async function remove(note: RunNote): Promise<void> {
-    await saveNotes(list.value.filter((one) => one !== note));
-  }
-
-  async function saveNotes(next: readonly RunNote[]): Promise<boolean> {
-    const session = run.session;
-    if (session === null) return false;
-    const notes = [...next].sort((a, b) => a.at - b.at);
-    const answer = await run.withErrorToast('Save the note', bridge.request('notes:set', { run: session.run, notes }));
-    // Another run may be open by now, with notes of its own.
-    if (!answer.ok || run.session?.run !== session.run) return answer.ok;
-    list.value = notes;
-    run.changes++;
-    if (shown.value !== null && !notes.includes(shown.value)) show(null);
-    return true;
-  }
+  future.askWhile(() => isAsking.value);
+  future.hideWhile(() => timeline.replaying && timeline.stops.some((at) => at > run.frameNow));
 
   let shownAt = 0;
+  watch(shown, () => (shownAt = performance.now()), { flush: 'sync' });
 
-  function show(note: RunNote | null): void {
-    if (shown.value !== null && votes.value.some((count) => count > 0))
-      tally.value = { question: shown.value, votes: votes.value };
-    shown.value = note;
-    shownAt = performance.now();
-    votes.value = (note?.answers ?? []).map(() => 0);
-    if (tally.value?.question !== note) return;
-    // When the same question is shown again, its vote count continues.
-    votes.value = [...tally.value.votes];
-    tally.value = null;
-  }
-
-  function vote(answer: number): void {
-    votes.value = votes.value.map((count, i) => (i === answer ? count + 1 : count));
-  }
-
-  /** Whether the open question handles this key (Space or an answer's digit) instead of a shortcut. */
-  function takesKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-    if (!isAsking.value || ui.covered || ctrlKey || metaKey || altKey) return false;
-    return key === ' ' || shown.value?.answers?.[Number(key) - 1] !== undefined;
+  function goTo(note: RunNote): void {
+    if (momentOf(note) < timeline.total) timeline.seek(momentOf(note));
+    show(note);
   }
 
   /** Closes the question and resumes the run. In the past, it replays the recorded run. */
@@ -121,11 +73,7 @@ export const useNotes = defineStore('notes', () => {
 
   watch(
     () => run.session?.run,
-    () => {
-      list.value = [...(run.session?.notes ?? [])].sort((a, b) => a.at - b.at);
-      draft.value = null;
-      show(null);
-    },
+    () => notebook.load(run.session?.notes ?? []),
     { immediate: true },
   );
   // The vote tally survives a fork, but is cleared when another run opens.
@@ -171,10 +119,10 @@ export const useNotes = defineStore('notes', () => {
       performance.now() - shownAt > READ_MS + READ_LETTER_MS * shown.value.text.length
     )
       show(null);
-    const reached = noteReached(list.value, before, now);
-    if (reached === null) return;
-    show(reached);
-    if (reached.answers === undefined) return;
+    const passed = noteReached(list.value, before, now);
+    if (passed === null) return;
+    show(passed);
+    if (passed.answers === undefined) return;
     if (run.past === null) void run.setPlayback({ playing: false });
     else timeline.halt();
   });
@@ -189,22 +137,5 @@ export const useNotes = defineStore('notes', () => {
     if (next !== shown.value) show(next);
   });
 
-  return {
-    list,
-    momentOf,
-    moments: () => list.value.map(momentOf),
-    draft,
-    shown,
-    votes,
-    tally,
-    isAsking,
-    write,
-    edit,
-    save,
-    remove,
-    show,
-    vote,
-    takesKey,
-    playOn,
-  };
+  return { ...notebook, marked, reached, momentOf, moments: () => list.value.map(momentOf), goTo, playOn };
 });

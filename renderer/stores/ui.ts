@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckedFile } from '#check/linearizability/check-file.ts';
 import type { MainProblem, WindowArgument } from '#contract/index.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import type { ActionOverride } from '../actions/action.ts';
 import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';
 
@@ -42,6 +43,12 @@ export interface Toast {
   readonly action?: { readonly label: string; perform(): void };
 }
 
+/** A view that covers the run, and takes over some of its actions. */
+interface Cover {
+  readonly actions: Readonly<Record<string, ActionOverride>>;
+  takesKeysOf(action: string): boolean;
+}
+
 /** Above this number of toasts, the oldest expiring one is dropped. */
 const TOASTS_MAX = 4;
 const themes: readonly Theme[] = ['system', 'light', 'dark'];
@@ -62,6 +69,7 @@ export const useUi = defineStore('ui', () => {
   const isPresentation = computed(() => presenting.value && !compared.value);
   /** Whether another view, such as a comparison, covers the window and takes the keyboard. */
   const covered = shallowRef(false);
+  const cover = shallowRef<Cover | null>(null);
   const toasts = shallowRef<readonly Toast[]>([]);
   /** The height of the toasts, which cover the side panel, px. */
   const toastsHeight = ref(0);
@@ -71,10 +79,6 @@ export const useUi = defineStore('ui', () => {
   const reducedMotion = mediaQuery('(prefers-reduced-motion: reduce)');
   const shownTheme = computed(() => (theme.value === 'system' ? (systemDark.value ? 'dark' : 'light') : theme.value));
   watch(shownTheme, (shown) => (document.documentElement.dataset.theme = shown), { immediate: true, flush: 'sync' });
-
-  function cycleTheme(): void {
-    theme.value = themes[(themes.indexOf(theme.value) + 1) % themes.length]!;
-  }
 
   function toast(given: Omit<Toast, 'id'>): void {
     const others = toasts.value.filter((shown) => shown.title !== given.title || shown.detail !== given.detail);
@@ -134,12 +138,12 @@ export const useUi = defineStore('ui', () => {
     compared,
     isPresentation,
     covered,
+    cover,
     present,
     zoom,
     toasts,
     toastsHeight,
     reducedMotion,
-    cycleTheme,
     toast,
     problem,
     dismiss,

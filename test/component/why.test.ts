@@ -8,7 +8,7 @@ import { targetsOf } from '#renderer/panels/diagram/targets.ts';
 import NoteMarks from '#renderer/panels/timeline/NoteMarks.vue';
 import DecisionMarks from '#renderer/panels/why/DecisionMarks.vue';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
-import NoteCard from '#renderer/stage/NoteCard.vue';
+import StageNote from '#renderer/stage/StageNote.vue';
 import { useCone } from '#renderer/stores/cone.ts';
 import { useFuture } from '#renderer/stores/future.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
@@ -201,8 +201,8 @@ describe('notes', () => {
     expect((await on.bridge.service.info()).notes).toEqual([
       { at: expect.any(Number) as number, seq: on.timeline.total, text: 'Who wins?', answers: ['red', 'blue'] },
     ]);
-    show(NoteMarks, { total: on.timeline.total, places: [488] });
-    show(NoteCard);
+    show(NoteMarks, { notes: useNotes(), places: [488] });
+    show(StageNote);
     await settled();
     // A note at the current moment is shown at once.
     expect(text('.text')).toBe('Who wins?');

@@ -1,48 +1,26 @@
 <script setup lang="ts">
-import { computed } from 'vue';
 import { preciseTime } from '#view/model/moment-text.ts';
-import { useTimeline } from '../../stores/timeline.ts';
-import { useNotes } from '../../stores/notes.ts';
-import { useRun } from '../../stores/run.ts';
-import { useFuture } from '../../stores/future.ts';
+import type { Notes } from '../../stores/notebook.ts';
 
-const props = defineProps<{
-  total: number;
+defineProps<{
+  notes: Notes;
   /** Each note's x position on the track, px. */
   places: readonly number[];
 }>();
-
-const run = useRun();
-const timeline = useTimeline();
-const notes = useNotes();
-const future = useFuture();
-const marks = computed(() =>
-  notes.list
-    .slice(
-      0,
-      future.isHidden ? Math.max(reached.value, notes.list.findIndex((note) => note === notes.shown) + 1) : undefined,
-    )
-    .map((note) => {
-      void timeline.version;
-      const seq = notes.momentOf(note);
-      return { note, seq, isAhead: seq >= props.total };
-    }),
-);
-const reached = computed(() => notes.list.filter(({ at }) => at <= run.frameNow).length);
 </script>
 
 <template>
-  <div v-if="marks.length > 0" class="notes" role="group" aria-label="Notes">
+  <div v-if="notes.marked.length > 0" class="notes" role="group" aria-label="Notes">
     <button
-      v-for="({ note, seq, isAhead }, i) in marks"
+      v-for="(note, i) in notes.marked"
       :key="`${note.at} ${note.text}`"
       type="button"
       class="note"
-      :class="{ question: note.answers !== undefined, coming: i >= reached }"
+      :class="{ question: note.answers !== undefined, coming: i >= notes.reached }"
       :style="{ left: `${places[i]}px` }"
       :title="`${preciseTime(note.at)}: ${note.text}`"
       :aria-label="`${note.answers === undefined ? 'Note' : 'Question'} at ${preciseTime(note.at)}: ${note.text}`"
-      @click="isAhead ? notes.show(note) : (timeline.seek(seq), notes.show(note))"
+      @click="notes.goTo(note)"
     >
       {{ note.answers === undefined ? i + 1 : '?' }}
     </button>

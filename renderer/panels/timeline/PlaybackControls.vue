@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The buttons for playback, and the speed. The slot stands between them, and holds the clock. */
 import { Pause, Play, Square } from '@lucide/vue';
 import { DropdownMenuRadioGroup, DropdownMenuRadioItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
@@ -6,20 +7,26 @@ import { speeds, type Speed } from '#engine/cluster/events/frames.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
-import { useTimeline } from '../../stores/timeline.ts';
-import { useRun } from '../../stores/run.ts';
-import RunClock from './RunClock.vue';
 import { speedText } from './speed-text.ts';
 
-const run = useRun();
-const timeline = useTimeline();
+const props = defineProps<{
+  playing: boolean;
+  /** Whether a program runs in wall-clock time, so that it can only be stopped. */
+  recording?: boolean;
+  speed: Speed;
+  /** Why the speed cannot be changed now. */
+  speedLock?: string | null;
+  /** The actions to list above the speeds. */
+  more?: readonly string[];
+}>();
+const emit = defineEmits<{ speed: [speed: Speed] }>();
 
-const speed = computed({
-  get: () => String(run.speed),
-  set: (text) => void run.setPlayback({ speed: text === 'max' ? 'max' : (Number(text) as Speed) }),
+const chosen = computed({
+  get: () => String(props.speed),
+  set: (text) => emit('speed', text === 'max' ? 'max' : (Number(text) as Speed)),
 });
 const choices = computed(() => {
-  const all = speeds.includes(run.speed) ? speeds : [run.speed, ...speeds];
+  const all = speeds.includes(props.speed) ? speeds : [props.speed, ...speeds];
   return all.map((each) => ({ value: String(each), label: speedText(each) }));
 });
 </script>
@@ -27,33 +34,30 @@ const choices = computed(() => {
 <template>
   <div class="playback" role="group" aria-label="Playback">
     <ActionButton name="step-back" look="ghost" square />
-    <ActionButton v-if="run.isRecording && !timeline.isPast" name="stop-program" look="primary" square>
+    <ActionButton v-if="recording" name="stop-program" look="primary" square>
       <template #icon><Square class="solid" aria-hidden="true" /></template
     ></ActionButton>
     <ActionButton v-else name="play-pause" look="primary" square>
-      <template #icon
-        ><component :is="run.playing || timeline.replaying ? Pause : Play" class="solid" aria-hidden="true"
-      /></template>
+      <template #icon><component :is="playing ? Pause : Play" class="solid" aria-hidden="true" /></template>
     </ActionButton>
     <ActionButton name="step" look="ghost" square />
-    <ActionButton name="step-phase" look="ghost" square />
-    <RunClock />
+    <slot />
     <TextMenu
       class="speed"
-      :text="speedText(run.speed)"
-      :aria-label="`Speed: ${speedText(run.speed)}`"
+      :text="speedText(speed)"
+      :aria-label="`Speed: ${speedText(speed)}`"
       side="top"
       align="start"
     >
-      <ActionItem v-for="name in ['previous-mark', 'next-mark', 'fork', 'slower', 'faster']" :key="name" :name="name" />
-      <DropdownMenuSeparator class="menu-line" />
-      <DropdownMenuRadioGroup v-model="speed" class="speeds" :title="run.speedLock ?? undefined">
+      <ActionItem v-for="name in more" :key="name" :name="name" />
+      <DropdownMenuSeparator v-if="more" class="menu-line" />
+      <DropdownMenuRadioGroup v-model="chosen" class="speeds" :title="speedLock ?? undefined">
         <DropdownMenuRadioItem
           v-for="{ value, label } in choices"
           :key="value"
           class="menu-item"
           :value="value"
-          :disabled="run.speedLock !== null"
+          :disabled="Boolean(speedLock)"
           >{{ label }}</DropdownMenuRadioItem
         >
       </DropdownMenuRadioGroup>
@@ -78,6 +82,21 @@ const choices = computed(() => {
 
 .solid {
   fill: currentColor;
+}
+
+:deep(.clock) {
+  /* Containment keeps changing digits from causing layout elsewhere. */
+  contain: strict;
+  width: 92px;
+  height: 22px;
+  line-height: 22px;
+  font-size: var(--size-l);
+  font-weight: 500;
+  text-align: center;
+}
+
+:deep(.clock.past) {
+  color: var(--past-text);
 }
 
 .playback :deep(.speed) {

@@ -32,20 +32,3 @@ watch(() => run.frameNow, updateThrottled);
     >{{ byHand.active ? `step ${byHand.count}` : clockText(shown) }}</span
   >
 </template>
-
-<style scoped>
-.clock {
-  /* Containment keeps changing digits from causing layout elsewhere. */
-  contain: strict;
-  width: 92px;
-  height: 22px;
-  line-height: 22px;
-  font-size: var(--size-l);
-  font-weight: 500;
-  text-align: center;
-}
-
-.past {
-  color: var(--past-text);
-}
-</style>

@@ -4,10 +4,15 @@ import ActionButton from '../../components/ActionButton.vue';
 import { inOwnFrame } from '../../lib/animation-frames.ts';
 import { countText, preciseTime } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
+import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
+import { useDecisions } from '../../stores/decisions.ts';
+import { useNotes } from '../../stores/notes.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
+import DecisionMarks from '../why/DecisionMarks.vue';
+import RunClock from './RunClock.vue';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
 import PlaybackControls from './PlaybackControls.vue';
@@ -21,6 +26,9 @@ const run = useRun();
 const timeline = useTimeline();
 const branches = useBranches();
 const column = useColumn();
+const checks = useChecks();
+const decisions = useDecisions();
+const notes = useNotes();
 const shown = shallowRef({ total: timeline.total, position: timeline.position });
 const past = computed(() => timeline.isPast);
 /** The displayed moment's time. It is estimated until that moment has loaded. */
@@ -33,6 +41,13 @@ const text = computed(() =>
     ? `${preciseTime(at.value)}, ${place.value}, the past`
     : `Live, after ${countText(shown.value.total)} events`,
 );
+const forks = computed(() =>
+  branches.list.flatMap(({ parent, forkedAt }) =>
+    parent === branches.current?.id && forkedAt !== null && forkedAt.seq <= run.horizon ? [forkedAt.seq] : [],
+  ),
+);
+const marked = computed(() => checks.marked.filter((seq) => seq < run.horizon));
+const decided = computed(() => [...decisions.known.values()].flatMap((one) => (one?.exact === true ? [one.seq] : [])));
 
 function update(): void {
   const { total, position } = timeline;
@@ -53,15 +68,32 @@ watch(
 
 <template>
   <section class="strip" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
-    <PlaybackControls />
+    <PlaybackControls
+      :playing="run.playing || timeline.replaying"
+      :recording="run.isRecording && !past"
+      :speed="run.speed"
+      :speed-lock="run.speedLock"
+      :more="['previous-mark', 'next-mark', 'fork', 'slower', 'faster']"
+      @speed="run.setPlayback({ speed: $event })"
+    >
+      <ActionButton name="step-phase" look="ghost" square />
+      <RunClock />
+    </PlaybackControls>
     <div class="run">
       <TermsBand v-if="run.hasLeaders" class="terms" :total="shown.total" :position="shown.position" />
-      <TimelineTrack :total="shown.total" :position="shown.position" :text="text" />
+      <TimelineTrack
+        v-slot="{ width }"
+        label="Moment of the run"
+        v-bind="{ timeline, notes, text, forks, marked, decided, ...shown }"
+        :veiled="run.horizon < shown.total"
+      >
+        <DecisionMarks :total="shown.total" :width="width" />
+      </TimelineTrack>
     </div>
     <div class="moment">
       <template v-if="past">
         <p class="where">The past: {{ place }}</p>
-        <ActionButton name="go-live" look="primary" side="top" word />
+        <ActionButton name="go-live" look="past" side="top" word />
         <ActionButton name="fork" side="top" word />
         <div class="marks" role="group" aria-label="Marks">
           <ActionButton name="previous-mark" look="ghost" square side="top" />
@@ -136,15 +168,6 @@ watch(
 
 .marks {
   display: flex;
-}
-
-.moment :deep(.primary) {
-  background: var(--past);
-  color: var(--on-past);
-}
-
-.moment :deep(.primary:hover) {
-  background: var(--past-strong);
 }
 
 .crowded .moment {

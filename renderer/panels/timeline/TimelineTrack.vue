@@ -1,38 +1,59 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
+import type { TimelineMark } from '#engine/cluster/timeline.ts';
 import { countText, preciseTime } from '#view/model/moment-text.ts';
-import { useBranches } from '../../stores/branches.ts';
-import { useChecks } from '../../stores/checks.ts';
-import { useDecisions } from '../../stores/decisions.ts';
-import { useTimeline } from '../../stores/timeline.ts';
-import { useNotes } from '../../stores/notes.ts';
+import type { TimeScale } from '../../run/time-scale.ts';
+import type { Notes } from '../../stores/notebook.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
 import { onResize } from '../../lib/use-size.ts';
-import DecisionMarks from '../why/DecisionMarks.vue';
 import NoteMarks from './NoteMarks.vue';
 import { clusterMarks, clusterNear, momentAt, trackXOf, notePositionsOf, type MarkCluster } from './mark-clusters.ts';
 import { placeMarkLabels } from './labels.ts';
 import { markStyles } from './mark-styles.ts';
 import { LABEL_SIZE, paintTrack, TRACK_HEIGHT } from './track-painter.ts';
-import { useRun } from '../../stores/run.ts';
 
-const props = defineProps<{
-  /** The run's event count. `position` is the displayed moment, in events. */
-  total: number;
-  position: number;
-  /** The displayed moment, for screen readers. */
-  text: string;
-}>();
+/** What the track shows and controls. */
+interface TrackTimeline {
+  readonly total: number;
+  readonly position: number;
+  readonly isPast: boolean;
+  /** Changes whenever the marks do. */
+  readonly version: unknown;
+  marks(): readonly TimelineMark[];
+  /** Maps positions that count events to times. Without it, positions are virtual times, µs. */
+  scale?(): TimeScale;
+  seek(position: number): void;
+  grab?(): void;
+  release(): void;
+  goLive(): void;
+}
+
+const props = withDefaults(
+  defineProps<{
+    label: string;
+    timeline: TrackTimeline;
+    notes: Notes;
+    /** The length and the moment to draw, which may lag behind those of `timeline`. */
+    total: number;
+    position: number;
+    /** The displayed moment, for screen readers. */
+    text: string;
+    /** Whether the future is hidden. */
+    veiled?: boolean;
+    /** The positions of forks, of the events behind a violation, and of the slot's marks, which labels avoid. */
+    forks?: readonly number[];
+    marked?: readonly number[];
+    decided?: readonly number[];
+  }>(),
+  { forks: () => [], marked: () => [], decided: () => [] },
+);
 
 const TOOLTIP_MARKS_MAX = 4;
 const TIP_WIDTH = 280;
 
-const run = useRun();
-const timeline = useTimeline();
-const branches = useBranches();
-const checks = useChecks();
-const notes = useNotes();
-const decisions = useDecisions();
+const { timeline, notes } = props;
+/** The distance that an arrow key moves: one event, or one second. */
+const unit = timeline.scale === undefined ? 1_000_000 : 1;
 const track = ref<HTMLElement | null>(null);
 const canvas = ref<HTMLCanvasElement | null>(null);
 const width = ref(0);
@@ -44,23 +65,16 @@ let request: number | null = null;
 
 const past = computed(() => timeline.isPast);
 const x = computed(() => trackXOf(props.position, props.total, width.value));
-const forks = computed(() => {
-  const current = branches.current;
-  return branches.list.flatMap(({ parent, forkedAt }) =>
-    current !== null && parent === current.id && forkedAt !== null ? [forkedAt.seq] : [],
-  );
-});
-const decided = computed(() => [...decisions.known.values()].flatMap((one) => (one?.exact === true ? [one.seq] : [])));
 const hover = computed(() => {
   if (pointer.value === null || width.value === 0) return null;
   const seq = momentAt(pointer.value, props.total, width.value);
   const cluster = dragging.value ? null : clusterNear(clusters.value, pointer.value);
   const told = cluster === null ? [] : marksOf(cluster);
-  const at = told[0]?.at ?? timeline.scale().at(seq);
+  const at = told[0]?.at ?? timeline.scale?.().at(seq) ?? seq;
   return {
     x: cluster?.x ?? trackXOf(seq, props.total, width.value),
     head: `${told.length === 0 ? 'about ' : ''}${preciseTime(at)}`,
-    event: `event ${countText((told[0]?.seq ?? seq - 1) + 1)}`,
+    event: unit === 1 ? `event ${countText((told[0]?.seq ?? seq - 1) + 1)}` : '',
     told: told.slice(0, TOOLTIP_MARKS_MAX),
     more: Math.max(0, (cluster?.count ?? 0) - TOOLTIP_MARKS_MAX),
   };
@@ -85,11 +99,8 @@ function paint(): void {
   notePlaces.value = notePositionsOf(notes.moments(), props.total, width.value, clusters.value);
   const context = scaledContextOf(canvas.value, width.value, TRACK_HEIGHT);
   if (context === null) return;
-  const { total, position } = props;
-  const others = [
-    ...notePlaces.value,
-    ...decided.value.map((seq) => trackXOf(Math.min(seq, total), total, width.value)),
-  ];
+  const { total, position, forks, marked, decided } = props;
+  const others = [...notePlaces.value, ...decided.map((seq) => trackXOf(Math.min(seq, total), total, width.value))];
   const labels = placeMarkLabels(timeline.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
   paintTrack(context, {
     width: width.value,
@@ -97,8 +108,8 @@ function paint(): void {
     position,
     clusters: clusters.value,
     labels,
-    forks: forks.value.filter((seq) => seq <= run.horizon),
-    marked: checks.marked.filter((seq) => seq < run.horizon),
+    forks,
+    marked,
     colour,
     past: past.value,
   });
@@ -115,7 +126,7 @@ function along(event: PointerEvent): number {
 function press(event: PointerEvent): void {
   if (event.button !== 0) return;
   track.value?.setPointerCapture(event.pointerId);
-  timeline.grab();
+  timeline.grab?.();
   // Snap to a nearby mark, because one pixel can cover a thousand events.
   const cluster = clusterNear(clusters.value, along(event));
   timeline.seek(cluster === null ? momentAt(along(event), props.total, width.value) : marksOf(cluster)[0]!.seq + 1);
@@ -135,9 +146,9 @@ function release(): void {
 
 function onKeydown(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const page = Math.max(10, Math.round(timeline.total / 20));
+  const page = Math.max(10, Math.round(timeline.total / unit / 20));
   const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -page, PageUp: page }[event.key];
-  if (by !== undefined) timeline.seek(timeline.position + by);
+  if (by !== undefined) timeline.seek(timeline.position + by * unit);
   else if (event.key === 'Home') timeline.seek(0);
   else if (event.key === 'End') timeline.goLive();
   else return;
@@ -152,7 +163,7 @@ onUnmounted(() => {
 });
 // Paint in the same frame in which the adjacent text changes.
 watch(
-  [() => props.total, () => props.position, width, forks, decided, () => notes.list, () => checks.marked, past],
+  [() => [props.total, props.position, props.forks, props.marked, props.decided], width, () => notes.list, past],
   paint,
   { flush: 'post' },
 );
@@ -162,19 +173,19 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
 
 <template>
   <div class="line">
-    <NoteMarks :total="total" :places="notePlaces" />
-    <DecisionMarks :total="total" :width="width" />
+    <NoteMarks :notes="notes" :places="notePlaces" />
+    <slot :width="width" />
     <div
       ref="track"
       class="track"
       :class="{ past, dragging }"
       role="slider"
       tabindex="0"
-      aria-label="Moment of the run"
+      :aria-label="label"
       aria-orientation="horizontal"
       aria-valuemin="0"
-      :aria-valuemax="total"
-      :aria-valuenow="position"
+      :aria-valuemax="Math.round(total / unit)"
+      :aria-valuenow="Math.round(position / unit)"
       :aria-valuetext="text"
       @pointerdown="press"
       @pointermove="move"
@@ -184,7 +195,7 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
       @keydown="onKeydown"
     >
       <canvas ref="canvas" class="canvas" aria-hidden="true" />
-      <span v-if="run.horizon < total" class="veil" :style="{ left: `${x}px` }" />
+      <span v-if="veiled" class="veil" :style="{ left: `${x}px` }" />
       <span v-if="hover !== null && !dragging" class="hair" :style="{ transform: `translateX(${hover.x}px)` }" />
       <span class="head" :style="{ transform: `translateX(${x}px)` }"><span class="knob" /></span>
       <div

@@ -1,0 +1,105 @@
+<script setup lang="ts">
+/** The open note, which its parent lays out. A question also counts the audience's answers, by click or digit key. */
+import { Pencil, Play, X } from '@lucide/vue';
+import { onMounted, onUnmounted, useTemplateRef } from 'vue';
+import { isTakingKeys } from '../actions/keys.ts';
+import type { Notes } from '../stores/notebook.ts';
+import IconButton from './IconButton.vue';
+
+const { notes } = defineProps<{ notes: Notes }>();
+defineExpose({ element: useTemplateRef<HTMLElement>('card') });
+
+/** Takes the digits and Space before the window's shortcuts do. */
+function press(event: KeyboardEvent): void {
+  if (!notes.takesKey(event) || isTakingKeys(event)) return;
+  if (event.key === ' ') notes.playOn();
+  else notes.vote(Number(event.key) - 1);
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+onMounted(() => window.addEventListener('keydown', press, true));
+onUnmounted(() => window.removeEventListener('keydown', press, true));
+</script>
+
+<template>
+  <section
+    v-if="notes.shown !== null"
+    ref="card"
+    class="note"
+    :class="{ asking: notes.isAsking }"
+    role="status"
+    :aria-label="notes.isAsking ? 'Question' : 'Note'"
+  >
+    <slot :note="notes.shown" />
+    <p class="text selectable">{{ notes.shown.text }}</p>
+    <ol v-if="notes.shown.answers" class="answers">
+      <li v-for="(answer, i) in notes.shown.answers" :key="i">
+        <button
+          type="button"
+          class="button"
+          :class="{ most: notes.votes[i]! > 0 && notes.votes[i] === Math.max(...notes.votes) }"
+          :aria-label="`${answer}: ${notes.votes[i]}`"
+          @click="notes.vote(i)"
+        >
+          <kbd v-if="notes.isWaiting" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
+          }}<b v-if="notes.votes[i]! > 0">{{ notes.votes[i] }}</b>
+        </button>
+      </li>
+    </ol>
+    <div class="buttons">
+      <button v-if="notes.isWaiting" type="button" class="button primary" @click="notes.playOn()">
+        <Play aria-hidden="true" />Continue
+      </button>
+      <IconButton :icon="Pencil" label="Edit this note" @click="notes.write(notes.shown)" />
+      <IconButton :icon="X" label="Close this note" @click="notes.show(null)" />
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.asking .text {
+  grid-column: 1 / -1;
+}
+
+.text {
+  font-size: 18px;
+  font-weight: 600;
+  line-height: 25px;
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
+
+.answers {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.answers .button {
+  height: auto;
+  min-height: 34px;
+  white-space: normal;
+}
+
+.answers b {
+  min-width: 20px;
+  font-variant-numeric: tabular-nums;
+}
+
+.most {
+  border-color: var(--accent);
+  box-shadow: inset 0 0 0 1px var(--accent);
+}
+
+kbd {
+  color: var(--text-3);
+  font-family: inherit;
+  font-size: var(--size-s);
+}
+
+.buttons {
+  display: flex;
+  gap: var(--space-1);
+}
+</style>

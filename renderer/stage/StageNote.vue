@@ -1,0 +1,84 @@
+<script setup lang="ts">
+/** The run's open note, and the votes on its last question, placed on the stage. */
+import { computed, useTemplateRef } from 'vue';
+import NoteCard from '../components/NoteCard.vue';
+import { useMembers } from '../stores/members.ts';
+import { useNotes } from '../stores/notes.ts';
+import { useUi } from '../stores/ui.ts';
+import { useCardBounds } from './layout/use-card-bounds.ts';
+import VoteTally from './VoteTally.vue';
+
+const notes = useNotes();
+const ui = useUi();
+const members = useMembers();
+const card = useTemplateRef<{ readonly element: HTMLElement | null }>('card');
+useCardBounds(
+  'note',
+  computed(() => card.value?.element ?? null),
+  [() => ui.presenting],
+);
+</script>
+
+<template>
+  <NoteCard
+    ref="card"
+    :notes="notes"
+    :class="{ presenting: ui.presenting, docked: members.supportsChanges && ui.membersShown }"
+  />
+  <VoteTally />
+</template>
+
+<style scoped>
+.note {
+  position: absolute;
+  z-index: var(--layer-drawer);
+  bottom: 64px;
+  left: 50%;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: var(--space-3) var(--space-5);
+  align-items: center;
+  width: max-content;
+  max-width: min(560px, calc(100% - 48px));
+  padding: var(--space-4) var(--space-5);
+  border-radius: var(--radius-3, 12px);
+  background: var(--surface);
+  box-shadow: var(--shadow-3);
+  transform: translateX(-50%);
+}
+
+.presenting {
+  bottom: 14px;
+}
+
+@container (max-height: 559px) {
+  .note:not(.presenting) {
+    bottom: 46px;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-2) var(--space-4);
+  }
+
+  .note :deep(.text) {
+    font-size: 15px;
+    line-height: 20px;
+  }
+}
+
+/* A low stage has room for the islands only beside the note. */
+@container (max-height: 339px) {
+  .note:not(.docked) {
+    right: 12px;
+    bottom: 36px;
+    left: auto;
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 38%;
+    max-height: calc(100% - 80px);
+    overflow-y: auto;
+    transform: none;
+  }
+}
+
+.docked {
+  max-width: min(560px, calc(100% - 156px));
+}
+</style>
