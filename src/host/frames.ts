@@ -6,7 +6,6 @@ import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/
 import { splitEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
 import {
   FRAME_EVENTS_MAX,
-  FRAMES_UNACKNOWLEDGED_MAX,
   isFast,
   isSlow,
   SNAPSHOT_TAIL_EVENTS,
@@ -17,6 +16,7 @@ import {
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import type { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
 import type { NodeId, NodeView } from '#kit/protocol.ts';
+import { FrameFlow } from '#simulator/frame-flow.ts';
 
 /** The interval between frames. It doubles at slow speeds, where packets stay in flight long enough to be seen. */
 const FRAME_MS = 16;
@@ -34,7 +34,7 @@ export function frameIntervalMs(playback: Playback, changed: boolean): number {
   return isSlow(playback) ? FRAME_SLOW_MS : FRAME_MS;
 }
 
-export class FrameSource {
+export class FrameSource extends FrameFlow {
   private readonly scheduler: Scheduler;
   private readonly run: number;
   private readonly world: World;
@@ -43,11 +43,6 @@ export class FrameSource {
   private readonly changed = new Set<NodeId>();
   /** Nodes that have taken a step since their last view. */
   readonly stale = new Set<NodeId>();
-  private frames = 0;
-  private acknowledged = 0;
-  /** Whether the viewer needs a snapshot. */
-  private behind = true;
-  private attached = false;
   private viewsFetchedAt = -Infinity;
   private viewsPending = false;
 
@@ -56,6 +51,7 @@ export class FrameSource {
    * @param world the current world with the nodes' views, which this object then owns; omit for a new run
    */
   constructor(scheduler: Scheduler, run: number, world?: World) {
+    super();
     this.scheduler = scheduler;
     this.run = run;
     this.world = world ?? createWorld(scheduler.header);
@@ -76,21 +72,6 @@ export class FrameSource {
     this.views.delete(node);
     this.changed.delete(node);
     this.stale.delete(node);
-  }
-
-  /** Connects or resets the viewer, so that the next frame is a snapshot. */
-  attach(): void {
-    this.attached = true;
-    this.behind = true;
-    this.acknowledged = this.frames;
-  }
-
-  acknowledge(frame: number): void {
-    if (frame > this.acknowledged && frame <= this.frames) this.acknowledged = frame;
-  }
-
-  get wanted(): boolean {
-    return this.attached && this.frames - this.acknowledged < FRAMES_UNACKNOWLEDGED_MAX;
   }
 
   /** Returns the nodes whose views the next frame needs. @param wall wall time, ms */
@@ -126,7 +107,7 @@ export class FrameSource {
     for (const { node, view } of views) applyView(this.world, node, view);
     return {
       run: this.run,
-      frame: ++this.frames,
+      frame: this.countFrame(),
       events,
       views,
       now,

@@ -3,9 +3,10 @@
  * snapshot after a seek or when the window has fallen behind.
  */
 import type { LogMark } from '#engine/cluster/events/event-log.ts';
-import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Playback } from '#engine/cluster/events/frames.ts';
+import { FRAME_EVENTS_MAX, type Playback } from '#engine/cluster/events/frames.ts';
 import { forkWorld } from '#engine/cluster/world/world.ts';
 import type { NodeId, NodeView } from '#kit/protocol.ts';
+import { FrameFlow } from '#simulator/frame-flow.ts';
 import type { ClusterFrame } from '../live.ts';
 import type { ComparedCluster } from './cluster.ts';
 import type { ClusterGroup } from './cluster-group.ts';
@@ -13,21 +14,15 @@ import type { ClusterGroup } from './cluster-group.ts';
 /** The number of earlier events available to *Why?* after a seek. */
 const EARLIER_EVENTS = 8000;
 
-export class ComparedFrameSource {
+export class ComparedFrameSource extends FrameFlow {
   private readonly run: number;
-  private attached = false;
   /**
    * `explains` is set if the window wants each snapshot to include the events that led up to it. `lacksEvents` is set
    * if the last snapshot was sent without those events.
    */
   explains = false;
   private lacksEvents = false;
-  private frames = 0;
-  private acknowledged = 0;
-  /**
-   * The cluster whose events, up to log position `mark`, have been sent to the window. Null if the window needs a
-   * snapshot.
-   */
+  /** The cluster whose events, up to log position `mark`, have been sent to the window. */
   private known: ComparedCluster | null = null;
   private mark: LogMark | null = null;
   /** Each node's last view, and its JSON as sent to the window. */
@@ -35,28 +30,18 @@ export class ComparedFrameSource {
 
   /** @param run the run number that the window uses */
   constructor(run: number) {
+    super();
     this.run = run;
-  }
-
-  /** Restarts with a snapshot, for a new or resynchronising window. */
-  attach(): void {
-    this.attached = true;
-    this.known = null;
-    this.acknowledged = this.frames;
-  }
-
-  acknowledge(frame: number): void {
-    if (frame > this.acknowledged && frame <= this.frames) this.acknowledged = frame;
   }
 
   /** Returns null if no window is attached or too many frames are unacknowledged. */
   next(shown: ClusterGroup, index: number, playback: Playback): ClusterFrame['frame'] | null {
-    if (!this.attached || this.frames - this.acknowledged >= FRAMES_UNACKNOWLEDGED_MAX) return null;
+    if (!this.wanted) return null;
     const [one, { now }] = [shown.clusters[index]!, shown];
     one.refreshViews();
     const { log } = one.cluster.scheduler;
     const end = log.mark();
-    const since = this.known === one ? log.since(this.mark!) : null;
+    const since = this.known === one && !this.behind ? log.since(this.mark!) : null;
     const isBehind = since === null || since.count > FRAME_EVENTS_MAX;
     // Omit the events that precede a snapshot while the window lags behind playback, because re-executing them for
     // every frame would halve the speed.
@@ -66,10 +51,10 @@ export class ComparedFrameSource {
     const events = whole ? log.between(end, end)! : since;
     if (whole) this.views.clear();
     const views = this.changedIn(one);
-    [this.known, this.mark] = [one, end];
+    [this.known, this.mark, this.behind] = [one, end, false];
     return {
       run: this.run,
-      frame: ++this.frames,
+      frame: this.countFrame(),
       events,
       views: `[${views.join()}]`,
       now,
