@@ -182,7 +182,8 @@ export function begin(start: MainStartOptions): MainHandlers {
       copy: copyToClipboard,
     }),
     'session:info': async () => (opening ? null : begun.then(() => service.info())),
-    async 'session:attach'() {
+    async 'session:attach'(what) {
+      if (what?.cluster !== undefined) return comparisons.attach(what.cluster);
       markPageDrawn();
       await begun;
       return service.attach();

@@ -71,7 +71,7 @@ export function requestHandlers({
       return null;
     },
     'window:comparison': ({ shown }) => comparisons.setShown(shown),
-    'session:attach': () => service.attach(),
+    'session:attach': (what) => (what?.cluster === undefined ? service.attach() : comparisons.attach(what.cluster)),
     'session:new': (choices) => service.begin(runFromChoices(choices)),
     'session:command': (command) => service.command(command),
     'session:undo': () => service.undo(),
@@ -80,7 +80,8 @@ export function requestHandlers({
     'playback:step': (what) => service.step(what?.due, what?.hidden),
     'playback:advance': ({ by }) => service.advance(by),
     'challenge:status': ({ run }) => challenges.status(run),
-    'node:inspect': ({ node }) => service.inspect(node),
+    'node:inspect': ({ cluster, node }) =>
+      cluster === undefined ? service.inspect(node) : comparisons.thread.ask('inspect', { cluster, node }),
     'timeline:seek': (moment) => service.seek(moment),
     'timeline:service': (place) => service.serviceUpTo(place),
     'timeline:overview': ({ run }) => service.overview(run),
@@ -95,7 +96,8 @@ export function requestHandlers({
     'branch:rename': ({ branch, name }) => service.rename(branch, name),
     'branch:delete': ({ branch }) => service.delete(branch),
     'branch:compare': ({ a, b }) => service.compare(a, b),
-    'stage:places': ({ run, places }) => service.setPlaces(run, places),
+    'stage:places': ({ cluster, run, places }) =>
+      cluster === undefined ? service.setPlaces(run, places) : comparisons.setPlaces(cluster, places),
     'notes:set': ({ run, notes }) => service.setNotes(run, notes),
     'run:open': () => files.open(),
     'run:drop': async ({ files: dropped }) => {
@@ -161,7 +163,6 @@ export function requestHandlers({
     'compare:stories': () => comparisons.stories,
     'compare:story': ({ name }) => comparisons.beginStory(name),
     'compare:state': () => comparisons.state,
-    'compare:attach': ({ cluster }) => comparisons.attach(cluster),
     'compare:command': (what) => comparisons.command(what),
     'compare:playback': ({ playing, speed }) =>
       comparisons.thread.ask('playback', {
@@ -172,7 +173,6 @@ export function requestHandlers({
     'compare:advance': (what) => comparisons.thread.ask('advance', what),
     'compare:seek': (what) => comparisons.thread.ask('seek', what),
     'compare:undo': (what) => comparisons.undo(what),
-    'compare:inspect': (what) => comparisons.thread.ask('inspect', what),
     'compare:acknowledge': ({ frames }) => comparisons.acknowledge(frames),
     'compare:alone': ({ cluster }) => comparisons.openAsRun(cluster),
     'compare:repeat': () => comparisons.repeat(),
@@ -182,7 +182,6 @@ export function requestHandlers({
     'compare:series': () => comparisons.thread.ask('series', null),
     'compare:time': (what) => comparisons.thread.ask('time', what),
     'compare:notes': (what) => comparisons.setNotes(what),
-    'compare:places': ({ cluster, places }) => comparisons.setPlaces(cluster, places),
     'compare:save': ({ as }) => files.save(as, comparisons.document),
     'compare:save-scenario': async () =>
       files.saveScenarioText(comparisons.state?.title || 'comparison', await comparisons.scenario()),

@@ -1,4 +1,4 @@
-/** An IPC bridge for one compared cluster: maps single-run requests to their `compare:` equivalents. */
+/** An IPC bridge for one compared cluster: addresses a run's requests to that cluster, or to the comparison. */
 import type { IpcResult, ComparedCommandResult, SynodBridge, WindowArgument } from '#contract/index.ts';
 import type { Frame } from '#engine/cluster/events/frames.ts';
 
@@ -15,8 +15,6 @@ export const NEEDS_SINGLE_RUN = 'open this cluster alone to do that: use the arr
 export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterBridgeHost): SynodBridge {
   const answer = async (channel: string, argument: unknown): Promise<IpcResult<unknown>> => {
     switch (channel) {
-      case 'session:attach':
-        return main.request('compare:attach', { cluster });
       case 'session:command': {
         const command = argument as WindowArgument<'session:command'>;
         const done = await main.request('compare:command', { cluster, all: host.together(), command });
@@ -27,17 +25,16 @@ export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterB
         return main.request('compare:playback', argument as WindowArgument<'playback:set'>);
       case 'playback:step':
         return main.request('compare:step', { which: argument === undefined ? 'next' : 'due' });
-      case 'node:inspect':
-        return main.request('compare:inspect', { cluster, ...(argument as WindowArgument<'node:inspect'>) });
       case 'frame:acknowledge':
         host.acknowledge(cluster, (argument as WindowArgument<'frame:acknowledge'>).frame);
         return { ok: true, value: null };
+      case 'session:attach':
+      case 'node:inspect':
       case 'stage:places':
-        return main.request('compare:places', { cluster, places: (argument as WindowArgument<'stage:places'>).places });
       case 'future:ask':
       case 'future:decision':
       case 'future:adversary':
-        return main.request(channel, { ...(argument as WindowArgument<typeof channel>), cluster });
+        return main.request(channel, { ...(argument as object), cluster } as WindowArgument<typeof channel>);
       case 'future:cancel':
       case 'copy':
         return main.request(channel, argument as WindowArgument<typeof channel>);

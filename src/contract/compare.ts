@@ -3,11 +3,9 @@ import type { ServiceSeries } from '#check/service/series.ts';
 import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
 import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '#engine/cluster/events/frames.ts';
 import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#engine/cluster/run-file/notes.ts';
-import { stageSchema } from '#engine/cluster/run-file/stage.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#engine/cluster/run.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import type { ClusterFrame, ComparisonStatus, ComparedCommandResult } from '#experiments/compare/live.ts';
-import { ACTORS_MAX } from '#kit/protocol.ts';
 import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
 import { deploymentShape } from '#engine/cluster/deployment.ts';
 import type { RepeatSummary } from '#experiments/compare/summary.ts';
@@ -74,6 +72,9 @@ export const clusterSchema = z
   .max(COMPARED_MAX - 1);
 const cluster = clusterSchema;
 
+export const speedSchema = z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]);
+export const playbackSchema = z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() });
+
 /** `by` is in virtual µs. It is limited to a minute, since no other request is answered meanwhile. */
 export const advanceSchema = z.strictObject({ by: z.int().min(0).max(60_000_000) });
 
@@ -93,21 +94,15 @@ export const compareRequests = {
   'compare:story': z.strictObject({ name: z.string().max(100) }),
   /** Returns the open comparison, or null. */
   'compare:state': z.undefined(),
-  /** The first frame after attaching carries a snapshot. */
-  'compare:attach': z.strictObject({ cluster }),
   /** Applies a command to one cluster or, with `all`, to every cluster at the same virtual time. */
   'compare:command': z.strictObject({ cluster, all: z.boolean(), command: commandSchema }),
-  'compare:playback': z.strictObject({
-    playing: z.boolean().optional(),
-    speed: z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]).optional(),
-  }),
+  'compare:playback': playbackSchema,
   /** Pauses and steps. `next`: the next event in any cluster. `due`: only events due now. `back`: one step back. */
   'compare:step': z.strictObject({ which: z.enum(['next', 'due', 'back']) }),
   'compare:advance': advanceSchema,
   /** Shows all clusters at a virtual time, µs; `null` for the present. */
   'compare:seek': z.strictObject({ at: z.int().min(0).nullable() }),
   'compare:undo': z.strictObject({ redo: z.boolean() }),
-  'compare:inspect': z.strictObject({ cluster, node: z.int().min(1).max(ACTORS_MAX) }),
   /** Acknowledges these frames and all earlier ones. */
   'compare:acknowledge': z.strictObject({
     frames: z.array(z.strictObject({ cluster, frame: z.int().min(0) })).max(COMPARED_MAX),
@@ -132,7 +127,6 @@ export const compareRequests = {
   'compare:worlds': z.undefined(),
   'compare:series': z.undefined(),
   'compare:notes': z.strictObject({ comparison: z.int().min(1), notes: z.array(noteSchema).max(RUN_NOTES_MAX) }),
-  'compare:places': z.strictObject({ cluster, places: stageSchema }),
   /** Saves the comparison. Asks for a file if `as` is set or it has none yet. */
   'compare:save': z.strictObject({ as: z.boolean() }),
   'compare:save-scenario': z.undefined(),
@@ -146,7 +140,6 @@ export interface CompareResults {
   'compare:stories': readonly ComparisonStory[];
   'compare:story': ComparisonInfo;
   'compare:state': ComparisonInfo | null;
-  'compare:attach': SessionInfo;
   'compare:command': ComparedCommandResult;
   'compare:playback': null;
   'compare:step': null;
@@ -156,7 +149,6 @@ export interface CompareResults {
   'compare:seek': number;
   /** The command that was undone or redone; `null` if there was none. */
   'compare:undo': Command | null;
-  'compare:inspect': NodeInspection;
   'compare:acknowledge': null;
   'compare:alone': SessionInfo;
   'compare:repeat': RepeatedComparison;
@@ -166,7 +158,6 @@ export interface CompareResults {
   'compare:worlds': readonly World[];
   'compare:series': readonly ServiceSeries[];
   'compare:notes': ComparisonDocument;
-  'compare:places': null;
   /** The file name; `null` if the user cancelled. */
   'compare:save': string | null;
   'compare:save-scenario': string | null;

@@ -28,7 +28,15 @@ import type {
   TimelineUpdate,
 } from '#engine/cluster/timeline.ts';
 import { experimentRequests, type ExperimentResults } from './experiments.ts';
-import { advanceSchema, compareMessages, compareRequests, type CompareResults } from './compare.ts';
+import {
+  advanceSchema,
+  clusterSchema,
+  compareMessages,
+  compareRequests,
+  playbackSchema,
+  speedSchema,
+  type CompareResults,
+} from './compare.ts';
 import {
   futureRequests,
   type DecisionPoint,
@@ -63,7 +71,8 @@ export interface AppInfo {
 }
 
 const node = z.int().min(1).max(ACTORS_MAX);
-export const speedSchema = z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]);
+/** Targets a cluster of the comparison instead of the current run. */
+const cluster = clusterSchema.optional();
 
 export const BRANCH_NAME_MAX = 60;
 export const DRAFT_EXCERPT_MAX = 100;
@@ -91,7 +100,7 @@ export const windowRequests = {
   'app:info': z.undefined(),
   'session:info': z.undefined(),
   /** Returns the current run and starts streaming its frames, beginning with a snapshot. */
-  'session:attach': z.undefined(),
+  'session:attach': z.strictObject({ cluster }).optional(),
   'session:new': z.strictObject({
     protocol: z.enum(protocols.map(({ name }) => name) as [string, ...string[]]).default(protocols[0]!.name),
     nodes: nodeCountSchema,
@@ -107,7 +116,7 @@ export const windowRequests = {
     paused: z.boolean().default(false),
   }),
   'session:command': commandSchema,
-  'playback:set': z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() }),
+  'playback:set': playbackSchema,
   /**
    * Pauses, then runs one node step or network event. With `due`, runs everything due now without advancing virtual
    * time. With `hidden`, the message kinds that are not shown, runs up to the next step that shows something new.
@@ -119,7 +128,7 @@ export const windowRequests = {
   'playback:advance': advanceSchema,
   /** The judge's verdict on the current branch so far. */
   'challenge:status': z.strictObject({ run: z.int().min(0) }),
-  'node:inspect': z.strictObject({ node }),
+  'node:inspect': z.strictObject({ cluster, node }),
   /**
    * Returns the run's state after `seq` events, with up to `before` earlier and `after` later events. Pauses the run
    * unless `pause` is false, which keeps a background read from racing with Play.
@@ -168,7 +177,7 @@ export const windowRequests = {
   /** Redoes the last undone action. Returns its description, or '' if there is nothing to redo. */
   'session:redo': z.undefined(),
   /** Stores the islands' positions, to be saved with the run. */
-  'stage:places': z.strictObject({ run: z.int().min(0), places: stageSchema }),
+  'stage:places': z.strictObject({ cluster, run: z.int().min(0), places: stageSchema }),
   /** Asks for a run file or scenario and opens it. */
   'run:open': z.undefined(),
   /** Opens files dropped on the window. Only the preload may send this, since the page must not name files. */

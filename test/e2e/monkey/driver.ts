@@ -11,7 +11,7 @@ import { installTap, takeTraffic, type RecordedRequest } from './tap.ts';
 
 /** Background or long-running requests, which a step does not wait for. */
 const UNAWAITED =
-  /^(timeline:(overview|service)|history:linearize|(node|compare):inspect|(sweep|atlas):state|future:(decision|disaster))$/;
+  /^(timeline:(overview|service)|history:linearize|node:inspect|(sweep|atlas):state|future:(decision|disaster))$/;
 
 const STOPS_MAX = 1000;
 

@@ -3,7 +3,7 @@ import { clientDefaults, clientSchema } from '#engine/cluster/client/client-sett
 import { commandSchema } from '#engine/cluster/commands/commands.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
-import { speedSchema } from '#contract/contract.ts';
+import { speedSchema } from '#contract/compare.ts';
 import { defaultNetwork } from '#engine/network/settings.ts';
 import { ProtocolError } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
