@@ -12,7 +12,7 @@ import { applyEvent, applyView, createWorld, type PacketWorld, type World } from
 import { LogRows, type EventRecord } from './log-rows.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 
-export const ROWS_MAX = 50_000;
+const ROWS_MAX = 50_000;
 /** How long a lost or delivered packet is kept for the painter, wall ms. */
 const TRACE_MS = 1500;
 /** The limit on kept losses and on kept arrivals. More would be indistinguishable on the stage. */

@@ -95,6 +95,6 @@ export const useChecks = defineStore('checks', () => {
 });
 
 /** Returns a key that is unique within the run. */
-export function violationKey({ seq, check, slot }: ViolationWorld): string {
+function violationKey({ seq, check, slot }: ViolationWorld): string {
   return `${seq} ${check} ${slot}`;
 }

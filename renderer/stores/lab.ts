@@ -101,13 +101,13 @@ export const useLab = defineStore('lab', () => {
 
   function show(kind: LabKind = tab.value): void {
     tab.value = kind === 'test' && !offersTest.value ? 'fuzz' : kind;
-    seen();
+    markSeen();
     ui.open({ name: 'lab' });
     if (!asked) void fetchJobs();
     asked = true;
   }
 
-  function seen(): void {
+  function markSeen(): void {
     unseen.value = null;
   }
 
@@ -153,7 +153,7 @@ export const useLab = defineStore('lab', () => {
     unseen,
     show,
     showHere,
-    seen,
+    markSeen,
     fuzz: (asked: WindowArgument<'lab:fuzz' | 'lab:fuzz-program'>) =>
       begin('faults' in asked ? bridge.request('lab:fuzz-program', asked) : bridge.request('lab:fuzz', asked)),
     test: (asked: WindowArgument<'lab:test'>) => begin(bridge.request('lab:test', asked)),

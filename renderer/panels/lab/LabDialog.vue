@@ -15,7 +15,7 @@ const lab = useLab();
 const test = useTestForm();
 const fuzz = useFuzzForm();
 const search = useSearchForm();
-onMounted(() => lab.seen());
+onMounted(() => lab.markSeen());
 
 const tabs = computed(() => [
   ...(lab.offersTest

@@ -149,7 +149,7 @@ export class Packets {
   }
 
   /** @param pills the packets that are drawn as pills instead */
-  seen(
+  findVisible(
     { world, now, playing, hidden, brief = 0 }: PacketMoment,
     pills: readonly Pill[] = [],
   ): {
@@ -161,17 +161,18 @@ export class Packets {
     this.standing.fill(0);
     this.queues = queueLengths(world, now, hidden);
     for (const packet of world.packets.values()) {
-      if (!this.stands(packet) && (packet.due - packet.sentAt < brief || queueEndOf(packet, now) !== null)) continue;
+      if (!this.isStationary(packet) && (packet.due - packet.sentAt < brief || queueEndOf(packet, now) !== null))
+        continue;
       const progress = hidden.has(packet.kind) ? null : this.progressOf(world, packet, now);
       if (progress === null || pills.some((pill) => pill.packet === packet)) continue;
-      if (this.stands(packet) || !playing) still.set(seen.packets.length, { packet, progress });
+      if (this.isStationary(packet) || !playing) still.set(seen.packets.length, { packet, progress });
       this.lanes.point(packet.from, packet.to, progress, this.spot);
       seen.packets.push(packet);
       seen.x.push(this.spot.x);
       seen.y.push(this.spot.y);
     }
     const crowded = seen.packets.length > STICKERS_MAX;
-    this.dots = crowded && ((playing && this.dots) || this.fills(seen.packets.length));
+    this.dots = crowded && ((playing && this.dots) || this.wouldFillStage(seen.packets.length));
     if (playing && !this.dots) this.spread(seen, now);
     if (still.size > 0 && !this.dots) this.separateStationary(seen, still);
     return { seen, crowded };
@@ -205,7 +206,7 @@ export class Packets {
   at(moment: PacketMoment, at: Point, pills: readonly Pill[] = []): PacketHit | null {
     const pill = pills.find((one) => isWithin(pillBox(one, moment.now), at));
     if (pill !== undefined) return { packet: pill.packet, ...pillCentre(pill, moment.now) };
-    const { packets, x, y } = this.seen(moment, pills).seen;
+    const { packets, x, y } = this.findVisible(moment, pills).seen;
     let nearest = -1;
     let least = HIT_TOLERANCE_PX * HIT_TOLERANCE_PX;
     for (let i = 0; i < packets.length; i++) {
@@ -217,7 +218,7 @@ export class Packets {
     return nearest < 0 ? null : { packet: packets[nearest]!, x: x[nearest]!, y: y[nearest]! };
   }
 
-  private stands({ packet, held }: PacketWorld): boolean {
+  private isStationary({ packet, held }: PacketWorld): boolean {
     return held || this.queues.has(packet);
   }
 
@@ -227,7 +228,7 @@ export class Packets {
     return length === undefined ? (resends ? '↻' : '') : length > 99 ? '99+' : String(length);
   }
 
-  private fills(count: number): boolean {
+  private wouldFillStage(count: number): boolean {
     const { left, top, right, bottom } = boundingBox(this.discs.map((disc) => squareAround(disc, 0)));
     return count * (ABREAST_GAP * Math.max(this.radius, READABLE)) ** 2 > FILL_MAX * (right - left) * (bottom - top);
   }
@@ -246,7 +247,7 @@ export class Packets {
   private spread({ packets, x, y, ahead }: VisiblePackets, now: number): void {
     const byLane = new Map<number, PacketWorld[]>();
     packets.forEach((packet, i) => {
-      if (this.stands(packet)) return;
+      if (this.isStationary(packet)) return;
       const key = directionKey(packet.from, packet.to);
       const others = byLane.get(key) ?? [];
       ahead[i] = others.filter((other) => this.travelsWith(packet, other, now)).length;
@@ -279,7 +280,7 @@ export class Packets {
     { x, y }: Point,
     ahead: number,
   ): void {
-    if (rate === 0 || this.stands(packet) || now < packet.goneAt) {
+    if (rate === 0 || this.isStationary(packet) || now < packet.goneAt) {
       flying.arrives = null;
       return flying.sticker.moveTo(x, y);
     }
@@ -378,7 +379,7 @@ export class Packets {
     if (this.queues.has(packet.packet) && this.lanes.isCut(from, to)) return CUT_AT;
     // By hand, a packet waits at its receiver.
     if (world.byHand) return 1 - this.heldProgress(from, to, 0);
-    if (this.stands(packet)) return this.heldProgress(from, to, progress);
+    if (this.isStationary(packet)) return this.heldProgress(from, to, progress);
     // The interpolated clock can pass the arrival before the frame that reports it.
     return progress === 1 ? null : progress;
   }

@@ -56,7 +56,7 @@ export class BreakPainter {
     this.stickers = [];
   }
 
-  seen(scene: Omit<BreakScene, 'taken'>): {
+  findVisible(scene: Omit<BreakScene, 'taken'>): {
     readonly breaks: readonly RecentLoss[];
     readonly crowded: boolean;
     readonly fading: boolean;

@@ -177,7 +177,7 @@ export class Painter {
     }
     const { taken } = this.places;
     const { radius } = this.packets;
-    const broken = this.breaks.seen(scene);
+    const broken = this.breaks.findVisible(scene);
     if (broken.breaks.some(({ cause }) => cause !== 'cut') || (!scene.playing && scene.world.packets.size > 0))
       taken.measure(wall, changed || !scene.playing);
     const pieces = scene.playing ? [] : broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius));
@@ -186,7 +186,7 @@ export class Painter {
     this.packets.words = scene.playing
       ? this.labelled.flatMap(({ packet }, i) => (packet.held ? pills[i]! : []))
       : [...taken.words, ...pieces, ...pills];
-    const { seen, crowded } = this.packets.seen(scene, this.labelled);
+    const { seen, crowded } = this.packets.findVisible(scene, this.labelled);
     const crowd = crowded || broken.crowded ? this.beginCrowd() : null;
     if (crowd === null && !this.places.crowd.hidden) this.places.crowd.hidden = true;
     this.packets.paint(seen, scene, crowded ? crowd : null);
@@ -243,7 +243,7 @@ export class Painter {
     const pills = this.pills.place(packets, { discs: this.packets.discs, words }, clock.now, clock.playing);
     this.pillPainter.paint(pills, clock, this.palette);
     this.labelled = clock === scene ? pills : [];
-    this.retraced.paint(this.retraced.seen(late, pills).seen, late, null);
+    this.retraced.paint(this.retraced.findVisible(late, pills).seen, late, null);
     return copies.size > 0;
   }
 

@@ -48,5 +48,7 @@ it('a loss label does not cover another lost packet', () => {
 it('losses of a packet kind that the legend hides are not drawn', () => {
   const losses = [0, 1].map((kind) => ({ packet: { from: 1, to: 2, kind }, at: 0, when: 0 }));
   const scene = { world: { nodes: new Set([1, 2]) }, losses, hidden: new Set([0]), wall: 0, now: 0, playing: true };
-  expect(new BreakPainter(document.body, new Lanes(2), () => '').seen(scene as never).breaks).toEqual([losses[1]]);
+  expect(new BreakPainter(document.body, new Lanes(2), () => '').findVisible(scene as never).breaks).toEqual([
+    losses[1],
+  ]);
 });

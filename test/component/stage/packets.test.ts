@@ -53,7 +53,7 @@ function stage() {
   );
   return (now: number, wall: number, rate: number, shown = packet) => {
     const scene = { world: worldOf(shown), now, wall, rate, playing: true, marked: null, hidden: new Set<number>() };
-    packets.paint(packets.seen(scene).seen, scene, null);
+    packets.paint(packets.findVisible(scene).seen, scene, null);
     return air.querySelector('canvas')!.style.transform;
   };
 }
@@ -104,7 +104,7 @@ function apart(second: Partial<PacketWorld>) {
   packets.radius = 10;
   const world = worldOf(packet, { ...packet, packet: 2, ...second });
   const moment = { world, now: 200_000, playing: true, hidden: new Set<number>() };
-  const { x, y } = packets.seen(moment).seen;
+  const { x, y } = packets.findVisible(moment).seen;
   expect(packets.at(moment, { x: x[1]!, y: y[1]! })!.packet.packet).toBe(2);
   return Math.round(Math.hypot(x[1]! - x[0]!, y[1]! - y[0]!));
 }
@@ -146,7 +146,12 @@ it.each([
     packet: i + 1,
     ...(i >= together && { from: 2, to: 1 }),
   }));
-  const { seen, crowded } = packets.seen({ world: worldOf(...all), now: 200_000, playing: true, hidden: new Set() });
+  const { seen, crowded } = packets.findVisible({
+    world: worldOf(...all),
+    now: 200_000,
+    playing: true,
+    hidden: new Set(),
+  });
   expect(crowded).toBe(others > 0);
   for (let i = 0; i < together; i++) {
     for (let j = 0; j < i; j++)

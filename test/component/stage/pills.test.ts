@@ -107,7 +107,7 @@ it('a cut packet ends at its sender’s shore however late its loss is reported,
   const painter = new BreakPainter(document.body, lanes, () => '');
   const crosses = () =>
     painter
-      .seen({ world, losses, hidden: new Set(), wall: 0, now: 0 } as never)
+      .findVisible({ world, losses, hidden: new Set(), wall: 0, now: 0 } as never)
       .breaks.map((loss) => Math.round(painter.placeOf(loss).x));
   expect(crosses()).toEqual([]);
 

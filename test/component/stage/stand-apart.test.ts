@@ -120,7 +120,7 @@ function shown(count: number, playing: boolean) {
     packets: new Map(all.map((one) => [one.packet, one])),
   } as unknown as World;
   const moment = { world, now: 0, playing, hidden: new Set<number>() };
-  const { x, y, dot } = packets.seen(moment).seen;
+  const { x, y, dot } = packets.findVisible(moment).seen;
   return {
     out: x.map((_, i) => Math.round(distance({ x: x[i]!, y: y[i]! }, discs[0]!))),
     dots: dot.filter(Boolean).length,
