@@ -49,7 +49,7 @@ function toggle(group: LogGroup): void {
       <UiTip v-for="{ group, icon, label, meaning } in groups" :key="group" :text="`${label}: ${meaning}`" side="top">
         <button
           type="button"
-          class="chip"
+          class="chip filter-chip"
           :aria-label="label"
           :aria-pressed="filter.groups.has(group)"
           @click="toggle(group)"
@@ -60,7 +60,7 @@ function toggle(group: LogGroup): void {
       <UiTip v-if="routine.size > 0" :text="routineTip" side="top">
         <button
           type="button"
-          class="chip"
+          class="chip filter-chip"
           aria-label="Heartbeats"
           :aria-pressed="hasRoutine"
           :aria-disabled="!filter.groups.has('messages')"
@@ -132,28 +132,14 @@ function toggle(group: LogGroup): void {
   display: inline-flex;
   align-items: center;
   gap: 5px;
-  height: 24px;
   padding: 0 6px;
-  border: 0;
-  border-radius: var(--radius-1);
-  background: transparent;
   color: var(--text-3);
-  font-size: var(--size-s);
-  font-weight: 500;
 }
 
 .chip svg {
   flex: none;
   width: 14px;
   height: 14px;
-}
-
-.chip:hover {
-  background: var(--sunken);
-}
-
-.chip:focus-visible {
-  outline-offset: -2px;
 }
 
 .chip[aria-pressed='true'] {

@@ -46,7 +46,7 @@ function toggle(node: NodeId): void {
     >
       <button
         type="button"
-        class="chip"
+        class="chip filter-chip"
         :style="{ '--node': `var(--node-${node})` }"
         :aria-label="nameOf(node)"
         :aria-pressed="picked.has(node)"
@@ -88,22 +88,8 @@ function toggle(node: NodeId): void {
 
 .chip {
   width: 22px;
-  height: 24px;
   padding: 0;
-  border: 0;
-  border-radius: var(--radius-1);
-  background: transparent;
   color: var(--text-2);
-  font-size: var(--size-s);
-  font-weight: 500;
-}
-
-.chip:hover {
-  background: var(--sunken);
-}
-
-.chip:focus-visible {
-  outline-offset: -2px;
 }
 
 .chip[aria-pressed='true'] {

@@ -62,7 +62,7 @@ watch(
     <template v-for="fault in first" :key="fault.name"><slot :fault="fault" /></template>
   </div>
   <template v-if="more.length > 0">
-    <button type="button" class="more" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
+    <button type="button" class="more disclosure" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
       <ChevronRight class="icon" aria-hidden="true" />More faults
       <span v-if="!isOpen" class="which truncate" :title="more.map(({ label }) => label.toLowerCase()).join(', ')">{{
         more.map(({ label }) => label.toLowerCase()).join(', ')
@@ -89,33 +89,9 @@ watch(
 }
 
 .more {
-  display: flex;
-  align-items: center;
-  gap: 4px;
-  width: 100%;
   height: 28px;
   margin-top: var(--space-1);
-  padding: 0;
-  border: 0;
-  background: none;
-  color: var(--text-2);
   font-size: var(--size-m);
-  text-align: left;
-}
-
-.more:hover {
-  color: var(--text);
-}
-
-.more .icon {
-  width: 14px;
-  height: 14px;
-  margin-left: -3px;
-  transition: transform var(--fast) var(--ease);
-}
-
-.more[aria-expanded='true'] .icon {
-  transform: rotate(90deg);
 }
 
 .which {

@@ -56,7 +56,7 @@ function warning(field: Setting, name: string): string | undefined {
     <button
       v-if="group.title !== ''"
       type="button"
-      class="more"
+      class="more disclosure"
       :aria-expanded="isOpen"
       :aria-controls="id"
       @click="isOpen = !isOpen"
@@ -103,37 +103,9 @@ function warning(field: Setting, name: string): string | undefined {
 </template>
 
 <style scoped>
-.more {
-  display: flex;
-  align-items: center;
-  gap: 4px;
-  width: 100%;
-  min-height: 28px;
-  padding: 0;
-  border: 0;
-  background: transparent;
-  color: var(--text-2);
-  text-align: left;
-}
-
-.more:hover {
-  color: var(--text);
-}
-
-.more .icon {
-  width: 14px;
-  height: 14px;
-  margin-left: -3px;
-  transition: transform var(--fast) var(--ease);
-}
-
 .more[aria-expanded='true'] {
   color: var(--text);
   font-weight: 500;
-}
-
-.more[aria-expanded='true'] .icon {
-  transform: rotate(90deg);
 }
 
 .which {

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
 import { commandText } from '#contract/command-text.ts';
 import type { LibraryListing } from '#contract/index.ts';
 import { patternText } from '#engine/cluster/script/pattern-text.ts';
 import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
 import { capital, latencyText } from '#util/format.ts';
+import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import NodeText from '../../components/NodeText.vue';
 import { preciseTime } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -20,7 +20,6 @@ const future = useFuture();
 const files = useFiles();
 const timeline = useTimeline();
 const library = shallowRef<readonly LibraryListing[]>([]);
-const icons = { met: CircleCheck, broken: CircleX, open: CircleDashed, 'not-evaluated': CircleQuestionMark };
 
 /**
  * The scenario's title and description. A saved run has only the title, so its description is looked up in the library.
@@ -88,7 +87,7 @@ watch(
       <h3>Expected</h3>
       <ul>
         <li v-for="{ text, state } in expectations" :key="text" :class="state">
-          <component :is="icons[state]" class="icon" aria-hidden="true" /><span
+          <ExpectationIcon :state="state" /><span
             ><span class="sr-only">{{ state }}: </span>{{ text }}</span
           >
         </li>
@@ -142,18 +141,5 @@ time {
   margin-left: auto;
   color: var(--text-3);
   font-size: var(--size-s);
-}
-
-.icon {
-  margin-top: 2px;
-  color: var(--text-3);
-}
-
-.met .icon {
-  color: var(--ok);
-}
-
-.broken .icon {
-  color: var(--danger);
 }
 </style>

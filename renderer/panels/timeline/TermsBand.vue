@@ -178,17 +178,4 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
   justify-items: center;
   pointer-events: none;
 }
-
-.bubble {
-  padding: 6px 9px;
-  border-radius: var(--radius-2);
-  background: #1d262b;
-  box-shadow: var(--shadow-2);
-  color: #eef3f4;
-  font-size: var(--size-s);
-}
-
-[data-theme='dark'] .bubble {
-  background: #2c363c;
-}
 </style>

@@ -317,16 +317,6 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
 
 .bubble {
   max-width: 100%;
-  padding: 6px 9px;
-  border-radius: var(--radius-2);
-  background: #1d262b;
-  box-shadow: var(--shadow-2);
-  color: #eef3f4;
-  font-size: var(--size-s);
-}
-
-[data-theme='dark'] .bubble {
-  background: #2c363c;
 }
 
 .when {
