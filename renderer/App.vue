@@ -160,7 +160,7 @@ onUnmounted(() => {
 
       <main class="centre" :class="{ tight: stageMinHeight > 0 }" :style="{ gridTemplateRows: rows }">
         <h1 v-if="ui.presenting" class="sr-only">Presentation</h1>
-        <p v-if="run.session?.readOnly" class="read-only" role="status">
+        <p v-if="run.session?.readOnly" class="read-only flex-row gap-2" role="status">
           <Eye class="icon" aria-hidden="true" /><span><strong>Read only.</strong> {{ run.session.readOnly }}</span>
         </p>
         <div v-else />
@@ -356,9 +356,6 @@ onUnmounted(() => {
 }
 
 .read-only {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
   padding: 6px var(--space-4);
   border-bottom: 1px solid var(--line);
   background: var(--warn-soft);

@@ -29,7 +29,7 @@ useKeyboard();
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <div class="scene"><StageView /></div>
-    <div class="foot">
+    <div class="foot flex-row gap-2 space-between">
       <NetworkSliders v-if="run.session !== null" class="quick" />
       <ActionButton name="why" look="plain" />
     </div>
@@ -52,10 +52,6 @@ useKeyboard();
 }
 
 .foot {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  justify-content: space-between;
   min-height: 34px;
   padding: 0 var(--space-2) 0 var(--space-4);
   border-top: 1px solid var(--island-line);

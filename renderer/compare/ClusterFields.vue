@@ -56,7 +56,7 @@ const all = [
       :aria-disabled="!removable"
       @click="removable && emit('remove')"
     />
-    <p>{{ (systemNamed(choice.like) ?? protocol).meaning }}</p>
+    <p class="small-print">{{ (systemNamed(choice.like) ?? protocol).meaning }}</p>
     <ClusterSettings
       :model-value="choice.config"
       :presets="plan.choices[number - 1]!"
@@ -80,7 +80,5 @@ const all = [
 
 p {
   grid-column: 1 / -1;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -168,7 +168,9 @@ onUnmounted(scope.close);
         class="truncate"
         :title="leader?.node ? `${nameOf(leader.node)} ${leader.text} ${leader.rank ?? ''}` : undefined"
       >
-        <b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b
+        <b v-if="leader?.node != null" class="semibold" :style="{ color: `var(--node-${leader.node})` }">{{
+          nameOf(leader.node)
+        }}</b
         >{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' '
         }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
       </p>
@@ -244,10 +246,6 @@ h2 {
 header p {
   flex: 1;
   text-align: right;
-}
-
-header b {
-  font-weight: 600;
 }
 
 @container (max-width: 419px) {

@@ -45,10 +45,12 @@ function save(kind: 'csv' | 'svg'): void {
 </script>
 
 <template>
-  <header class="bar">
+  <header class="bar flex-row gap-3">
     <WordMark />
-    <UiTip v-if="info.about !== ''" :text="info.about"><strong class="truncate" tabindex="0">{{ name }}</strong></UiTip>
-    <strong v-else class="truncate">{{ name }}</strong>
+    <UiTip v-if="info.about !== ''" :text="info.about"
+      ><strong class="truncate semibold" tabindex="0">{{ name }}</strong></UiTip
+    >
+    <strong v-else class="truncate semibold">{{ name }}</strong>
     <span class="truncate">{{ size }}, seed {{ header.seed }}</span>
     <span v-if="comparison.document.file !== ''" class="truncate"
       >{{ comparison.document.file }}{{ comparison.document.edited ? ', edited' : '' }}</span
@@ -84,9 +86,6 @@ function save(kind: 'csv' | 'svg'): void {
 
 <style scoped>
 .bar {
-  display: flex;
-  gap: var(--space-3);
-  align-items: center;
   min-width: 0;
   padding: 0 var(--space-4);
   border-bottom: 1px solid var(--line);
@@ -94,10 +93,6 @@ function save(kind: 'csv' | 'svg'): void {
 
 .bar .segments {
   flex: none;
-}
-
-.bar strong {
-  font-weight: 600;
 }
 
 .bar > span:not(.space) {

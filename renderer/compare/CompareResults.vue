@@ -50,13 +50,13 @@ watch([view, () => props.rows], async () => {
 </script>
 
 <template>
-  <div class="results" :class="{ full: isFull && view !== 'chart' }">
+  <div class="results flex-wrap" :class="{ full: isFull && view !== 'chart' }">
     <div class="leaders">
-      <div class="tools"><slot name="faults" /></div>
+      <div class="tools flex-wrap"><slot name="faults" /></div>
       <slot />
     </div>
     <div class="numbers">
-      <div class="tools">
+      <div class="tools flex-wrap">
         <button
           v-if="view !== 'chart'"
           type="button"
@@ -85,8 +85,6 @@ watch([view, () => props.rows], async () => {
 
 <style scoped>
 .results {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-6);
 }
 
@@ -102,11 +100,6 @@ watch([view, () => props.rows], async () => {
 
 .full .numbers {
   flex-basis: 100%;
-}
-
-.tools {
-  display: flex;
-  flex-wrap: wrap;
 }
 
 .chart {

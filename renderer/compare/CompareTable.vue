@@ -132,7 +132,9 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
         </tr>
       </tbody>
     </table>
-    <p v-if="notes.length > 0" class="notes" :class="{ live: repeated === null }" tabindex="0">{{ notes.join(' ') }}</p>
+    <p v-if="notes.length > 0" class="notes small-print" :class="{ live: repeated === null }" tabindex="0">
+      {{ notes.join(' ') }}
+    </p>
   </div>
 </template>
 
@@ -144,8 +146,6 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
 .notes {
   max-height: 64px;
   overflow-y: auto;
-  color: var(--text-2);
-  font-size: var(--size-s);
   line-height: 16px;
 }
 

@@ -51,7 +51,7 @@ const timeline = reactive({
 </script>
 
 <template>
-  <footer class="time" :class="{ past: isPast }">
+  <footer class="time flex-row flex-wrap" :class="{ past: isPast }">
     <PlaybackControls
       :playing="comparison.playing"
       :speed="comparison.status?.playback.speed ?? 1"
@@ -79,10 +79,7 @@ const timeline = reactive({
 
 <style scoped>
 .time {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-2);
-  align-items: center;
   padding: 0 var(--space-3);
   border-top: 1px solid var(--line);
 }

@@ -136,7 +136,7 @@ const remark = computed(() => {
 
     <div v-if="otherView !== undefined" class="other"><component :is="otherView.component" /></div>
 
-    <div class="title">
+    <div class="title flex-row flex-wrap gap-2">
       <div aria-live="polite">
         <h1 :class="{ broken: broken !== null }">{{ now }}</h1>
         <p class="truncate" :class="{ past: comparison.past !== null }">{{ remark }}</p>
@@ -191,7 +191,7 @@ const remark = computed(() => {
       @pointerdown="touchInspected"
       @focusin="touchInspected"
     >
-      <header>
+      <header class="flex-row space-between">
         <h2 class="truncate">{{ inspected.title }}</h2>
         <IconButton :icon="X" label="Close the details" :tip="false" @click="comparison.inspected = null" />
       </header>
@@ -236,10 +236,6 @@ const remark = computed(() => {
 }
 
 .title {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
   padding: var(--space-3) var(--space-6) var(--space-1);
 }
 
@@ -327,9 +323,6 @@ h1 {
 }
 
 .side header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   padding: 0 var(--space-2) 0 var(--space-4);
   border-bottom: 1px solid var(--line);
 }

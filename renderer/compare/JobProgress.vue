@@ -6,7 +6,7 @@ const emit = defineEmits<{ cancel: []; resume: [] }>();
 </script>
 
 <template>
-  <div class="job">
+  <div class="job flex-row flex-wrap">
     <span>{{ text }}</span>
     <template v-if="done < total">
       <progress :value="done" :max="total" aria-label="Progress" />
@@ -15,17 +15,14 @@ const emit = defineEmits<{ cancel: []; resume: [] }>();
       </button>
     </template>
     <span class="sr-only" role="status">{{ done === total ? 'Finished' : state.running ? 'Running' : 'Stopped' }}</span>
-    <span v-if="state.error !== ''" class="error selectable" role="alert">Stopped: {{ state.error }}</span>
+    <span v-if="state.error !== ''" class="error selectable danger-text" role="alert">Stopped: {{ state.error }}</span>
   </div>
 </template>
 
 <style scoped>
 .job {
   position: relative;
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1) var(--space-3);
-  align-items: center;
   justify-content: end;
   min-height: var(--control);
   margin-left: auto;
@@ -36,9 +33,5 @@ const emit = defineEmits<{ cancel: []; resume: [] }>();
 progress {
   width: 100px;
   accent-color: var(--accent);
-}
-
-.error {
-  color: var(--danger);
 }
 </style>

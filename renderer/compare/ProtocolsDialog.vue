@@ -75,8 +75,8 @@ async function begin(): Promise<void> {
     description="Every cluster gets the same commands at the same virtual times, and the same seed. Loss and latency are random for each packet, so they differ between clusters."
     @close="emit('close')"
   >
-    <section class="experiments" aria-label="Experiments">
-      <h3>Run an experiment</h3>
+    <section class="experiments flex-wrap gap-2" aria-label="Experiments">
+      <h3 class="muted-text">Run an experiment</h3>
       <button
         v-for="{ name, title, about } in stories.filter((one) => one.isExperiment)"
         :key="name"
@@ -88,9 +88,9 @@ async function begin(): Promise<void> {
       >
         <ChartLine aria-hidden="true" />{{ title }}
       </button>
-      <h3>Or set up your own</h3>
+      <h3 class="muted-text">Or set up your own</h3>
     </section>
-    <form id="compare-protocols" @submit.prevent="begin">
+    <form id="compare-protocols" class="grid-gap-3" @submit.prevent="begin">
       <ClusterFields
         v-for="(one, i) in chosen"
         :key="i"
@@ -114,8 +114,8 @@ async function begin(): Promise<void> {
       <DeploymentFields v-model="deployment" :plan="plan" />
       <SeedField id="compare-seed" v-model="seed" />
     </form>
-    <section v-if="stories.length > 0" class="stories" aria-label="Stories">
-      <h3>Or watch a story</h3>
+    <section v-if="stories.length > 0" class="stories grid-gap-2" aria-label="Stories">
+      <h3 class="muted-text">Or watch a story</h3>
       <button
         v-for="story in stories.filter((one) => !one.isExperiment)"
         :key="story.name"
@@ -124,7 +124,7 @@ async function begin(): Promise<void> {
         :aria-disabled="busy"
         @click="start(() => comparison.beginStory(story.name))"
       >
-        <b>{{ story.title }}</b><span>{{ story.about }}</span>
+        <b class="semibold">{{ story.title }}</b><span class="small-print">{{ story.about }}</span>
       </button>
     </section>
     <template #buttons>
@@ -142,19 +142,11 @@ async function begin(): Promise<void> {
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--space-3);
-}
-
 .add {
   justify-self: start;
 }
 
 .experiments {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   margin-bottom: var(--space-2);
 }
 
@@ -163,13 +155,7 @@ form {
 }
 
 .stories {
-  display: grid;
-  gap: var(--space-2);
   margin-top: var(--space-5);
-}
-
-h3 {
-  color: var(--text-2);
 }
 
 .story {
@@ -184,14 +170,5 @@ h3 {
 
 .story:hover {
   background: var(--surface-2);
-}
-
-.story b {
-  font-weight: 600;
-}
-
-.story span {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

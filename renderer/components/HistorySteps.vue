@@ -7,16 +7,14 @@ const labelOf = (step: string): string => /^[^:"]+(?=:)/.exec(step)?.[0] ?? '';
 
 <template>
   <ol class="history-steps selectable" aria-label="History">
-    <li v-for="step in steps" :key="step"><b>{{ labelOf(step) }}</b>{{ step.slice(labelOf(step).length) }}</li>
+    <li v-for="step in steps" :key="step">
+      <b class="semibold">{{ labelOf(step) }}</b>{{ step.slice(labelOf(step).length) }}
+    </li>
   </ol>
 </template>
 
 <style scoped>
 li {
   margin-top: var(--space-1);
-}
-
-b {
-  font-weight: 600;
 }
 </style>

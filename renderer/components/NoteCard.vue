@@ -33,7 +33,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
   >
     <slot :note="notes.shown" />
     <p class="text selectable">{{ notes.shown.text }}</p>
-    <ol v-if="notes.shown.answers" class="answers">
+    <ol v-if="notes.shown.answers" class="answers flex-wrap gap-2">
       <li v-for="(answer, i) in notes.shown.answers" :key="i">
         <button
           type="button"
@@ -68,12 +68,6 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
   line-height: 25px;
   overflow-wrap: anywhere;
   white-space: pre-wrap;
-}
-
-.answers {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
 }
 
 .answers .button {

@@ -21,7 +21,7 @@ const reality = computed(() => {
     <PopoverPortal>
       <PopoverContent class="popover" align="start" :side-offset="6" :collision-padding="12">
         <!-- With the focus inside, Escape closes the popover instead of acting as a shortcut. -->
-        <div class="details selectable" tabindex="0">
+        <div class="details selectable grid-gap-2" tabindex="0">
           <p v-for="text in realitySentences(reality)" :key="text">{{ text }}</p>
         </div>
       </PopoverContent>
@@ -36,8 +36,6 @@ const reality = computed(() => {
 }
 
 .details {
-  display: grid;
-  gap: var(--space-2);
   margin-top: var(--space-2);
 }
 </style>

@@ -6,9 +6,9 @@ defineEmits<{ cancel: [] }>();
 </script>
 
 <template>
-  <div class="task" role="status">
+  <div class="task flex-row gap-3" role="status">
     <p class="title truncate">{{ task.title }}</p>
-    <span class="share" aria-hidden="true">{{ Math.floor(task.done * 100) }} %</span>
+    <span class="muted-text" aria-hidden="true">{{ Math.floor(task.done * 100) }} %</span>
     <button type="button" class="button" @click="$emit('cancel')">Cancel</button>
     <div
       class="track"
@@ -26,9 +26,6 @@ defineEmits<{ cancel: [] }>();
 <style scoped>
 .task {
   position: relative;
-  display: flex;
-  align-items: center;
-  gap: var(--space-3);
   padding: 10px 10px 12px 14px;
   border: 1px solid var(--line);
   border-radius: var(--radius-3);
@@ -41,10 +38,6 @@ defineEmits<{ cancel: [] }>();
 .title {
   flex: 1;
   font-weight: 500;
-}
-
-.share {
-  color: var(--text-2);
 }
 
 .track {

@@ -54,7 +54,7 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 <template>
   <div
     ref="root"
-    class="toasts"
+    class="toasts grid-gap-2"
     :class="{ raised: column.hasControls || ui.covered }"
     role="region"
     aria-label="Messages"
@@ -91,8 +91,6 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
   z-index: var(--layer-toast);
   right: var(--space-2);
   bottom: 104px;
-  display: grid;
-  gap: var(--space-2);
   width: min(288px, calc(100vw - 16px));
   max-height: calc(100vh - 244px);
   overflow-y: auto;

@@ -4,8 +4,8 @@ defineProps<{ title: string }>();
 
 <template>
   <section :aria-label="title">
-    <header>
-      <h2>{{ title }}</h2>
+    <header class="flex-row space-between">
+      <h2 class="semibold">{{ title }}</h2>
       <slot name="aside" />
     </header>
     <slot />
@@ -23,14 +23,7 @@ section:last-child {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 28px;
   margin-bottom: var(--space-1);
-}
-
-h2 {
-  font-weight: 600;
 }
 </style>

@@ -10,7 +10,7 @@ const id = useId();
 
 <template>
   <UiTip :text="meaning" side="right">
-    <div class="row">
+    <div class="row flex-row space-between">
       <label :for="id">{{ label }}</label>
       <SwitchRoot :id="id" v-model="on" class="switch">
         <SwitchThumb class="thumb" />
@@ -21,9 +21,6 @@ const id = useId();
 
 <style scoped>
 .row {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 28px;
 }
 

@@ -59,7 +59,7 @@ function barWidth(count: number): string {
     width="760px"
     @close="emit('close')"
   >
-    <div class="pair pickers">
+    <div class="pair pickers grid-gap-3">
       <UiSelect v-model="a" label="First branch" :choices="choices" />
       <UiSelect v-model="b" label="Second branch" :choices="choices" />
     </div>
@@ -71,7 +71,7 @@ function barWidth(count: number): string {
         <p class="quiet upto">Both up to {{ clockText(comparison.at) }}, when the shorter one ends.</p>
         <h3>The first difference</h3>
         <p class="quiet">{{ countText(comparison.common) }} events in common; then:</p>
-        <div class="pair">
+        <div class="pair grid-gap-3">
           <p class="event selectable">{{ comparison.first.a ?? nothingMore }}</p>
           <p class="event selectable">{{ comparison.first.b ?? nothingMore }}</p>
         </div>
@@ -80,7 +80,7 @@ function barWidth(count: number): string {
           State
           <span class="quiet">{{ comparison.differences.length === 0 ? 'the same in both' : 'what differs' }}</span>
         </h3>
-        <table v-if="comparison.differences.length > 0" class="facts">
+        <table v-if="comparison.differences.length > 0" class="facts fixed-table">
           <colgroup>
             <col class="label" />
             <col />
@@ -108,7 +108,7 @@ function barWidth(count: number): string {
         </h3>
         <p v-if="comparison.chosen.length === 0" class="quiet">Nothing is {{ run.face.words.chosen }} in either.</p>
         <div v-else class="scroll" tabindex="0" role="group" :aria-label="decisionsText(run.protocol)">
-          <table>
+          <table class="fixed-table">
             <colgroup>
               <col class="label" />
               <col />
@@ -126,11 +126,11 @@ function barWidth(count: number): string {
                 <th scope="row">{{ slot.slot }}</th>
                 <td>
                   <span v-if="slot.a !== null" class="value chosen">{{ slot.a }}</span
-                  ><span v-else class="none">nothing</span>
+                  ><span v-else class="faint-text">nothing</span>
                 </td>
                 <td>
                   <span v-if="slot.b !== null" class="value chosen">{{ slot.b }}</span
-                  ><span v-else class="none">nothing</span>
+                  ><span v-else class="faint-text">nothing</span>
                 </td>
               </tr>
             </tbody>
@@ -138,7 +138,7 @@ function barWidth(count: number): string {
         </div>
 
         <h3>Packets sent</h3>
-        <table class="messages">
+        <table class="messages fixed-table">
           <colgroup>
             <col class="label" />
             <col />
@@ -175,9 +175,7 @@ function barWidth(count: number): string {
 
 <style scoped>
 .pair {
-  display: grid;
   grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-  gap: var(--space-3);
 }
 
 .pickers {
@@ -221,12 +219,6 @@ h3 {
   overflow-y: auto;
 }
 
-table {
-  width: 100%;
-  border-collapse: collapse;
-  table-layout: fixed;
-}
-
 .label {
   width: 92px;
 }
@@ -255,10 +247,6 @@ tbody th {
 
 .upto {
   padding-top: var(--space-4);
-}
-
-.none {
-  color: var(--text-3);
 }
 
 .messages td {

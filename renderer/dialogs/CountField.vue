@@ -8,7 +8,7 @@ const count = defineModel<number>({ required: true });
 
 <template>
   <DialogLine :label="label">
-    <div class="count">
+    <div class="count grid-gap-2">
       <UiSlider
         v-model="count"
         :label="label"
@@ -24,10 +24,8 @@ const count = defineModel<number>({ required: true });
 
 <style scoped>
 .count {
-  display: grid;
   grid-template-columns: 1fr 28px;
   align-items: center;
-  gap: var(--space-2);
 }
 
 output {

@@ -62,7 +62,7 @@ function seekToDifference(): void {
     <template v-else-if="difference !== undefined">
       <p>Input line {{ countText(difference.line) }} of {{ nameOf(difference.node) }}:</p>
       <p class="line mono selectable" tabindex="0">{{ difference.input }}</p>
-      <div class="sides answers">
+      <div class="sides answers grid-gap-3">
         <section v-for="([before, own, after], i) in differingParts(difference.first, difference.second)" :key="i">
           <h3>{{ i === 0 ? 'First' : 'Second' }} answer</h3>
           <p class="line mono selectable" tabindex="0">{{ before }}<mark>{{ own }}</mark>{{ after }}</p>
@@ -72,7 +72,7 @@ function seekToDifference(): void {
     <p v-else class="checked">{{ countText(timeline.exactness.checked) }} events compared; all are identical.</p>
     <template v-if="divergence !== null">
       <p class="first">The first event that differs is event {{ countText(divergence.seq + 1) }}:</p>
-      <div class="sides">
+      <div class="sides grid-gap-3">
         <section>
           <h3>In this run</h3>
           <p class="selectable">{{ divergence.happened ?? 'Nothing: the run ended there.' }}</p>
@@ -103,9 +103,7 @@ function seekToDifference(): void {
 }
 
 .sides {
-  display: grid;
   grid-template-columns: 1fr 1fr;
-  gap: var(--space-3);
   margin-top: var(--space-2);
 }
 

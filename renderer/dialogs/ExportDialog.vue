@@ -89,33 +89,33 @@ async function copyCommand(): Promise<void> {
 <template>
   <UiDialog title="Export" description="Writes this run to a file." width="560px" @close="emit('close')">
     <p v-if="blocked !== null" role="alert">{{ blocked }}</p>
-    <fieldset>
-      <legend>Time range</legend>
-      <label
+    <fieldset class="flex-row gap-3">
+      <legend class="muted-text">Time range</legend>
+      <label class="muted-text"
         >from <input v-model.number="from" class="field" type="number" min="0" step="any" placeholder="0" /> s</label
       >
-      <label
+      <label class="muted-text"
         >until
         <input v-model.number="until" class="field" type="number" min="0" step="any" placeholder="the end" /> s</label
       >
-      <span v-if="rangeError !== ''" class="wrong" role="alert">{{ rangeError }}</span>
+      <span v-if="rangeError !== ''" class="wrong danger-text" role="alert">{{ rangeError }}</span>
     </fieldset>
     <section v-for="group in groups" :key="group.title">
-      <h3>{{ group.title }}</h3>
+      <h3 class="small-print">{{ group.title }}</h3>
       <button
         v-for="entry in group.entries"
         :key="entry.format"
         type="button"
-        class="entry"
+        class="entry bare-button grid-gap-3"
         :disabled="blocked !== null || rangeError !== ''"
         :aria-disabled="writing"
         @click="write(entry.format)"
       >
-        <strong>{{ entry.title }}…</strong><span>{{ entry.meaning }}</span>
+        <strong>{{ entry.title }}…</strong><span class="muted-text">{{ entry.meaning }}</span>
       </button>
     </section>
-    <button type="button" class="entry" :disabled="blocked !== null" @click="copyCommand">
-      <strong>Copy as command</strong><span>Copies a terminal command that replays this run.</span>
+    <button type="button" class="entry bare-button grid-gap-3" :disabled="blocked !== null" @click="copyCommand">
+      <strong>Copy as command</strong><span class="muted-text">Copies a terminal command that replays this run.</span>
     </button>
     <template #buttons><button type="button" class="button" @click="emit('close')">Close</button></template>
   </UiDialog>
@@ -123,9 +123,6 @@ async function copyCommand(): Promise<void> {
 
 <style scoped>
 fieldset {
-  display: flex;
-  align-items: center;
-  gap: var(--space-3);
   margin-bottom: var(--space-4);
   padding: 0;
   border: 0;
@@ -136,17 +133,8 @@ legend {
   padding: 0;
 }
 
-legend,
-label {
-  color: var(--text-2);
-}
-
 input {
   width: 90px;
-}
-
-.wrong {
-  color: var(--danger);
 }
 
 section {
@@ -155,29 +143,19 @@ section {
 
 h3 {
   margin-bottom: 4px;
-  color: var(--text-2);
-  font-size: var(--size-s);
   font-weight: 500;
 }
 
 .entry {
-  display: grid;
   grid-template-columns: 140px minmax(0, 1fr);
-  gap: var(--space-3);
   width: calc(100% + 16px);
   margin: 0 -8px;
   padding: 7px 8px;
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   text-align: left;
 }
 
 .entry:hover:enabled {
   background: var(--surface-2);
-}
-
-.entry span {
-  color: var(--text-2);
 }
 </style>

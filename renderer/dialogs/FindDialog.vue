@@ -119,7 +119,7 @@ onMounted(async () => {
         :id="`found-${i}`"
         :key="one.id"
         role="option"
-        class="one"
+        class="one flex-row gap-3"
         :class="{ blocked: one.blocked != null }"
         :aria-selected="i === at"
         :title="one.blocked ?? undefined"
@@ -128,10 +128,10 @@ onMounted(async () => {
       >
         <span class="truncate">{{ one.title }}</span>
         <UiKeys v-if="one.chord !== undefined" :chord="one.chord" />
-        <span class="kind">{{ one.kind }}</span>
+        <span class="kind small-print">{{ one.kind }}</span>
       </li>
     </ul>
-    <p v-if="shown.length === 0" class="nothing">No matches.</p>
+    <p v-if="shown.length === 0" class="nothing muted-text">No matches.</p>
   </UiDialog>
 </template>
 
@@ -164,9 +164,6 @@ onMounted(async () => {
 }
 
 .one {
-  display: flex;
-  align-items: center;
-  gap: var(--space-3);
   height: 32px;
   padding: 0 var(--space-3);
   border-radius: var(--radius-2);
@@ -183,14 +180,5 @@ onMounted(async () => {
 
 .blocked {
   color: var(--text-3);
-}
-
-.kind {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.nothing {
-  color: var(--text-2);
 }
 </style>

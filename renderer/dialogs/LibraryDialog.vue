@@ -57,7 +57,7 @@ onMounted(async () => {
     width="760px"
     @close="emit('close')"
   >
-    <div class="body" @keydown="onKeydown">
+    <div class="body grid-gap-3" @keydown="onKeydown">
       <label class="search">
         <Search class="icon" aria-hidden="true" />
         <input
@@ -72,15 +72,15 @@ onMounted(async () => {
           @keydown.enter="open(shown[0])"
         />
       </label>
-      <ul ref="list" class="cards" aria-label="Scenarios">
+      <ul ref="list" class="cards grid-gap-3" aria-label="Scenarios">
         <template v-for="(entry, i) in shown" :key="entry.name">
           <li v-if="entry.group !== shown[i - 1]?.group" class="group">
-            <h3>{{ entry.group }}</h3>
+            <h3 class="muted-text semibold">{{ entry.group }}</h3>
           </li>
           <li>
-            <button type="button" class="card" :aria-disabled="busy" @click="open(entry)">
-              <span class="title">{{ entry.title }}</span>
-              <span class="description">{{ entry.description }}</span>
+            <button type="button" class="card flex-column" :aria-disabled="busy" @click="open(entry)">
+              <span class="title semibold">{{ entry.title }}</span>
+              <span class="description small-print">{{ entry.description }}</span>
             </button>
           </li>
         </template>
@@ -97,9 +97,7 @@ onMounted(async () => {
 
 <style scoped>
 .body {
-  display: grid;
   grid-template-rows: auto minmax(0, 1fr);
-  gap: var(--space-3);
   height: min(480px, calc(100vh - 260px));
 }
 
@@ -128,10 +126,8 @@ onMounted(async () => {
 }
 
 .cards {
-  display: grid;
   grid-template-columns: repeat(2, minmax(0, 1fr));
   grid-auto-rows: min-content;
-  gap: var(--space-3);
   margin: 0 -6px;
   padding: 2px 6px 6px;
   overflow-y: auto;
@@ -145,14 +141,7 @@ onMounted(async () => {
   margin-top: var(--space-3);
 }
 
-h3 {
-  color: var(--text-2);
-  font-weight: 600;
-}
-
 .card {
-  display: flex;
-  flex-direction: column;
   gap: 3px;
   width: 100%;
   height: 100%;
@@ -172,15 +161,9 @@ h3 {
   background: var(--surface-2);
 }
 
-.title {
-  font-weight: 600;
-}
-
 .description {
   display: -webkit-box;
   overflow: hidden;
-  color: var(--text-2);
-  font-size: var(--size-s);
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 6;
 }

@@ -171,7 +171,7 @@ function startProtocol(): Promise<boolean> {
     :description="`This ends the current run. ${isProgram ? 'Each server is a process of your program.' : 'The same seed and the same commands always give the same run.'}`"
     @close="emit('close')"
   >
-    <form id="new-run" @submit.prevent="startRun">
+    <form id="new-run" class="grid-gap-3" @submit.prevent="startRun">
       <ToggleGroupRoot
         class="protocols"
         type="single"
@@ -287,11 +287,6 @@ function startProtocol(): Promise<boolean> {
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--space-3);
-}
-
 .switches {
   display: grid;
   grid-template-columns: 1fr 1fr;

@@ -50,11 +50,11 @@ onMounted(() => field.value?.focus());
     width="460px"
     @close="emit('close')"
   >
-    <form id="note" @submit.prevent="save">
-      <label for="note-text">Text</label>
+    <form id="note" class="grid-gap-2" @submit.prevent="save">
+      <label class="muted-text" for="note-text">Text</label>
       <textarea id="note-text" ref="field" v-model="text" class="field" rows="4" maxlength="2000" />
-      <fieldset>
-        <legend>Answers, if it is a question</legend>
+      <fieldset class="grid-gap-2">
+        <legend class="muted-text">Answers, if it is a question</legend>
         <input
           v-for="(_, i) in answers"
           :key="i"
@@ -66,7 +66,7 @@ onMounted(() => field.value?.focus());
           autocomplete="off"
         />
       </fieldset>
-      <p v-if="answersError !== ''" class="wrong" role="alert">{{ answersError }}</p>
+      <p v-if="answersError !== ''" class="wrong danger-text" role="alert">{{ answersError }}</p>
     </form>
     <template #buttons>
       <button v-if="draft?.of" type="button" class="button danger remove" @click="remove">Remove</button>
@@ -79,11 +79,6 @@ onMounted(() => field.value?.focus());
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--space-2);
-}
-
 textarea {
   height: auto;
   padding: var(--space-2);
@@ -91,9 +86,7 @@ textarea {
 }
 
 fieldset {
-  display: grid;
   grid-template-columns: 1fr 1fr;
-  gap: var(--space-2);
   margin-top: var(--space-2);
   padding: 0;
   border: 0;
@@ -101,15 +94,6 @@ fieldset {
 
 legend {
   margin-bottom: var(--space-2);
-}
-
-label,
-legend {
-  color: var(--text-2);
-}
-
-.wrong {
-  color: var(--danger);
 }
 
 .remove {

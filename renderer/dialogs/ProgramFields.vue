@@ -41,13 +41,13 @@ void refresh();
 </script>
 
 <template>
-  <div class="programs" role="group" aria-label="Program">
+  <div class="programs grid-gap-2" role="group" aria-label="Program">
     <ul v-if="programs.length > 0">
-      <li v-for="program in programs" :key="program.id">
-        <label :title="`${program.command}\nin ${program.folder}`">
+      <li v-for="program in programs" :key="program.id" class="flex-row gap-2">
+        <label class="flex-row gap-2 grow" :title="`${program.command}\nin ${program.folder}`">
           <input v-model="id" type="radio" name="program" :value="program.id" />
           <span class="mono truncate">{{ program.command }}</span>
-          <span class="folder truncate">{{ program.folder }}</span>
+          <span class="folder truncate small-print">{{ program.folder }}</span>
         </label>
         <IconButton
           :icon="X"
@@ -58,23 +58,21 @@ void refresh();
         />
       </li>
     </ul>
-    <div class="choose">
+    <div class="choose flex-row gap-2">
       <button type="button" class="button" @click="choose"><FolderOpen aria-hidden="true" />Choose a file…</button>
-      <p>
+      <p class="small-print">
         A source file, an executable, or a scenario that names a command. To start from an example, run
         <code class="mono selectable">synod new my-node --language python</code>.
       </p>
       <button type="button" class="button" @click="chooseLab"><FolderOpen aria-hidden="true" />Choose a Go lab…</button>
-      <p>The folder of your solution to the 6.5840 (6.824) lab. It runs unchanged.</p>
+      <p class="small-print">The folder of your solution to the 6.5840 (6.824) lab. It runs unchanged.</p>
     </div>
   </div>
 </template>
 
 <style scoped>
 .programs {
-  display: grid;
   grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
 }
 
 ul {
@@ -86,22 +84,9 @@ ul {
   overflow-y: auto;
 }
 
-li,
-label,
-.choose {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-}
-
 .choose {
   display: grid;
   grid-template-columns: auto minmax(0, 1fr);
-}
-
-label {
-  flex: 1;
-  min-width: 0;
 }
 
 input {
@@ -115,12 +100,6 @@ input {
 
 .folder {
   flex: 1 0 25%;
-}
-
-.folder,
-p {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 code {

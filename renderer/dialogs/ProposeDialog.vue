@@ -63,7 +63,7 @@ onMounted(() => field.value?.focus());
 
 <template>
   <UiDialog title="Propose a value" :description="run.face.words.asking" width="400px" @close="emit('close')">
-    <form id="propose" @submit.prevent="propose">
+    <form id="propose" class="grid-gap-3" @submit.prevent="propose">
       <div class="line">
         <label for="propose-value">Value</label>
         <input
@@ -92,7 +92,7 @@ onMounted(() => field.value?.focus());
           :placeholder="String(own.slotFor(proposer))"
         />
       </div>
-      <p v-if="problem !== null" class="problem" role="alert">{{ problem }}</p>
+      <p v-if="problem !== null" class="danger-text wrap-anywhere" role="alert">{{ problem }}</p>
     </form>
     <template #buttons>
       <button type="button" class="button" @click="finish">Cancel</button>
@@ -102,20 +102,10 @@ onMounted(() => field.value?.focus());
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--space-3);
-}
-
 .line {
   display: grid;
   grid-template-columns: 88px 1fr;
   align-items: center;
-}
-
-.problem {
-  color: var(--danger);
-  overflow-wrap: anywhere;
 }
 
 .line > :first-child {

@@ -25,8 +25,8 @@ async function whileBusy(work: Promise<void>): Promise<void> {
 <template>
   <section class="card" role="region" aria-label="Recovery">
     <ArchiveRestore class="icon" aria-hidden="true" />
-    <div class="text">
-      <header>
+    <div class="text grow muted-text">
+      <header class="flex-row space-between">
         <h2>{{ several ? 'Some runs were not closed properly' : 'A run was not closed properly' }}</h2>
         <IconButton
           :icon="X"
@@ -36,12 +36,12 @@ async function whileBusy(work: Promise<void>): Promise<void> {
         />
       </header>
       <ul>
-        <li v-for="found in files.interrupted" :key="found.id">
-          <div class="found">
+        <li v-for="found in files.interrupted" :key="found.id" class="flex-row gap-3">
+          <div class="grow small-text">
             <p class="title truncate">{{ found.name }}</p>
             <p v-if="isReadable(found)" class="truncate">{{ recentText(found) }}</p>
             <p class="truncate">last written {{ dateText(found.saved) }}</p>
-            <p v-if="found.lost !== ''" class="lost">{{ found.lost }}</p>
+            <p v-if="found.lost !== ''" class="lost warn-text wrap-anywhere">{{ found.lost }}</p>
           </div>
           <div class="buttons">
             <button
@@ -95,12 +95,6 @@ async function whileBusy(work: Promise<void>): Promise<void> {
   color: var(--accent);
 }
 
-.text {
-  flex: 1;
-  min-width: 0;
-  color: var(--text-2);
-}
-
 h2 {
   color: var(--text);
   font-weight: 600;
@@ -113,22 +107,8 @@ ul {
 }
 
 li {
-  display: flex;
-  align-items: center;
-  gap: var(--space-3);
   padding: var(--space-2) 2px;
   border-top: 1px solid var(--line);
-}
-
-.found {
-  flex: 1;
-  min-width: 0;
-  font-size: var(--size-s);
-}
-
-.lost {
-  color: var(--warn);
-  overflow-wrap: anywhere;
 }
 
 .title {
@@ -144,9 +124,6 @@ li {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   margin: -5px -6px 0 0;
 }
 </style>

@@ -80,16 +80,16 @@ async function save(): Promise<void> {
     width="500px"
     @close="emit('close')"
   >
-    <form id="scenario" @submit.prevent="save">
-      <label for="scenario-title">Title</label>
+    <form id="scenario" class="grid-gap-2" @submit.prevent="save">
+      <label class="muted-text" for="scenario-title">Title</label>
       <input id="scenario-title" v-model="title" class="field" maxlength="120" autocomplete="off" />
-      <label for="scenario-about">What to watch for</label>
+      <label class="muted-text" for="scenario-about">What to watch for</label>
       <textarea id="scenario-about" v-model="about" class="field" rows="4" :maxlength="ABOUT_MAX" />
       <fieldset v-if="suggestions.length > 0">
-        <legend>Expectations</legend>
-        <label v-for="{ text, because } in suggestions" :key="text" class="offer"
+        <legend class="muted-text">Expectations</legend>
+        <label v-for="{ text, because } in suggestions" :key="text" class="offer muted-text"
           ><input v-model="selectedExpectations" type="checkbox" :value="text" /><span
-            >{{ text }} <small>{{ because }}</small></span
+            >{{ text }} <small class="muted-text">{{ because }}</small></span
           ></label
         >
       </fieldset>
@@ -102,11 +102,6 @@ async function save(): Promise<void> {
 </template>
 
 <style scoped>
-form {
-  display: grid;
-  gap: var(--space-2);
-}
-
 textarea {
   height: auto;
   padding: var(--space-2);
@@ -125,19 +120,10 @@ legend {
   margin-bottom: 6px;
 }
 
-label,
-legend {
-  color: var(--text-2);
-}
-
 .offer {
   display: flex;
   gap: var(--space-2);
   color: var(--text);
   overflow-wrap: anywhere;
-}
-
-small {
-  color: var(--text-2);
 }
 </style>

@@ -16,7 +16,7 @@ const isWrong = computed(() => parseSeedText(seed.value) === null);
       <input
         :id="id"
         v-model="seed"
-        class="field mono"
+        class="field mono grow"
         inputmode="numeric"
         autocomplete="off"
         spellcheck="false"
@@ -33,11 +33,6 @@ const isWrong = computed(() => parseSeedText(seed.value) === null);
 .seed {
   display: flex;
   gap: var(--space-2);
-}
-
-.field {
-  flex: 1;
-  min-width: 0;
 }
 
 .error {

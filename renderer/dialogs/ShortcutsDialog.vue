@@ -25,11 +25,11 @@ const groups = actionGroups
     <!-- Focusable, so that the keyboard can scroll the list in a short window. -->
     <div class="groups" tabindex="0" role="group" aria-label="Keys">
       <section v-for="{ group, actions: some } in groups" :key="group">
-        <h3>{{ group }}</h3>
+        <h3 class="small-print">{{ group }}</h3>
         <dl>
           <div v-for="action in some" :key="action.id">
             <dt>{{ listedTitle(action) }}</dt>
-            <dd>
+            <dd class="small-print">
               <kbd v-if="action.chordsText" class="kbd">{{ action.chordsText }}</kbd
               ><UiKeys v-else :chord="action.chords![0]!" />
             </dd>
@@ -37,19 +37,19 @@ const groups = actionGroups
         </dl>
       </section>
       <section>
-        <h3>Stage</h3>
+        <h3 class="small-print">Stage</h3>
         <dl>
           <div>
             <dt>Isolate a node</dt>
-            <dd>Drag it off its island</dd>
+            <dd class="small-print">Drag it off its island</dd>
           </div>
           <div>
             <dt>Put it back</dt>
-            <dd>Drop it on an island</dd>
+            <dd class="small-print">Drop it on an island</dd>
           </div>
           <div>
             <dt>Everything you can do to a node</dt>
-            <dd>Right-click it</dd>
+            <dd class="small-print">Right-click it</dd>
           </div>
         </dl>
       </section>
@@ -74,8 +74,6 @@ section {
 
 h3 {
   margin-bottom: var(--space-1);
-  color: var(--text-2);
-  font-size: var(--size-s);
   font-weight: 500;
 }
 
@@ -85,10 +83,5 @@ dl div {
   justify-content: space-between;
   min-height: 28px;
   border-bottom: 1px solid var(--line);
-}
-
-dd {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

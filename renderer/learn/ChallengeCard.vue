@@ -118,7 +118,7 @@ const verdict = computed(() => {
           <p>{{ verdict.text }}</p>
         </div>
       </div>
-      <p class="score">
+      <p class="score flex-wrap">
         <span>Moves <b>{{ status?.moves ?? '–' }}</b></span>
         <span
           >Par <b>{{ par }}</b> {{ status === null ? '' : status.proof === null ? '(best known)' : '(proved)' }}</span
@@ -127,7 +127,7 @@ const verdict = computed(() => {
       </p>
       <p v-for="note in notes" :key="note">{{ note }}</p>
       <p v-if="run.past !== null">You are viewing the past. This card judges the whole branch.</p>
-      <div class="buttons">
+      <div class="buttons flex-wrap">
         <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
         <button
           type="button"
@@ -233,8 +233,6 @@ li {
 
 .score,
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-4);
 }
 

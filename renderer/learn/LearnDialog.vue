@@ -71,7 +71,7 @@ onMounted(async () => {
           <li v-for="(entry, i) in list" :key="entry.name">
             <button
               type="button"
-              class="entry"
+              class="entry bare-button hover-tint"
               :class="{ finished: entry.finished }"
               :aria-disabled="busy"
               @click="start(() => lesson.open(entry.name))"
@@ -80,7 +80,7 @@ onMounted(async () => {
                 <Check v-if="entry.finished" class="icon" role="img" aria-label="Done" />
                 <template v-else>{{ i + 1 }}</template>
               </span>
-              <span class="title">{{ entry.title }}</span>
+              <span class="title semibold">{{ entry.title }}</span>
               <span v-if="entry.step > 0" class="state">Step {{ entry.step + 1 }} of {{ entry.steps }}</span>
               <span v-else-if="entry.moves !== undefined" class="state">Your best: {{ entry.moves }}</span>
               <span v-else class="state">{{ protocolNamed(entry.protocol).title }}</span>
@@ -126,15 +126,9 @@ h3 {
   gap: 0 var(--space-3);
   width: 100%;
   padding: var(--space-2);
-  border: 0;
   border-radius: var(--radius-2);
-  background: none;
   outline-offset: -2px;
   text-align: left;
-}
-
-.entry:hover {
-  background: var(--surface-2);
 }
 
 .number {
@@ -151,10 +145,6 @@ h3 {
 .finished .number {
   background: var(--ok-soft);
   color: var(--ok);
-}
-
-.title {
-  font-weight: 600;
 }
 
 .state,

@@ -9,7 +9,7 @@ const progress = useProgress();
 </script>
 
 <template>
-  <section v-if="progress.isNewcomer" class="offer" aria-label="First lesson">
+  <section v-if="progress.isNewcomer" class="offer flex-row" aria-label="First lesson">
     New here?
     <button type="button" class="button ghost word take" @click="lesson.open()">Take lesson 1</button>
     <IconButton :icon="X" label="No thanks" :tip="false" @click="progress.decline()" />
@@ -18,9 +18,7 @@ const progress = useProgress();
 
 <style scoped>
 .offer {
-  display: flex;
   flex: none;
-  align-items: center;
   padding: var(--space-1) var(--space-3) var(--space-1) var(--space-5);
   border-bottom: 1px solid var(--line);
   color: var(--text-2);

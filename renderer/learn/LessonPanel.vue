@@ -172,7 +172,7 @@ watch(
 <template>
   <section
     ref="card"
-    class="lesson-panel"
+    class="lesson-panel flex-column"
     aria-label="Lesson"
     tabindex="-1"
     :aria-busy="lesson.busy"
@@ -206,13 +206,13 @@ watch(
             {{ answer }}
             <Check
               v-if="i === view.right"
-              class="icon"
+              class="icon no-shrink"
               role="img"
               :aria-label="view.isAboutState ? 'Right' : 'This happened'"
             />
             <X
               v-else-if="view.right !== null && i === view.guess"
-              class="icon"
+              class="icon no-shrink"
               role="img"
               :aria-label="view.isAboutState ? 'Wrong' : 'This did not happen'"
             />
@@ -220,7 +220,7 @@ watch(
         </li>
       </ol>
       <div class="status" aria-live="polite" :tabindex="view.phase === 'done' ? 0 : undefined">
-        <p v-if="hinted" class="aside"><NodeText :text="view.hint" /></p>
+        <p v-if="hinted" class="aside grid-gap-2"><NodeText :text="view.hint" /></p>
         <p v-if="view.phase === 'running' && view.drift === 'none' && run.playing" class="count">Watch the cluster…</p>
         <template v-if="view.phase === 'done'">
           <p v-if="verdict !== ''">
@@ -246,14 +246,18 @@ watch(
             </template>
           </dl>
         </template>
-        <p v-if="notice !== ''" class="aside" :class="{ strayed: view.drift === 'strayed' || view.shortfall?.isFinal }">
+        <p
+          v-if="notice !== ''"
+          class="aside grid-gap-2"
+          :class="{ strayed: view.drift === 'strayed' || view.shortfall?.isFinal }"
+        >
           <span><NodeText :text="notice" /></span>
           <button v-if="view.drift !== 'none'" type="button" class="button" @click="reset">Reset step</button>
         </p>
       </div>
     </div>
 
-    <div v-if="lesson.result === null" class="buttons">
+    <div v-if="lesson.result === null" class="buttons flex-wrap">
       <button v-if="view.index > 0" type="button" class="button ghost back" @click="go(-1)">
         <ArrowLeft aria-hidden="true" />Back
       </button>
@@ -299,8 +303,6 @@ watch(
 <style scoped>
 .lesson-panel {
   position: relative;
-  display: flex;
-  flex-direction: column;
   min-height: 0;
   background: var(--surface);
   outline: none;
@@ -401,10 +403,6 @@ b {
   font: inherit;
 }
 
-.answer .icon {
-  flex: none;
-}
-
 .others,
 .whys dt {
   margin-top: var(--space-3);
@@ -460,8 +458,6 @@ b {
 }
 
 .aside {
-  display: grid;
-  gap: var(--space-2);
   justify-items: start;
   padding: var(--space-2) var(--space-3);
   border-radius: var(--radius-2);
@@ -474,8 +470,6 @@ b {
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
   gap: 6px;
   justify-content: flex-end;
   padding: var(--space-3) var(--space-4) var(--space-3) 6px;

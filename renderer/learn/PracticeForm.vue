@@ -51,10 +51,10 @@ onMounted(async () => {
 </script>
 
 <template>
-  <form class="practice" aria-label="Practice" @submit.prevent="start">
+  <form class="practice flex-row flex-wrap" aria-label="Practice" @submit.prevent="start">
     <div class="about">
       <h3>Practice</h3>
-      <p id="practice-note" :class="{ error: isWrong }" role="status">
+      <p id="practice-note" class="small-print" :class="{ error: isWrong }" role="status">
         {{
           isWrong
             ? 'The seed must be a whole number from 0 to 4294967295.'
@@ -69,7 +69,7 @@ onMounted(async () => {
       :choices="choices"
       @update:model-value="preferred = $event"
     />
-    <label class="seed">
+    <label class="seed flex-row gap-2 muted-text">
       Seed
       <input
         v-model="seedText"
@@ -83,7 +83,7 @@ onMounted(async () => {
       />
     </label>
     <button type="submit" class="button primary" :disabled="isWrong" :aria-disabled="busy">Start a set</button>
-    <div class="more">
+    <div class="more flex-wrap gap-2">
       <button
         v-if="last !== null"
         type="button"
@@ -106,20 +106,14 @@ onMounted(async () => {
 
 <style scoped>
 .practice {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-2) var(--space-3);
-  align-items: center;
   margin-top: var(--space-3);
   padding-top: var(--space-3);
   border-top: 1px solid var(--line);
 }
 
 .more {
-  display: flex;
   flex: 1 0 100%;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   justify-content: flex-end;
 }
 
@@ -135,20 +129,8 @@ h3 {
   font-weight: 650;
 }
 
-p {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
 .error {
   color: var(--danger);
-}
-
-.seed {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  color: var(--text-2);
 }
 
 .field {

@@ -33,7 +33,7 @@ async function start(opening: () => Promise<unknown>): Promise<void> {
       </template>
       <p v-else-if="result.wrong > 1">Your wrong answers do not point to one mistaken rule.</p>
     </div>
-    <div class="next">
+    <div class="next grid-gap-2">
       <button
         v-if="mistake !== null"
         type="button"
@@ -92,8 +92,6 @@ blockquote {
 }
 
 .next {
-  display: grid;
-  gap: var(--space-2);
   margin-top: var(--space-4);
 }
 

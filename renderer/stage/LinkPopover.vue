@@ -43,7 +43,7 @@ function shut(open: boolean): void {
         :aria-label="title"
         @open-auto-focus="focusWhole"
       >
-        <div class="head">
+        <div class="head flex-row">
           <h2>{{ title }}</h2>
           <IconButton :icon="Grid3x3" label="All links in a table" :tip="false" @click="stage.openMatrix(direction)" />
           <IconButton :icon="X" label="Close" :tip="false" @click="stage.link = null" />
@@ -56,8 +56,6 @@ function shut(open: boolean): void {
 
 <style scoped>
 .head {
-  display: flex;
-  align-items: center;
   height: 40px;
 }
 

@@ -23,10 +23,10 @@ const offersByHand = computed(
 </script>
 
 <template>
-  <div class="footer" data-no-drag>
+  <div class="footer flex-row space-between" data-no-drag>
     <StageLegend />
     <HoldBar v-if="holding" :held="held" />
-    <div class="right">
+    <div class="right flex-row gap-2 no-shrink">
       <ActionButton v-if="cuts > 0" name="mend" side="top"
         >Mend {{ cuts === 1 ? '1 link' : `${cuts} links` }}</ActionButton
       >
@@ -44,9 +44,6 @@ const offersByHand = computed(
   right: 12px;
   bottom: 4px;
   left: 8px;
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   gap: 12px;
   height: 30px;
   pointer-events: none;
@@ -54,13 +51,6 @@ const offersByHand = computed(
 
 .footer :deep(button) {
   pointer-events: auto;
-}
-
-.right {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--space-2);
 }
 
 /* On a narrow stage, the line of roles needs the room. Tools has the same action. */

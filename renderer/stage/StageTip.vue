@@ -138,7 +138,7 @@ const position = computed(() => {
 <template>
   <div v-if="at !== null" class="tooltip tip" role="tooltip" :style="position">
     <template v-if="packetLines !== null">
-      <b>{{ packetLines.title }}</b>
+      <b class="semibold">{{ packetLines.title }}</b>
       <p>{{ packetLines.text }}</p>
       <p class="faint">
         {{ packetLines.held ? 'held until you deliver it' : arrivalText(packet!.packet, packet!.left) }}
@@ -146,12 +146,12 @@ const position = computed(() => {
       </p>
     </template>
     <template v-else-if="linkLines !== null">
-      <b>{{ linkLines.title }}</b>
+      <b class="semibold">{{ linkLines.title }}</b>
       <p v-for="line in linkLines.lines" :key="line">{{ line }}</p>
       <p class="faint">click to change it</p>
     </template>
     <template v-else-if="cardLines !== null">
-      <b>{{ cardLines.title }}</b>
+      <b class="semibold">{{ cardLines.title }}</b>
       <p v-for="line in cardLines.lines" :key="line">{{ line }}</p>
     </template>
   </div>
@@ -165,10 +165,6 @@ const position = computed(() => {
   text-wrap: balance;
   overflow-wrap: anywhere;
   pointer-events: none;
-}
-
-b {
-  font-weight: 600;
 }
 
 .faint {

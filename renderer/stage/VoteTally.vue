@@ -21,14 +21,14 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
     :class="{ large: ui.presenting }"
     aria-label="Audience votes"
   >
-    <header>
+    <header class="flex-row gap-2 space-between semibold">
       <p>{{ notes.tally.question.text }}</p>
       <IconButton :icon="X" label="Close the votes" :tip="false" @click="notes.tally = null" />
     </header>
     <p
       v-for="(count, i) in notes.tally.votes"
       :key="i"
-      class="answer"
+      class="answer flex-row gap-2 space-between"
       :style="{ '--share': `${(100 * count) / most}%` }"
     >
       <span>{{ notes.tally.question.answers![i] }}</span> <b>{{ count }}</b>
@@ -56,18 +56,6 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
   top: min(150px, 28%);
   font-size: 18px;
   line-height: 1.35;
-}
-
-header,
-.answer {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--space-2);
-}
-
-header {
-  font-weight: 600;
 }
 
 b,

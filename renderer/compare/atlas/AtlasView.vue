@@ -113,7 +113,7 @@ function open(graph: number, row: number, worst: boolean): void {
 </script>
 
 <template>
-  <section class="atlas" aria-label="Atlas">
+  <section class="atlas grid-gap-2" aria-label="Atlas">
     <header>
       <h1>Which network stops which protocol?</h1>
       <p>
@@ -121,7 +121,7 @@ function open(graph: number, row: number, worst: boolean): void {
         leader. The atlas has its own settings, whatever you compare.
       </p>
     </header>
-    <div class="tools">
+    <div class="tools flex-wrap gap-2">
       <UiSelect v-model="atlas.servers" label="Networks" :choices="NETWORKS" />
       <UiSelect v-model="atlas.seeds" label="Runs per cell" :choices="SEEDS" />
       <JobProgress
@@ -180,7 +180,7 @@ function open(graph: number, row: number, worst: boolean): void {
         <p>
           Click a cell to open a typical run, or Shift-click for its worst outcome. Small letters are rarer outcomes.
         </p>
-        <ul aria-label="Outcomes">
+        <ul class="flex-wrap" aria-label="Outcomes">
           <li v-for="{ name, letter, title, meaning } in atlasClasses" :key="name" :title="meaning">
             <span class="outcome" :style="styleOf(name)">{{ letter }}</span> {{ title }}
           </li>
@@ -192,9 +192,7 @@ function open(graph: number, row: number, worst: boolean): void {
 
 <style scoped>
 .atlas {
-  display: grid;
   grid-template: auto auto minmax(200px, 1fr) auto / minmax(0, 1fr);
-  gap: var(--space-2);
   padding: var(--space-3) var(--space-6);
 }
 
@@ -208,12 +206,6 @@ h1 {
 p,
 svg {
   color: var(--text-2);
-}
-
-.tools {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
 }
 
 .sheet {
@@ -295,8 +287,6 @@ footer {
 }
 
 ul {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1) var(--space-4);
   margin-top: var(--space-1);
   font-size: var(--size-s);

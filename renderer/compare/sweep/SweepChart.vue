@@ -90,7 +90,7 @@ function listenTo(created: ReturnType<typeof createChart>) {
       :class="{ left: tip.x > width / 2 }"
       :style="{ left: `${tip.x}px`, top: `${tip.y}px` }"
     >
-      <b>{{ tip.title }}</b>
+      <b class="semibold">{{ tip.title }}</b>
       <p v-for="line in tip.lines" :key="line">{{ line }}</p>
     </div>
   </div>
@@ -126,10 +126,6 @@ function listenTo(created: ReturnType<typeof createChart>) {
 
 .reading.left {
   translate: calc(-100% - 14px) -50%;
-}
-
-b {
-  font-weight: 600;
 }
 
 .reading p:last-child {

@@ -25,9 +25,9 @@ function toggleSecond(): void {
 </script>
 
 <template>
-  <form aria-label="Sweep settings" @submit.prevent="emit('start')">
-    <div v-for="(axis, i) in sweep.axes" :key="i" class="group axis">
-      <span>{{ i === 0 ? 'Vary' : 'and' }}</span>
+  <form class="flex-wrap" aria-label="Sweep settings" @submit.prevent="emit('start')">
+    <div v-for="(axis, i) in sweep.axes" :key="i" class="group axis flex-row gap-2">
+      <span class="muted-text">{{ i === 0 ? 'Vary' : 'and' }}</span>
       <UiSelect
         :label="i === 0 ? 'Setting' : 'Second setting'"
         :choices="choicesFor(i)"
@@ -54,9 +54,11 @@ function toggleSecond(): void {
       <template v-if="sweep.axes.length < AXES_MAX"><Plus aria-hidden="true" />Second setting</template>
       <X v-else aria-hidden="true" />
     </button>
-    <div class="group"><span>Seeds</span><UiSelect v-model="sweep.seeds" label="Seeds" :choices="seedChoices" /></div>
-    <label class="group"
-      ><span>Run length</span
+    <div class="group flex-row gap-2">
+      <span class="muted-text">Seeds</span><UiSelect v-model="sweep.seeds" label="Seeds" :choices="seedChoices" />
+    </div>
+    <label class="group flex-row gap-2"
+      ><span class="muted-text">Run length</span
       ><input v-model="sweep.until" class="field length" type="text" maxlength="20" spellcheck="false"
     /></label>
     <button type="submit" class="button primary"><Play aria-hidden="true" />Run sweep</button>
@@ -67,22 +69,10 @@ function toggleSecond(): void {
 <style scoped>
 form {
   position: relative;
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-2) var(--space-3);
   padding: var(--space-2) var(--space-3);
   border-radius: var(--radius-3);
   background: var(--surface-2);
-}
-
-.group {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-}
-
-.group > span {
-  color: var(--text-2);
 }
 
 .axis {

@@ -44,6 +44,7 @@ const RUNS = ['typical', 'worst'] as const;
             <button
               v-if="point.statistics"
               type="button"
+              class="bare-button"
               :title="`Open this run (seed ${point.statistics[which].seed})`"
               :aria-label="`${sampleText(column, point.statistics[which])}: open the ${which} run of ${positionText(report, point)}`"
               @click="emit('open', i, point.statistics[which].seed)"
@@ -60,7 +61,7 @@ const RUNS = ['typical', 'worst'] as const;
           <td :colspan="span">
             <button
               type="button"
-              class="caveat"
+              class="caveat bare-button"
               :class="kind"
               :title="`Open one of these runs (seed ${seed})`"
               @click="emit('open', i, seed)"
@@ -117,8 +118,6 @@ button {
   min-width: 24px;
   min-height: 24px;
   padding: 0;
-  border: 0;
-  background: none;
   color: var(--text);
   text-align: right;
   text-decoration: underline var(--line-strong);

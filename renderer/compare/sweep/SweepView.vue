@@ -75,14 +75,14 @@ async function saveChart(): Promise<void> {
 </script>
 
 <template>
-  <section class="sweep" aria-label="Sweep">
+  <section class="sweep flex-column gap-3" aria-label="Sweep">
     <header>
       <h1>{{ comparison.info?.title || 'Sweep' }}</h1>
       <p>{{ about }}</p>
     </header>
     <SweepForm v-if="sweep.setup !== null" @start="sweep.start().then(refresh)" />
     <template v-if="state !== null && report !== null">
-      <div class="tools">
+      <div class="tools flex-row flex-wrap gap-2 muted-text">
         <span>Measure</span>
         <UiSelect v-model="sweep.measure" label="Measure" :choices="MEASURES" />
         <span>beside</span>
@@ -117,11 +117,11 @@ async function saveChart(): Promise<void> {
           />
           <SweepChart v-else :report="report" :kind="kind" @open="open" />
           <SweepChart v-if="report.beside" :report="report.beside" :kind="kind" @open="open" />
-          <figcaption>
+          <figcaption class="small-print">
             <p>{{ measureOf(report).title }}: {{ measureOf(report).meaning }}</p>
             <p v-if="report.beside">{{ measureOf(report.beside).title }}: {{ measureOf(report.beside).meaning }}</p>
             <p v-if="!isBlank">{{ keyText(report, kind) }} Click a point to open its run.</p>
-            <p v-for="(note, i) in notesOf(report)" :key="i" class="note">{{ note }}</p>
+            <p v-for="(note, i) in notesOf(report)" :key="i" class="note warn-text">{{ note }}</p>
             <p>{{ report.model }}</p>
           </figcaption>
         </figure>
@@ -138,9 +138,6 @@ async function saveChart(): Promise<void> {
 
 <style scoped>
 .sweep {
-  display: flex;
-  flex-direction: column;
-  gap: var(--space-3);
   padding: var(--space-3) var(--space-6);
   overflow: auto;
 }
@@ -154,14 +151,6 @@ h1 {
 
 header p {
   max-width: 120ch;
-  color: var(--text-2);
-}
-
-.tools {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
   color: var(--text-2);
 }
 
@@ -184,12 +173,6 @@ figure {
 
 figcaption {
   grid-column: 1 / -1;
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.note {
-  color: var(--warn);
 }
 
 /* The table is as high as the chart, however many rows it has. */

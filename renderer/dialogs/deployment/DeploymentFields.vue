@@ -63,7 +63,7 @@ function chooseRegions(preset: string): void {
     :model-value="plan.request.nonVoting.length"
     @update:model-value="(nonVoting) => change({ nonVoting })"
   />
-  <p v-if="plan.request.nonVoting.length > 0" class="note">
+  <p v-if="plan.request.nonVoting.length > 0" class="note small-print">
     Voters: {{ plan.voters.length }} of the {{ plan.nonVotingMax + 1 }} servers. The rest only replicate the log.
   </p>
   <PresetField label="Regions" :presets="REGIONS" :model-value="choice.preset" @update:model-value="chooseRegions" />
@@ -95,9 +95,9 @@ function chooseRegions(preset: string): void {
     :model-value="plan.timers"
     @update:model-value="(timers) => change({ timers: timers as TimerName })"
   />
-  <p v-if="summary !== '' || plan.isTimeoutTooShort" class="note" role="status">
+  <p v-if="summary !== '' || plan.isTimeoutTooShort" class="note small-print" role="status">
     {{ summary }}
-    <span v-if="plan.isTimeoutTooShort" class="caution"
+    <span v-if="plan.isTimeoutTooShort" class="warn-text"
       >This timeout is too short for round trips of {{ latencyText(plan.roundTrip) }}.</span
     >
   </p>
@@ -106,11 +106,5 @@ function chooseRegions(preset: string): void {
 <style scoped>
 .note {
   margin: -6px 0 0 88px;
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.caution {
-  color: var(--warn);
 }
 </style>

@@ -68,9 +68,11 @@ async function move(node: NodeId, from: number): Promise<void> {
   <table ref="table" aria-label="Regions and round trips">
     <thead>
       <tr>
-        <th scope="col" class="name">Name</th>
-        <th scope="col">Nodes (click to move)</th>
-        <th v-for="(to, j) in regions.slice(1)" :key="j" scope="col" class="time">Round trip<br />to {{ to.name }}</th>
+        <th scope="col" class="name small-print">Name</th>
+        <th class="small-print" scope="col">Nodes (click to move)</th>
+        <th v-for="(to, j) in regions.slice(1)" :key="j" scope="col" class="time small-print">
+          Round trip<br />to {{ to.name }}
+        </th>
       </tr>
     </thead>
     <tbody>
@@ -102,7 +104,7 @@ async function move(node: NodeId, from: number): Promise<void> {
           </button>
         </td>
         <td v-for="j in regions.length - 1" :key="j">
-          <span v-if="j > i" class="amount">
+          <span v-if="j > i" class="amount small-print flex-row">
             <input
               class="field"
               inputmode="decimal"
@@ -141,12 +143,6 @@ th {
   white-space: nowrap;
 }
 
-th,
-.amount {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
 .name {
   width: 112px;
 }
@@ -156,8 +152,6 @@ th,
 }
 
 .amount {
-  display: flex;
-  align-items: center;
   gap: var(--space-1);
 }
 

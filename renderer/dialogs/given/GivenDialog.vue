@@ -84,9 +84,9 @@ async function startRun(): Promise<void> {
 
 <template>
   <UiDialog title="Start from a given state" width="860px" :description="kit.form.help" @close="emit('close')">
-    <form id="given" @submit.prevent="startRun">
+    <form id="given" class="grid-gap-3" @submit.prevent="startRun">
       <DialogLine label="Protocol">
-        <div class="choices">
+        <div class="flex-row flex-wrap gap-2">
           <UiSegments
             v-model="name"
             label="Protocol"
@@ -107,12 +107,12 @@ async function startRun(): Promise<void> {
       <CountField v-model="draft.count" label="Servers" :min="NODES_MIN" :max="NODES_MAX" />
       <GivenTable :protocol="name" :draft="draft" :complete="start?.complete ?? {}" :problem="problem" @edit="edit" />
       <SeedField id="given-seed" v-model="seed" />
-      <details>
+      <details class="small-print">
         <summary>How it can arise</summary>
         <HistorySteps v-if="reach.history?.length" :steps="reach.history" />
         <p v-else>{{ reach.history ? 'Every cluster starts like this.' : 'A reachable state gets a history here.' }}</p>
       </details>
-      <details>
+      <details class="small-print">
         <summary>Rules</summary>
         <dl>
           <template v-for="rule in kit.rules" :key="rule.name">
@@ -123,7 +123,7 @@ async function startRun(): Promise<void> {
       </details>
     </form>
     <template #buttons>
-      <p class="verdict" :class="{ refused: problem !== null, warned: reach.isWarning }" role="status">
+      <p class="verdict small-print" :class="{ refused: problem !== null, warned: reach.isWarning }" role="status">
         <b>{{ (problem ?? reach).title }}</b>
         {{ (problem ?? reach).text }}
       </p>
@@ -142,28 +142,13 @@ async function startRun(): Promise<void> {
 
 <style scoped>
 form {
-  display: grid;
   grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-3);
-}
-
-.choices {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2);
 }
 
 .segments {
   flex-wrap: nowrap;
   margin-right: auto;
   white-space: nowrap;
-}
-
-details,
-.verdict {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 dl {

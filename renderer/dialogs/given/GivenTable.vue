@@ -36,7 +36,7 @@ function edit(row: number, column: number, event: Event): void {
 
 <template>
   <div class="given-table" :class="{ logs: isLog, named: form.log?.isNamed }">
-    <div class="server titles" aria-hidden="true">
+    <div class="server muted-text" aria-hidden="true">
       <span class="who" />
       <span v-for="{ title, isWide } in form.columns" :key="title" :class="isWide ? 'long' : 'short'">{{ title }}</span>
       <span class="cells">
@@ -84,10 +84,6 @@ function edit(row: number, column: number, event: Event): void {
   align-items: center;
   gap: var(--space-2);
   font-size: var(--size-s);
-}
-
-.titles {
-  color: var(--text-2);
 }
 
 .who {

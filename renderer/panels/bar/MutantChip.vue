@@ -21,7 +21,7 @@ const tip = computed(() =>
   <UiTip v-if="mutant !== null" :text="tip">
     <p class="bar-chip mutant" tabindex="0">
       <Unplug aria-hidden="true" /><span class="truncate"
-        ><strong>{{ mutant.control === true ? 'Changed' : 'Broken' }} on purpose</strong
+        ><strong class="semibold">{{ mutant.control === true ? 'Changed' : 'Broken' }} on purpose</strong
         ><span v-if="meaning !== ''" class="meaning">: {{ meaning }}</span></span
       >
     </p>
@@ -37,10 +37,6 @@ const tip = computed(() =>
   margin-right: var(--space-1);
   background: var(--warn-soft);
   color: var(--warn);
-}
-
-strong {
-  font-weight: 600;
 }
 
 @media (max-width: 1799px) {

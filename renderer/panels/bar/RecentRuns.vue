@@ -28,9 +28,9 @@ const files = useFiles();
           :disabled="found.branches === 0"
           @select="files.openRecent(found)"
         >
-          <span class="text">
+          <span class="text flex-column">
             <span class="truncate">{{ found.name }}</span>
-            <span class="about truncate">{{ recentText(found) }}{{ found.lost === '' ? '' : ', damaged' }}</span>
+            <span class="truncate small-print">{{ recentText(found) }}{{ found.lost === '' ? '' : ', damaged' }}</span>
           </span>
           <span class="hint">{{ dateText(found.saved) }}</span>
         </DropdownMenuItem>
@@ -51,13 +51,6 @@ const files = useFiles();
 }
 
 .text {
-  display: flex;
-  flex-direction: column;
   min-width: 0;
-}
-
-.about {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -47,7 +47,7 @@ const title = computed(() => {
         :title="[title, files.name, files.edited && 'edited'].filter(Boolean).join(', ')"
       >
         <span v-if="!ui.narrow || files.name === ''" class="truncate">{{ title }}</span>
-        <span v-if="files.name !== ''" class="file truncate">{{ files.name }}</span>
+        <span v-if="files.name !== ''" class="file truncate small-print">{{ files.name }}</span>
         <span v-if="files.edited" class="edited" role="img" aria-label="edited" />
         <ChevronDown aria-hidden="true" />
       </DropdownMenuTrigger>
@@ -89,8 +89,6 @@ const title = computed(() => {
 
 .file {
   flex: 0 1 auto;
-  color: var(--text-2);
-  font-size: var(--size-s);
   font-weight: 400;
 }
 

@@ -30,8 +30,8 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 </script>
 
 <template>
-  <header class="bar">
-    <div class="run">
+  <header class="bar flex-wrap">
+    <div class="run flex-row">
       <WordMark />
       <BackToComparison />
       <RunMenu />
@@ -40,7 +40,7 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
       <ActionButton v-if="run.program !== null" name="rerun-program" look="ghost" square />
     </div>
 
-    <div class="tools">
+    <div class="tools flex-row">
       <MutantChip />
       <RunAlerts />
       <LabChip />
@@ -66,8 +66,6 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 
 <style scoped>
 .bar {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-2);
   padding: 0 var(--space-3) 0 var(--space-4);
   border-bottom: 1px solid var(--line);
@@ -76,9 +74,7 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 
 .run,
 .tools {
-  display: flex;
   gap: var(--space-1);
-  align-items: center;
   min-width: 0;
   min-height: 43px;
 }

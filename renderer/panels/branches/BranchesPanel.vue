@@ -85,7 +85,7 @@ function compare(branch: Branch): void {
 
 <template>
   <div class="panel">
-    <header>
+    <header class="flex-row gap-2">
       <p class="truncate">{{ branches.list.length < 2 ? 'One branch' : `${branches.list.length} branches` }}</p>
       <ActionButton name="undo" look="ghost" square />
       <ActionButton name="redo" look="ghost" square />
@@ -132,15 +132,15 @@ function compare(branch: Branch): void {
         <button
           v-else
           type="button"
-          class="entry"
+          class="entry inset-focus"
           :aria-label="`${branch.name}, ${forkPointText(branch)}, ${countsText(branch)}${branch.current ? ', current' : ', switch to it'}`"
           :aria-current="branch.current || undefined"
           @click="branches.switchTo(branch)"
           @dblclick="edit(branch)"
         >
           <span class="name truncate">{{ branch.name }}<span v-if="branch.current" class="now">now</span></span>
-          <span class="fact truncate" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
-          <span class="fact truncate" :title="countsText(branch)">{{ countsText(branch) }}</span>
+          <span class="fact truncate fine-print" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
+          <span class="fact truncate fine-print" :title="countsText(branch)">{{ countsText(branch) }}</span>
         </button>
         <div v-if="editing !== branch.id" class="tools">
           <IconButton
@@ -184,9 +184,6 @@ function compare(branch: Branch): void {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
   height: 44px;
   padding: 0 var(--space-3) 0 var(--space-4);
   border-bottom: 1px solid var(--line);
@@ -250,10 +247,6 @@ circle.current {
   background: color-mix(in srgb, var(--text) 4%, transparent);
 }
 
-.entry:focus-visible {
-  outline-offset: -2px;
-}
-
 .name {
   font-weight: 500;
 }
@@ -261,11 +254,6 @@ circle.current {
 .now {
   margin-left: var(--space-2);
   color: var(--accent-text);
-  font-size: var(--size-xs);
-}
-
-.fact {
-  color: var(--text-2);
   font-size: var(--size-xs);
 }
 

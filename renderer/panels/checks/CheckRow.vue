@@ -40,7 +40,7 @@ watch(
       @click="check.known.length > 0 && $emit('toggle')"
     >
       <component :is="looks[state].icon" class="icon" aria-hidden="true" />
-      <span class="what">
+      <span class="what grow">
         <span class="line"
           ><span class="name">{{ check.name }}</span><span class="state">{{ looks[state].word }}</span></span
         >
@@ -83,8 +83,6 @@ button.head:hover {
 
 .what {
   display: grid;
-  flex: 1;
-  min-width: 0;
 }
 
 .line {

@@ -63,7 +63,7 @@ function toggle({ name }: CheckState): void {
 </script>
 
 <template>
-  <section class="panel" aria-label="Checks" tabindex="0">
+  <section class="panel inset-focus" aria-label="Checks" tabindex="0">
     <div v-if="run.program !== null && run.clients.length > 0" class="figure"><ProgramVerdict /></div>
     <UiEmpty
       v-if="unchecked !== null"
@@ -80,8 +80,8 @@ function toggle({ name }: CheckState): void {
         </div>
       </header>
       <section v-for="section in sections" :key="section.name" class="group" :aria-label="section.title">
-        <h3>{{ section.title }}<span class="count">{{ section.checks.length }}</span></h3>
-        <p v-if="section.meaning !== ''" class="about">{{ section.meaning }}</p>
+        <h3>{{ section.title }}<span class="count faint-text">{{ section.checks.length }}</span></h3>
+        <p v-if="section.meaning !== ''" class="about small-print">{{ section.meaning }}</p>
         <ul>
           <CheckRow
             v-for="check in section.checks"
@@ -105,10 +105,6 @@ function toggle({ name }: CheckState): void {
   height: 100%;
   overflow-y: auto;
   scrollbar-gutter: stable;
-}
-
-.panel:focus-visible {
-  outline-offset: -2px;
 }
 
 .figure {
@@ -160,14 +156,8 @@ h3 {
   font-weight: 500;
 }
 
-.count {
-  color: var(--text-3);
-}
-
 .about {
   padding: 0 var(--space-4) var(--space-1);
-  color: var(--text-2);
-  font-size: var(--size-s);
   line-height: 16px;
 }
 

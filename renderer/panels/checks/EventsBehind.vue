@@ -40,7 +40,7 @@ function showEvent(seq: number): void {
     <li v-for="{ seq, found, parts, shown } in rows" :key="seq">
       <button
         type="button"
-        class="event"
+        class="event bare-button inset-focus"
         :class="{ shown }"
         :aria-current="shown || undefined"
         :title="`Show the moment of event ${countText(seq + 1)}`"
@@ -50,11 +50,11 @@ function showEvent(seq: number): void {
         @focus="selection.hoverNode(found?.node ?? null)"
         @blur="selection.hoverNode(null)"
       >
-        <span class="time">{{ found === null ? '' : clockText(found.at) }}</span>
+        <span class="time fine-print">{{ found === null ? '' : clockText(found.at) }}</span>
         <span class="sentence"
           ><template v-if="found === null">event {{ countText(seq + 1) }}</template
           ><template v-for="(part, i) in parts" :key="i"
-            ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
+            ><span v-if="part.node !== null" class="node semibold" :style="{ color: `var(--node-${part.node})` }">{{
               part.text
             }}</span
             ><span v-else-if="part.value" class="word">{{ part.text }}</span
@@ -76,9 +76,7 @@ function showEvent(seq: number): void {
   gap: var(--space-2);
   width: 100%;
   padding: 4px var(--space-2);
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   font-size: var(--size-s);
   line-height: 16px;
   text-align: left;
@@ -86,10 +84,6 @@ function showEvent(seq: number): void {
 
 .event:hover {
   background: var(--sunken);
-}
-
-.event:focus-visible {
-  outline-offset: -2px;
 }
 
 .shown,
@@ -101,18 +95,12 @@ function showEvent(seq: number): void {
 .time {
   flex: none;
   width: 58px;
-  color: var(--text-2);
-  font-size: var(--size-xs);
 }
 
 .sentence {
   min-width: 0;
   color: var(--text-2);
   overflow-wrap: anywhere;
-}
-
-.node {
-  font-weight: 600;
 }
 
 .word {

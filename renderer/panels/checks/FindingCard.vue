@@ -20,9 +20,9 @@ const timeline = useTimeline();
 
 <template>
   <section class="card" role="alert">
-    <header>
+    <header class="flex-row gap-2">
       <TriangleAlert class="icon" aria-hidden="true" />
-      <h2>{{ title }}</h2>
+      <h2 class="grow semibold wrap-anywhere">{{ title }}</h2>
       <IconButton :icon="X" label="Close" :tip="false" @click="$emit('close')" />
     </header>
     <div class="body">
@@ -30,7 +30,7 @@ const timeline = useTimeline();
       <ol v-if="account.length > 0" class="account selectable" aria-label="Account">
         <li v-for="(line, i) in account" :key="i"><NodeText :text="line" /></li>
       </ol>
-      <div class="buttons">
+      <div class="buttons flex-wrap gap-2">
         <button v-if="seq !== undefined" type="button" class="button primary" @click="timeline.seek(seq + 1)">
           Show the moment
         </button>
@@ -56,10 +56,7 @@ const timeline = useTimeline();
 }
 
 header {
-  display: flex;
   flex: none;
-  align-items: center;
-  gap: var(--space-2);
   padding: var(--space-1) var(--space-2) var(--space-1) var(--space-4);
   background: var(--danger-soft);
   color: var(--danger);
@@ -68,13 +65,6 @@ header {
 .icon {
   width: 16px;
   height: 16px;
-}
-
-h2 {
-  flex: 1;
-  min-width: 0;
-  font-weight: 600;
-  overflow-wrap: anywhere;
 }
 
 header .button {
@@ -93,9 +83,6 @@ header .button {
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   margin-top: var(--space-2);
 }
 </style>

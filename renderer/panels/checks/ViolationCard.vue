@@ -69,9 +69,11 @@ function resume(): void {
     :account="column.account.slice(1)"
     @close="checks.close()"
   >
-    <p class="meaning">The rule: {{ meaning }}</p>
+    <p class="meaning small-print">The rule: {{ meaning }}</p>
     <p class="text selectable">{{ column.account[0] ?? factsText(violation) }}</p>
-    <p class="place">{{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template></p>
+    <p class="place small-print">
+      {{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template>
+    </p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>
       <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."
@@ -94,12 +96,6 @@ function resume(): void {
 </template>
 
 <style scoped>
-.meaning,
-.place {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
 .text {
   margin: var(--space-1) 0 2px;
   font-weight: 500;

@@ -36,7 +36,12 @@ onUnmounted(() => (checks.marked = []));
 
 <template>
   <div class="details">
-    <div v-if="violations.length > 1" class="pager" role="group" aria-label="Violations of this check">
+    <div
+      v-if="violations.length > 1"
+      class="pager flex-row small-print"
+      role="group"
+      aria-label="Violations of this check"
+    >
       <IconButton :icon="ChevronLeft" label="Previous violation" :aria-disabled="at === 0" @click="go(-1)" />
       <span aria-live="polite">{{ at + 1 }} of {{ violations.length }}</span>
       <IconButton
@@ -46,10 +51,10 @@ onUnmounted(() => (checks.marked = []));
         @click="go(1)"
       />
     </div>
-    <p class="text selectable">{{ factsText(violation) }}</p>
-    <p class="place">{{ placeText(violation) }}</p>
+    <p class="text selectable wrap-anywhere">{{ factsText(violation) }}</p>
+    <p class="place small-print">{{ placeText(violation) }}</p>
     <CorrectionNote :check="violation.check" />
-    <div class="buttons">
+    <div class="buttons flex-wrap">
       <UiTip text="Shows the moment at which the check failed.">
         <button type="button" class="button" @click="timeline.seek(violation.seq + 1)">Show the moment</button>
       </UiTip>
@@ -57,7 +62,7 @@ onUnmounted(() => (checks.marked = []));
         <button type="button" class="button ghost" :aria-pressed="isMarked" @click="mark">On the timeline</button>
       </UiTip>
     </div>
-    <h4>Events that led to it</h4>
+    <h4 class="fine-print">Events that led to it</h4>
     <EventsBehind :violation="violation" />
   </div>
 </template>
@@ -68,35 +73,21 @@ onUnmounted(() => (checks.marked = []));
 }
 
 .pager {
-  display: flex;
-  align-items: center;
   gap: 2px;
   margin: 0 0 2px -8px;
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.text {
-  overflow-wrap: anywhere;
 }
 
 .place {
   margin-top: 2px;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1);
   margin: var(--space-2) 0 var(--space-3);
 }
 
 h4 {
   margin: 0 0 2px;
-  color: var(--text-2);
-  font-size: var(--size-xs);
   font-weight: 500;
 }
 

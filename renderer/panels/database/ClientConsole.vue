@@ -50,7 +50,7 @@ function show(next: unknown): void {
 </script>
 
 <template>
-  <section class="console" aria-label="Send a request">
+  <section class="console grid-gap-2" aria-label="Send a request">
     <ToggleGroupRoot
       class="segments"
       type="single"
@@ -82,10 +82,10 @@ function show(next: unknown): void {
       :end="run.frameNow"
       full
     />
-    <p v-if="isDown && database.client !== null" class="note" role="status">
+    <p v-if="isDown && database.client !== null" class="note warn-text small-text" role="status">
       {{ nameOf(database.client) }} has crashed. Restart it, or use another client.
     </p>
-    <p v-else-if="!run.playing && run.locked === null" class="note paused">
+    <p v-else-if="!run.playing && run.locked === null" class="note paused warn-text small-text">
       The run is paused. The client sends your request when you press Play.
     </p>
   </section>
@@ -93,10 +93,8 @@ function show(next: unknown): void {
 
 <style scoped>
 .console {
-  display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  gap: var(--space-2);
   min-width: 0;
   padding: var(--space-3) var(--space-3) var(--space-2) var(--space-4);
   overflow-x: hidden;
@@ -107,11 +105,6 @@ function show(next: unknown): void {
   margin: 0 calc(-1 * var(--space-3)) 0 calc(-1 * var(--space-4));
   border-top: 1px solid var(--line);
   border-bottom: 0;
-}
-
-.note {
-  color: var(--warn);
-  font-size: var(--size-s);
 }
 
 .paused {

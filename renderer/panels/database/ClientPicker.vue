@@ -34,7 +34,7 @@ function choose(next: unknown): void {
 </script>
 
 <template>
-  <div class="who">
+  <div class="flex-row gap-2 no-shrink">
     <ToggleGroupRoot
       v-if="clients.length <= SEGMENTS_MAX"
       class="segments"
@@ -53,23 +53,12 @@ function choose(next: unknown): void {
       >
     </ToggleGroupRoot>
     <UiSelect v-else v-model="client" label="Client" :choices="clients" />
-    <span class="label">asks</span>
+    <span class="muted-text">asks</span>
     <UiSelect v-model="asked" class="server" label="Server to ask first" :choices="servers" />
   </div>
 </template>
 
 <style scoped>
-.who {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  flex: none;
-}
-
-.label {
-  color: var(--text-2);
-}
-
 .segment {
   min-width: 28px;
   height: 22px;

@@ -33,7 +33,7 @@ function choose(next: unknown): void {
   <section class="panel" aria-label="Database">
     <template v-if="hasClients">
       <LowerTools v-if="shown">
-        <div class="tools">
+        <div class="tools flex-row grow gap-3 space-between">
           <ClientPicker />
           <ToggleGroupRoot
             class="segments views"
@@ -70,15 +70,6 @@ function choose(next: unknown): void {
   min-height: 0;
   overflow: hidden;
   container-type: inline-size;
-}
-
-.tools {
-  display: flex;
-  flex: 1;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--space-3);
-  min-width: 0;
 }
 
 .views .segment {

@@ -37,10 +37,10 @@ function waiting(asked: ParsedOperation) {
 </script>
 
 <template>
-  <section class="operations" aria-label="Operations">
+  <section class="operations flex-column" aria-label="Operations">
     <div
       ref="list"
-      class="list"
+      class="list inset-focus"
       tabindex="0"
       :role="rows.length === 0 ? 'group' : 'list'"
       :aria-label="everybody ? 'All operations, newest first' : 'Your operations, newest first'"
@@ -83,8 +83,6 @@ function waiting(asked: ParsedOperation) {
 
 <style scoped>
 .operations {
-  display: flex;
-  flex-direction: column;
   min-height: 0;
 }
 
@@ -94,10 +92,6 @@ function waiting(asked: ParsedOperation) {
   overflow-x: hidden;
   overflow-y: auto;
   overflow-anchor: none;
-}
-
-.list:focus-visible {
-  outline-offset: -2px;
 }
 
 .sizer {

@@ -80,8 +80,8 @@ function attemptText(attempts: number): string {
         ><span v-if="isStale" class="tag">stale</span>{{ answer }}</span
       >
     </div>
-    <p class="times truncate" :title="times">{{ times }}</p>
-    <p v-if="full && why !== ''" class="why">{{ why }}</p>
+    <p class="times truncate fine-print" :title="times">{{ times }}</p>
+    <p v-if="full && why !== ''" class="why small-print">{{ why }}</p>
     <div class="track" aria-hidden="true"><span class="bar" :style="bar" /></div>
   </div>
 </template>
@@ -139,15 +139,11 @@ function attemptText(attempts: number): string {
 
 .times {
   padding-left: 28px;
-  color: var(--text-2);
-  font-size: var(--size-xs);
   line-height: 15px;
 }
 
 .why {
   padding: 2px 0 1px 28px;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .stuck .why,

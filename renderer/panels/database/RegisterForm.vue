@@ -79,7 +79,7 @@ onMounted(takeFocus);
 
 <template>
   <form @submit.prevent="submit">
-    <div class="line">
+    <div class="line flex-row">
       <input
         ref="field"
         v-model="key"
@@ -132,8 +132,6 @@ onMounted(takeFocus);
 
 <style scoped>
 .line {
-  display: flex;
-  align-items: center;
   gap: 6px;
   color: var(--text-2);
 }

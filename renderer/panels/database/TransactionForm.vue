@@ -72,7 +72,7 @@ onMounted(takeFocus);
 
 <template>
   <div class="transactions">
-    <div class="line">
+    <div class="line flex-row">
       <ToggleGroupRoot
         v-if="open.length > 0"
         class="chips"
@@ -89,7 +89,7 @@ onMounted(takeFocus);
             :data-state="one === current ? 'on' : 'off'"
             :aria-label="tip(one)"
           >
-            #{{ one.transaction }}<span class="writes">{{ one.writes }}</span>
+            #{{ one.transaction }}<span class="writes fine-print">{{ one.writes }}</span>
           </ToggleGroupItem>
         </UiTip>
       </ToggleGroupRoot>
@@ -125,7 +125,7 @@ onMounted(takeFocus);
         Begin
       </button>
     </div>
-    <form class="line" @submit.prevent="write">
+    <form class="line flex-row" @submit.prevent="write">
       <input
         v-model="key"
         class="field mono key"
@@ -161,8 +161,6 @@ onMounted(takeFocus);
 }
 
 .line {
-  display: flex;
-  align-items: center;
   gap: 6px;
   min-height: 28px;
   color: var(--text-2);
@@ -207,8 +205,6 @@ onMounted(takeFocus);
   padding: 0 4px;
   border-radius: 8px;
   background: var(--surface);
-  color: var(--text-2);
-  font-size: var(--size-xs);
   font-weight: 500;
   line-height: 16px;
   text-align: center;

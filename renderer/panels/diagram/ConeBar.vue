@@ -13,28 +13,36 @@ const text = computed(() => {
 </script>
 
 <template>
-  <div v-if="cone.step !== null" class="cone">
+  <div v-if="cone.step !== null" class="cone flex-row">
     <div class="choice" role="group" aria-label="Highlighted events">
-      <button type="button" :aria-pressed="cone.direction === 'causes'" @click="cone.direction = 'causes'">
+      <button
+        type="button"
+        class="bare-button small-print"
+        :aria-pressed="cone.direction === 'causes'"
+        @click="cone.direction = 'causes'"
+      >
         Causes
       </button>
-      <button type="button" :aria-pressed="cone.direction === 'effects'" @click="cone.direction = 'effects'">
+      <button
+        type="button"
+        class="bare-button small-print"
+        :aria-pressed="cone.direction === 'effects'"
+        @click="cone.direction = 'effects'"
+      >
         Effects
       </button>
     </div>
     <IconButton :icon="Minus" label="One step fewer" side="top" :disabled="cone.depth === 1" @click="cone.grow(-1)" />
     <span class="steps">{{ cone.levels.length }} {{ cone.levels.length === 1 ? 'step' : 'steps' }}</span>
     <IconButton :icon="Plus" label="One step more" side="top" :disabled="!cone.canGrow" @click="cone.grow(1)" />
-    <span class="text truncate" role="status" :title="text">{{ text }}</span>
+    <span class="text truncate small-print" role="status" :title="text">{{ text }}</span>
     <IconButton :icon="X" label="Clear the highlight" side="top" @click="cone.select(null, null)" />
   </div>
 </template>
 
 <style scoped>
 .cone {
-  display: flex;
   flex: 0 1 auto;
-  align-items: center;
   gap: 2px;
   min-width: 0;
 }
@@ -51,11 +59,7 @@ const text = computed(() => {
 .choice button {
   height: 24px;
   padding: 0 10px;
-  border: 0;
   border-radius: 6px;
-  background: none;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .choice button[aria-pressed='true'] {
@@ -73,7 +77,5 @@ const text = computed(() => {
 
 .text {
   margin-left: var(--space-2);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -269,9 +269,9 @@ watch(
 </script>
 
 <template>
-  <section ref="panel" class="diagram" aria-label="Diagram">
+  <section ref="panel" class="diagram flex-column" aria-label="Diagram">
     <LowerTools>
-      <div class="tools">
+      <div class="tools flex-row grow gap-3">
         <UiTip
           v-if="unseen > 0 && !ui.lowerFull"
           text="Expands the diagram over the stage. You can also drag it up or down to see the other nodes."
@@ -294,7 +294,7 @@ watch(
     <div
       v-else
       ref="field"
-      class="field-of-packets"
+      class="field-of-packets inset-focus"
       role="grid"
       tabindex="0"
       aria-label="What happened, node by node: arrow keys go from one event to the next, Enter shows its causes and its moment"
@@ -310,7 +310,7 @@ watch(
       @focus="focus"
       @blur="focused = false"
     >
-      <canvas ref="canvas" class="canvas" aria-hidden="true" />
+      <canvas ref="canvas" class="overlay" aria-hidden="true" />
       <div role="row" class="sr-only" :aria-rowindex="pointed === null ? 1 : lanes.indexOf(pointed.node) + 1">
         <span id="event-in-focus" role="gridcell">{{ focused ? spoken : '' }}</span>
       </div>
@@ -322,17 +322,7 @@ watch(
 <style scoped>
 .diagram {
   position: relative;
-  display: flex;
-  flex-direction: column;
   height: 100%;
-}
-
-.tools {
-  display: flex;
-  flex: 1;
-  align-items: center;
-  gap: var(--space-3);
-  min-width: 0;
 }
 
 .tools > :nth-last-child(2) {
@@ -346,17 +336,6 @@ watch(
   overflow: hidden;
   cursor: crosshair;
   touch-action: none;
-}
-
-.field-of-packets:focus-visible {
-  outline-offset: -2px;
-}
-
-.canvas {
-  position: absolute;
-  inset: 0;
-  width: 100%;
-  height: 100%;
 }
 
 .tip {

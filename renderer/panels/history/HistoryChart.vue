@@ -191,9 +191,9 @@ watch(failure, (now, before) => {
 </script>
 
 <template>
-  <div ref="panel" class="history-chart">
+  <div ref="panel" class="history-chart flex-column">
     <LowerTools v-if="shown">
-      <div class="tools">
+      <div class="tools flex-row grow gap-3">
         <ZoomButtons :viewport="viewport" />
         <MenuButton
           :label="isEmpty ? 'There is no history to save yet' : 'Save the history'"
@@ -226,7 +226,7 @@ watch(failure, (now, before) => {
     <div
       v-else
       ref="field"
-      class="field-of-operations"
+      class="field-of-operations inset-focus"
       role="grid"
       tabindex="0"
       :aria-label="`Operations by client: arrow keys go from one to the next${seek ? ', Enter goes to the request, Shift+Enter to the reply' : ''}`"
@@ -242,7 +242,7 @@ watch(failure, (now, before) => {
       @focus="pointing.focus"
       @blur="pointing.blur"
     >
-      <canvas ref="canvas" class="canvas" aria-hidden="true" />
+      <canvas ref="canvas" class="overlay" aria-hidden="true" />
       <div role="row" class="sr-only" :aria-rowindex="(pointed?.lane ?? 0) + 1">
         <span id="operation-in-focus" role="gridcell">{{ focused ? spoken : '' }}</span>
       </div>
@@ -261,19 +261,12 @@ watch(failure, (now, before) => {
 
 .history-chart {
   position: relative;
-  display: flex;
-  flex-direction: column;
   height: 100%;
   container-type: inline-size;
 }
 
 .tools {
-  display: flex;
-  flex: 1;
-  align-items: center;
   justify-content: flex-end;
-  gap: var(--space-3);
-  min-width: 0;
 }
 
 .field-of-operations {
@@ -282,17 +275,6 @@ watch(failure, (now, before) => {
   min-height: 0;
   cursor: crosshair;
   touch-action: none;
-}
-
-.field-of-operations:focus-visible {
-  outline-offset: -2px;
-}
-
-.canvas {
-  position: absolute;
-  inset: 0;
-  width: 100%;
-  height: 100%;
 }
 
 .tip {

@@ -64,7 +64,7 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
       @search-on="check(file.states * STATES_MORE)"
     />
     <template #buttons>
-      <label class="initial" title="The value of every key before the first operation.">
+      <label class="initial flex-row gap-2" title="The value of every key before the first operation.">
         Initial value
         <input v-model="initial" class="field" placeholder="none" maxlength="256" @change="check(file.states)" />
       </label>
@@ -100,10 +100,7 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
 }
 
 .initial {
-  display: flex;
   flex: 1;
-  align-items: center;
-  gap: var(--space-2);
   color: var(--text-2);
 }
 

@@ -23,7 +23,7 @@ onUnmounted(() => (linearizability.shown = false));
 </script>
 
 <template>
-  <section class="history" aria-label="History">
+  <section class="history flex-column" aria-label="History">
     <UiEmpty
       v-if="!linearizability.hasClients"
       title="No clients, no history"
@@ -49,8 +49,6 @@ onUnmounted(() => (linearizability.shown = false));
 
 <style scoped>
 .history {
-  display: flex;
-  flex-direction: column;
   height: 100%;
 }
 

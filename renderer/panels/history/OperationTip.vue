@@ -21,13 +21,15 @@ const role = computed(() => {
 
 <template>
   <div class="picture-tip">
-    <p class="head"><strong>{{ call.client }}</strong><span :class="{ blocked }">{{ role }}</span></p>
-    <p class="what">
-      {{ describeOperation(call.operation) }} <span class="arrow">→</span>
+    <p class="head">
+      <strong>{{ call.client }}</strong><span class="muted-text" :class="{ blocked }">{{ role }}</span>
+    </p>
+    <p class="wrap-anywhere">
+      {{ describeOperation(call.operation) }} <span class="muted-text">→</span>
       {{ call.result === null ? 'no answer' : describeResult(call.result) }}
     </p>
-    <p class="when">{{ timesText(call) }}</p>
-    <p v-if="canSeek" class="when">
+    <p class="muted-text">{{ timesText(call) }}</p>
+    <p v-if="canSeek" class="muted-text">
       {{
         bar.open
           ? 'Click to go to the request'
@@ -38,17 +40,7 @@ const role = computed(() => {
 </template>
 
 <style scoped>
-.head span,
-.when,
-.arrow {
-  color: var(--text-2);
-}
-
 .head .blocked {
   color: var(--danger);
-}
-
-.what {
-  overflow-wrap: anywhere;
 }
 </style>

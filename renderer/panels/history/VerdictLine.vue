@@ -26,7 +26,7 @@ const icon = computed(
 </script>
 
 <template>
-  <div class="verdict" :class="state">
+  <div class="verdict flex-row" :class="state">
     <component :is="icon" class="icon" aria-hidden="true" />
     <strong role="status">{{ judged === null ? 'Checking…' : verdictHeadline(judged) }}</strong>
     <template v-if="judged !== null && judged.checked > 0">
@@ -63,9 +63,7 @@ const icon = computed(
 
 <style scoped>
 .verdict {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: var(--space-2);
   height: 30px;
   padding: 0 var(--space-4);

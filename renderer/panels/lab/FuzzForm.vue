@@ -28,7 +28,7 @@ function startJob(): void {
 
 <template>
   <p v-if="unavailable">{{ capital(unavailable) }}. Test gives it timed random faults.</p>
-  <form v-else :id="id" @submit.prevent="startJob">
+  <form v-else class="grid-gap-2" :id="id" @submit.prevent="startJob">
     <LabProgram v-if="program" v-model="faults" :command="program.command" />
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
@@ -41,7 +41,7 @@ function startJob(): void {
     />
     <div class="line">
       <UiTip text="The seed of the first run; the others follow it. The same seeds give the same runs." side="right"
-        ><label for="lab-seed">First seed</label></UiTip
+        ><label class="muted-text" for="lab-seed">First seed</label></UiTip
       >
       <IconButton :icon="Dices" label="Random seed" @click="drawSeed" />
       <input
@@ -68,8 +68,6 @@ function startJob(): void {
 
 <style scoped>
 form {
-  display: grid;
-  gap: var(--space-2);
   align-content: start;
 }
 
@@ -78,10 +76,6 @@ form {
   grid-template-columns: minmax(0, 1fr) auto 96px;
   gap: 2px var(--space-1);
   align-items: center;
-}
-
-label {
-  color: var(--text-2);
 }
 
 .field {

@@ -64,7 +64,7 @@ const blocked = computed(() => {
       </TabsContent>
     </TabsRoot>
     <template #buttons>
-      <p class="note" role="status">
+      <p class="note small-print" role="status">
         {{
           lab.running === null
             ? ''
@@ -136,7 +136,5 @@ const blocked = computed(() => {
 .note {
   flex: 1;
   align-self: center;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -30,26 +30,28 @@ const isWindows = navigator.platform.startsWith('Win');
 </script>
 
 <template>
-  <ol class="findings" aria-label="Findings">
+  <ol class="grid-gap-2" aria-label="Findings">
     <li v-for="finding in job.findings" :key="finding.id" :data-finding="finding.id">
       <p class="head">
-        <strong>{{
+        <strong class="danger-text semibold">{{
           finding.violation.check === disasterOf(job.request.protocol)
             ? `${disasterTitle(protocolNamed(job.request.protocol))} (${finding.violation.check})`
             : finding.violation.check
         }}</strong>
-        <span v-if="finding.seed !== null" class="seed mono selectable">seed {{ finding.seed }}</span>
+        <span v-if="finding.seed !== null" class="seed mono selectable small-print no-shrink"
+          >seed {{ finding.seed }}</span
+        >
       </p>
       <p class="text selectable">{{ finding.violation.text }}</p>
-      <p class="size">
+      <p class="size small-print flex-row flex-wrap">
         <span v-if="finding.before !== null"><span class="sr-only">was: </span>{{ sizeText(finding.before) }}</span>
         <ArrowRight v-if="finding.before !== null" class="arrow" role="img" aria-label="shrunk to:" />
         <span class="now">{{ sizeText(finding.size) }}</span>
       </p>
-      <p v-if="job.request.type === 'fuzz' && finding.seed !== null" class="command mono selectable">
+      <p v-if="job.request.type === 'fuzz' && finding.seed !== null" class="mono selectable small-print">
         {{ commandLineOf(job.request, finding.seed, isWindows) }}
       </p>
-      <div class="buttons">
+      <div class="buttons flex-wrap">
         <button
           type="button"
           class="button"
@@ -81,7 +83,7 @@ const isWindows = navigator.platform.startsWith('Win');
         </button>
       </div>
     </li>
-    <li v-if="job.found > job.findings.length" class="more">
+    <li v-if="job.found > job.findings.length" class="more small-print">
       And {{ counted(job.found - job.findings.length, 'more that was', 'more that were') }} not kept: after
       {{ countText(job.findings.length) }} they are only counted.
     </li>
@@ -89,11 +91,6 @@ const isWindows = navigator.platform.startsWith('Win');
 </template>
 
 <style scoped>
-.findings {
-  display: grid;
-  gap: var(--space-2);
-}
-
 li {
   display: grid;
   gap: 2px;
@@ -109,32 +106,13 @@ li {
   justify-content: space-between;
 }
 
-.head strong {
-  color: var(--danger);
-  font-weight: 600;
-}
-
-.command,
-.seed,
-.size {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.seed {
-  flex: none;
-}
-
 .text {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
 
 .size {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 6px;
-  align-items: center;
 }
 
 .arrow {
@@ -148,15 +126,11 @@ li {
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1);
   margin-top: var(--space-2);
 }
 
 .more {
   padding-bottom: var(--space-3);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -22,7 +22,7 @@ const errorText = computed(() => {
 
 <template>
   <div class="number">
-    <UiTip :text="meaning" side="right"><label :for="id">{{ label }}</label></UiTip>
+    <UiTip :text="meaning" side="right"><label class="muted-text" :for="id">{{ label }}</label></UiTip>
     <input
       :id="id"
       v-model="text"
@@ -43,10 +43,6 @@ const errorText = computed(() => {
   grid-template-columns: minmax(0, 1fr) 96px;
   gap: 2px var(--space-2);
   align-items: center;
-}
-
-label {
-  color: var(--text-2);
 }
 
 .field {

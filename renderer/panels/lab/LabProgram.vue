@@ -12,20 +12,16 @@ const groups: readonly { title: string; names: readonly ProgramFault[] }[] = [
 </script>
 
 <template>
-  <p class="mono selectable">{{ command }}</p>
+  <p class="mono selectable wrap-anywhere">{{ command }}</p>
   <fieldset v-for="{ title, names } in groups" :key="title">
-    <legend>{{ title }}</legend>
-    <label v-for="name in names.filter((one) => offered?.includes(one) ?? true)" :key="name">
+    <legend class="small-print">{{ title }}</legend>
+    <label v-for="name in names.filter((one) => offered?.includes(one) ?? true)" :key="name" class="flex-row gap-2">
       <input v-model="faults" type="checkbox" :value="name" />{{ capital(name.replace('-', ' ')) }}
     </label>
   </fieldset>
 </template>
 
 <style scoped>
-p {
-  overflow-wrap: anywhere;
-}
-
 fieldset {
   display: grid;
   grid-template-columns: 1fr 1fr;
@@ -36,14 +32,9 @@ fieldset {
 
 legend {
   padding: 0;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 label {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
   min-height: 24px;
 }
 

@@ -69,7 +69,7 @@ const empty = {
   <div v-else class="results">
     <div class="top">
       <p class="asked">{{ requestText(job.request) }}</p>
-      <p class="elapsed">{{ elapsedText(job.elapsed) }}</p>
+      <p class="small-print no-shrink">{{ elapsedText(job.elapsed) }}</p>
     </div>
     <div
       class="track"
@@ -92,7 +92,7 @@ const empty = {
     <div class="verdict" :class="verdict.tone" role="status">
       <component :is="icon" class="icon" aria-hidden="true" />
       <div>
-        <p class="title">{{ verdict.title }}</p>
+        <p class="title semibold">{{ verdict.title }}</p>
         <p v-if="verdict.text !== ''" class="selectable">{{ verdict.text }}</p>
       </div>
     </div>
@@ -104,7 +104,7 @@ const empty = {
           <component :is="each.seen ? CircleCheck : CircleDashed" class="icon" aria-hidden="true" />
           <span
             >{{ capital(eventLabel(each.name))
-            }}<span class="whether">{{ each.seen ? 'seen' : 'not seen' }}</span></span
+            }}<span class="whether small-print">{{ each.seen ? 'seen' : 'not seen' }}</span></span
           >
         </li>
       </ul>
@@ -135,12 +135,6 @@ const empty = {
   min-width: 0;
   font-weight: 500;
   overflow-wrap: anywhere;
-}
-
-.elapsed {
-  flex: none;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .track {
@@ -215,10 +209,6 @@ dt {
   margin-top: 2px;
 }
 
-.verdict .title {
-  font-weight: 600;
-}
-
 .verdict.ok {
   background: var(--ok-soft);
 }
@@ -271,7 +261,5 @@ h3 {
 
 .whether {
   margin-left: 6px;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

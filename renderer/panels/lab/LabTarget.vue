@@ -26,7 +26,7 @@ const meaning = computed(() => {
 </script>
 
 <template>
-  <div class="target">
+  <div class="grid-gap-2">
     <ToggleGroupRoot
       v-if="protocols.length > 1"
       class="segments"
@@ -41,19 +41,12 @@ const meaning = computed(() => {
     </ToggleGroupRoot>
     <p v-else>{{ protocols[0]!.title }}</p>
     <UiSelect v-model="mutant" label="How it is broken" :choices="choices" />
-    <p class="meaning">{{ meaning }}</p>
+    <p class="meaning small-print">{{ meaning }}</p>
   </div>
 </template>
 
 <style scoped>
-.target {
-  display: grid;
-  gap: var(--space-2);
-}
-
 .meaning {
   min-height: 36px;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -34,15 +34,15 @@ function startJob(): void {
 </script>
 
 <template>
-  <form :id="id" @submit.prevent="startJob">
+  <form class="grid-gap-2" :id="id" @submit.prevent="startJob">
     <UiSwitch
       v-if="canBeHere"
       v-model="lab.here"
       label="From the current state"
       meaning="Starts from the current state of the run on the stage."
     />
-    <p v-if="unavailable" class="where">Only built-in protocols can be searched: {{ unavailable }}.</p>
-    <p v-if="here" class="where">{{ where }}</p>
+    <p v-if="unavailable" class="where small-print">Only built-in protocols can be searched: {{ unavailable }}.</p>
+    <p v-if="here" class="where small-print">{{ where }}</p>
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
       <LabNumber label="Nodes" meaning="How many servers there are." :field="form.nodes" />
@@ -85,8 +85,6 @@ function startJob(): void {
 
 <style scoped>
 form {
-  display: grid;
-  gap: var(--space-2);
   align-content: start;
 }
 
@@ -94,7 +92,5 @@ form {
   padding: var(--space-2) var(--space-3);
   border-radius: var(--radius-2);
   background: var(--sunken);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -15,7 +15,7 @@ function startJob(): void {
 </script>
 
 <template>
-  <form v-if="program" :id="id" @submit.prevent="startJob">
+  <form v-if="program" class="grid-gap-2" :id="id" @submit.prevent="startJob">
     <LabProgram
       v-model="faults"
       :command="program.command"
@@ -28,8 +28,6 @@ function startJob(): void {
 
 <style scoped>
 form {
-  display: grid;
-  gap: var(--space-2);
   align-content: start;
 }
 </style>

@@ -44,7 +44,7 @@ function toggle(group: LogGroup): void {
 </script>
 
 <template>
-  <div ref="bar" class="bar">
+  <div ref="bar" class="bar flex-row grow gap-2">
     <div class="chips" role="group" aria-label="Kinds of events">
       <UiTip v-for="{ group, icon, label, meaning } in groups" :key="group" :text="`${label}: ${meaning}`" side="top">
         <button
@@ -94,7 +94,7 @@ function toggle(group: LogGroup): void {
       <button
         v-if="filter.text !== ''"
         type="button"
-        class="clear"
+        class="clear bare-button"
         aria-label="Clear the text"
         @click="filter = { ...filter, text: '' }"
       >
@@ -107,11 +107,6 @@ function toggle(group: LogGroup): void {
 
 <style scoped>
 .bar {
-  display: flex;
-  flex: 1;
-  align-items: center;
-  gap: var(--space-2);
-  min-width: 0;
   container-type: inline-size;
 }
 
@@ -185,9 +180,7 @@ function toggle(group: LogGroup): void {
   right: 4px;
   display: inline-flex;
   padding: 2px;
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   color: var(--text-2);
 }
 

@@ -58,7 +58,7 @@ const tone = computed(() => {
   >
     <span class="time">{{ clockText(row.event.at) }}</span>
     <component :is="icon" class="glyph" aria-hidden="true" />
-    <span class="sentence truncate" :title="run.withholds ? undefined : text"
+    <span class="sentence truncate muted-text" :title="run.withholds ? undefined : text"
       ><template v-for="(part, i) in parts" :key="i"
         ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
           part.text
@@ -144,10 +144,6 @@ const tone = computed(() => {
   width: 13px;
   height: 13px;
   color: var(--text-3);
-}
-
-.sentence {
-  color: var(--text-2);
 }
 
 .node {

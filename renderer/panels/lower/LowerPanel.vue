@@ -44,10 +44,10 @@ watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui
 </script>
 
 <template>
-  <section id="lower" class="lower">
+  <section id="lower" class="lower flex-column">
     <header v-show="!ui.presenting">
       <LowerTabs />
-      <div ref="tools" class="tools" :class="{ wide: ui.lowerOpen && ui.lowerTab !== 'rows' }" />
+      <div ref="tools" class="tools flex-row" :class="{ wide: ui.lowerOpen && ui.lowerTab !== 'rows' }" />
     </header>
     <div v-show="ui.lowerOpen" id="lower-view" class="body" role="tabpanel" :aria-labelledby="`view-${ui.lowerTab}`">
       <div v-if="isShown('rows')" class="content rows"><ServerRows /></div>
@@ -66,8 +66,6 @@ watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui
 <style scoped>
 .lower {
   container-type: inline-size;
-  display: flex;
-  flex-direction: column;
   min-width: 0;
   min-height: 0;
   background: var(--surface);
@@ -85,9 +83,7 @@ header {
 
 .tools {
   container-type: inline-size;
-  display: flex;
   flex: 1 1 0;
-  align-items: center;
   justify-content: flex-end;
   min-width: 0;
 }

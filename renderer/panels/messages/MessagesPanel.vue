@@ -66,7 +66,10 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
     <template v-else>
       <div class="figure">
         <p class="big"><strong>{{ perValueText(agreement) }}</strong> messages per {{ slotName }}</p>
-        <p class="since" :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.rank).meaning">
+        <p
+          class="since small-print"
+          :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.rank).meaning"
+        >
           {{ countText(counters.recentlyChosen) }} {{ run.face.words.chosen }} {{ since }}
         </p>
         <RoundTrips
@@ -77,7 +80,10 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
           :labels="run.face.words.phases"
         />
       </div>
-      <table :aria-label="`Messages by kind, and for each ${slotName} that is ${run.face.words.chosen}`">
+      <table
+        class="fixed-table"
+        :aria-label="`Messages by kind, and for each ${slotName} that is ${run.face.words.chosen}`"
+      >
         <thead>
           <tr>
             <th scope="col">Kind</th>
@@ -111,7 +117,7 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
           </tr>
         </tbody>
       </table>
-      <p class="note">
+      <p class="note small-print">
         Each: messages per {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are
         included.
       </p>
@@ -135,17 +141,6 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
   margin-right: 4px;
   font-size: var(--size-xl);
   font-weight: 600;
-}
-
-.since {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-table {
-  width: 100%;
-  border-collapse: collapse;
-  table-layout: fixed;
 }
 
 th {
@@ -201,8 +196,6 @@ tbody tr:last-child :is(th, td) {
 .note {
   padding: var(--space-2) var(--space-4) var(--space-4);
   border-top: 1px solid var(--line);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .zero {

@@ -17,7 +17,7 @@ const further = computed(() => (leaders ? [56, 84, 112] : []));
 </script>
 
 <template>
-  <div class="trips">
+  <div class="trips small-print">
     <svg viewBox="0 0 152 34" aria-hidden="true">
       <path class="lane" d="M4 5 H148 M4 29 H148" />
       <path class="phase1" d="M8 5 L18 29 L28 5" />
@@ -49,8 +49,6 @@ const further = computed(() => (leaders ? [56, 84, 112] : []));
   gap: var(--space-2) var(--space-4);
   align-items: center;
   margin-top: var(--space-3);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 svg {

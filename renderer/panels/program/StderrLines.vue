@@ -47,11 +47,11 @@ onMounted(follow);
     tabindex="0"
     @scroll="scrolled"
   >
-    <p class="note">
+    <p class="note fine-print no-shrink">
       {{ shown.length === 0 ? none : 'The latest lines up to this moment. Go back in time for earlier ones.' }}
     </p>
     <p v-for="({ node, at, text }, i) in shown" :key="i" class="line">
-      <span class="time">{{ clockText(at) }}</span>
+      <span class="time fine-print no-shrink">{{ clockText(at) }}</span>
       <b v-if="named" :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
       <span class="text mono">{{ text }}</span>
     </p>
@@ -71,13 +71,6 @@ onMounted(follow);
   display: flex;
   align-items: baseline;
   gap: var(--space-2);
-}
-
-.note,
-.time {
-  flex: none;
-  color: var(--text-2);
-  font-size: var(--size-xs);
 }
 
 b {

@@ -121,7 +121,12 @@ const sliders = computed(() => [
 </script>
 
 <template>
-  <div class="sliders" :class="{ stacked, locked: run.locked !== null }" role="group" aria-label="Quick controls">
+  <div
+    class="sliders flex-wrap"
+    :class="{ stacked, locked: run.locked !== null }"
+    role="group"
+    aria-label="Quick controls"
+  >
     <div
       v-for="{ label, meaning, text, caveat, position, max, step, set, enter } in sliders"
       :key="label"
@@ -160,8 +165,6 @@ const sliders = computed(() => [
 
 <style scoped>
 .sliders {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-3);
   color: var(--text-2);
   white-space: nowrap;

@@ -95,7 +95,7 @@ useFindable(() => [
   <UiDialog v-if="legend !== null" title="Legend of the rows" width="600px" @close="legend = null">
     <dl data-log-legend>
       <template v-for="[sign, meaning] in legend" :key="sign"
-        ><dt>{{ sign }}</dt>
+        ><dt class="semibold">{{ sign }}</dt>
         <dd>{{ meaning }}</dd></template
       >
     </dl>
@@ -115,9 +115,5 @@ dl {
   display: grid;
   grid-template-columns: max-content 1fr;
   gap: var(--space-2) var(--space-4);
-}
-
-dt {
-  font-weight: 600;
 }
 </style>

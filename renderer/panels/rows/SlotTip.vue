@@ -53,7 +53,7 @@ const what = computed(() => {
         :key="label"
       >
         <dt>{{ label }}</dt>
-        <dd>
+        <dd class="flex-wrap">
           <NodeDot
             v-for="node in servers"
             :key="node"
@@ -94,8 +94,6 @@ dl {
 }
 
 dd {
-  display: flex;
-  flex-wrap: wrap;
   gap: 2px;
 }
 </style>

@@ -40,7 +40,7 @@ function draw(): void {
 <template>
   <figure class="over-time">
     <div ref="element" class="drawing" role="img" :aria-label="description" />
-    <figcaption>{{ SERVICE_KEY }}</figcaption>
+    <figcaption class="small-print">{{ SERVICE_KEY }}</figcaption>
   </figure>
 </template>
 
@@ -56,8 +56,6 @@ function draw(): void {
 }
 
 figcaption {
-  color: var(--text-2);
-  font-size: var(--size-s);
   text-align: center;
 }
 </style>

@@ -51,13 +51,13 @@ onUnmounted(() => (isUnmounted = true));
       <ActionButton name="leader-crash" look="ghost" side="top" />
       <ActionButton name="leader-isolate" look="ghost" side="top" />
     </LowerTools>
-    <dl v-if="facts.length > 0">
+    <dl v-if="facts.length > 0" class="flex-wrap">
       <div v-for="{ label, text } in facts" :key="label">
-        <dt>{{ label }}</dt>
+        <dt class="muted-text">{{ label }}</dt>
         <dd>{{ text }}</dd>
       </div>
     </dl>
-    <p v-else>{{ series === null ? problem : 'The cluster has received no requests yet.' }}</p>
+    <p v-else class="muted-text">{{ series === null ? problem : 'The cluster has received no requests yet.' }}</p>
     <ServiceChart :clusters="clusters" />
   </div>
 </template>
@@ -72,8 +72,6 @@ onUnmounted(() => (isUnmounted = true));
 }
 
 dl {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-5);
   margin: 0;
 }
@@ -81,11 +79,6 @@ dl {
 dl div {
   display: flex;
   gap: var(--space-2);
-}
-
-dt,
-p {
-  color: var(--text-2);
 }
 
 dd {

@@ -12,15 +12,13 @@ const value = defineModel<string>({ required: true });
 
 <template>
   <UiTip :text="meaning" side="right">
-    <h3>{{ label }}</h3>
+    <h3 class="flex-row">{{ label }}</h3>
   </UiTip>
   <UiSegments v-model="value" :label="label" :choices="choices" />
 </template>
 
 <style scoped>
 h3 {
-  display: flex;
-  align-items: center;
   height: 26px;
   color: var(--text-2);
 }

@@ -48,7 +48,7 @@ function toggle(node: NodeId): void {
         @update:model-value="(interval) => (settings = { ...settings, interval })"
       />
       <p id="asked-proposers" class="label">Asks</p>
-      <div class="proposers" role="group" aria-labelledby="asked-proposers">
+      <div class="proposers flex-wrap" role="group" aria-labelledby="asked-proposers">
         <UiTip
           v-for="node in proposers"
           :key="node"
@@ -77,8 +77,6 @@ function toggle(node: NodeId): void {
 }
 
 .proposers {
-  display: flex;
-  flex-wrap: wrap;
   gap: 4px;
 }
 

@@ -64,9 +64,12 @@ watch(
   <template v-if="more.length > 0">
     <button type="button" class="more disclosure" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
       <ChevronRight class="icon" aria-hidden="true" />More faults
-      <span v-if="!isOpen" class="which truncate" :title="more.map(({ label }) => label.toLowerCase()).join(', ')">{{
-        more.map(({ label }) => label.toLowerCase()).join(', ')
-      }}</span>
+      <span
+        v-if="!isOpen"
+        class="which truncate grow"
+        :title="more.map(({ label }) => label.toLowerCase()).join(', ')"
+        >{{ more.map(({ label }) => label.toLowerCase()).join(', ') }}</span
+      >
     </button>
     <div v-if="isOpen" :id="id" class="rest">
       <section v-for="fault in more" :key="fault.name" :aria-label="fault.label">
@@ -95,8 +98,6 @@ watch(
 }
 
 .which {
-  flex: 1;
-  min-width: 0;
   padding-left: 6px;
   color: var(--text-3);
   font-size: var(--size-xs);

@@ -84,7 +84,7 @@ async function reset(): Promise<void> {
       <ToggleGroupItem class="segment" value="there">{{ wayText(ends[0], ends[1]) }}</ToggleGroupItem>
       <ToggleGroupItem class="segment" value="back">{{ wayText(ends[1], ends[0]) }}</ToggleGroupItem>
     </ToggleGroupRoot>
-    <div class="state">
+    <div class="state flex-row">
       <span class="truncate" :title="state">{{ state }}</span>
       <button
         v-if="open.length > 0"
@@ -99,12 +99,12 @@ async function reset(): Promise<void> {
         <Link aria-hidden="true" />Mend
       </button>
     </div>
-    <p v-if="run.notice !== null" class="note">{{ run.notice }}</p>
+    <p v-if="run.notice !== null" class="note small-print">{{ run.notice }}</p>
     <FaultGroups v-slot="{ fault }" :faults="shown" :settings="settings" :of="`${direction.from} ${direction.to}`">
       <LinkFaultSetting :key="`${fault.name} ${direction.from} ${direction.to} ${both}`" :fault="fault" :ways="ways" />
     </FaultGroups>
-    <div class="foot">
-      <span class="note">
+    <div class="foot flex-row space-between">
+      <span class="note small-print">
         {{
           own.length === 0
             ? 'Same settings as the network.'
@@ -126,8 +126,6 @@ async function reset(): Promise<void> {
 }
 
 .state {
-  display: flex;
-  align-items: center;
   gap: 6px;
   height: 38px;
 }
@@ -138,15 +136,7 @@ async function reset(): Promise<void> {
 }
 
 .foot {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 30px;
   margin-top: var(--space-1);
-}
-
-.note {
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

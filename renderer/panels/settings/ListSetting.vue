@@ -33,7 +33,7 @@ function revert(event: Event): void {
 
 <template>
   <div class="list">
-    <div class="line">
+    <div class="line flex-row space-between">
       <UiTip :text="field.meaning" side="right">
         <label :for="id">{{ field.label }}</label>
       </UiTip>
@@ -63,9 +63,6 @@ function revert(event: Event): void {
 }
 
 .line {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   height: 24px;
   color: var(--text-2);
 }

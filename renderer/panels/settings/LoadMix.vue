@@ -54,7 +54,7 @@ function spoken(thumb: number): string {
     <dl>
       <UiTip v-for="(part, i) in parts" :key="part.name" :text="`${part.label}: ${part.meaning}.`" side="right">
         <div class="row">
-          <dt><span class="key" :class="part.name" />{{ part.label }}</dt>
+          <dt class="flex-row"><span class="key" :class="part.name" />{{ part.label }}</dt>
           <dd>{{ shares[i] }} %</dd>
         </div>
       </UiTip>
@@ -139,8 +139,6 @@ dl {
 }
 
 dt {
-  display: flex;
-  align-items: center;
   gap: 6px;
   color: var(--text-2);
 }

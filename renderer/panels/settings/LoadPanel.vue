@@ -46,7 +46,7 @@ function set(patch: Partial<LoadConfig>): void {
         :model-value="on"
         @update:model-value="setEnabled"
       />
-      <p v-if="facts !== null" class="facts" role="status" aria-live="off">
+      <p v-if="facts !== null" class="facts small-print" role="status" aria-live="off">
         <strong>{{ facts.perSecond }}</strong> replies per second <strong>{{ facts.underWay }}</strong> in progress
       </p>
       <template v-if="on">
@@ -81,8 +81,6 @@ function set(patch: Partial<LoadConfig>): void {
   display: grid;
   grid-template-columns: auto 1fr;
   gap: 0 4px;
-  color: var(--text-2);
-  font-size: var(--size-s);
   line-height: 20px;
 }
 

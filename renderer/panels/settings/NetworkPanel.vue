@@ -56,8 +56,10 @@ function choose(name: unknown): void {
         </UiTip>
       </ToggleGroupRoot>
     </RunFieldset>
-    <p v-if="roundTrips !== ''" class="round-trips">{{ roundTrips }}. Half of each is added to the latency below.</p>
-    <p v-if="run.world?.transport === 'tcp'" class="round-trips">
+    <p v-if="roundTrips !== ''" class="round-trips small-print">
+      {{ roundTrips }}. Half of each is added to the latency below.
+    </p>
+    <p v-if="run.world?.transport === 'tcp'" class="round-trips small-print">
       Over TCP, lost packets are resent, and none is duplicated or reordered. Congestion control is not modelled.
     </p>
     <FaultGroups
@@ -74,8 +76,6 @@ function choose(name: unknown): void {
 <style scoped>
 .round-trips {
   margin: var(--space-2) 0;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .segment {

@@ -47,7 +47,7 @@ function trigger(): void {
       </button>
     </template>
     <FaultFields v-else v-model="acting" :fault="fault" />
-    <p v-if="fault.unsafe" class="unsafe" :class="{ acts }">Unsafe: {{ fault.meaning }}</p>
+    <p v-if="fault.unsafe" class="unsafe fine-print" :class="{ acts }">Unsafe: {{ fault.meaning }}</p>
   </div>
 </template>
 
@@ -58,8 +58,6 @@ function trigger(): void {
 
 .unsafe {
   padding-top: 4px;
-  color: var(--text-2);
-  font-size: var(--size-xs);
 }
 
 .unsafe.acts {

@@ -48,19 +48,25 @@ function nodeNow(): NodeWorld | undefined {
 
 <template>
   <section class="faults" aria-label="Clock, disk and timers">
-    <button type="button" class="head" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
+    <button
+      type="button"
+      class="head bare-button flex-row hover-tint"
+      :aria-expanded="isOpen"
+      :aria-controls="id"
+      @click="isOpen = !isOpen"
+    >
       <ChevronRight class="icon" aria-hidden="true" />Clock, disk and timers
       <span class="summary truncate" :class="{ bad: acting.length > 0, frozen }" :title="summary">{{ summary }}</span>
     </button>
-    <p v-if="isOpen && lacking !== null" :id="id" class="body none">{{ lacking }}</p>
+    <p v-if="isOpen && lacking !== null" :id="id" class="body faint-text">{{ lacking }}</p>
     <div v-else-if="isOpen" :id="id" class="body">
       <NodeFaultSetting v-for="fault in nodeFaults" :key="fault.name" :node="props.node" :fault="fault" />
       <h3>Timers</h3>
-      <p v-if="timers.length === 0" class="none">No timer is set.</p>
+      <p v-if="timers.length === 0" class="faint-text">No timer is set.</p>
       <ul v-else>
-        <li v-for="timer in timers" :key="timer.name">
+        <li v-for="timer in timers" :key="timer.name" class="flex-row">
           <span class="truncate" :title="timer.text">{{ timer.text }}</span>
-          <span class="left">{{ timer.left }}</span>
+          <span class="left muted-text">{{ timer.left }}</span>
           <button
             type="button"
             class="button ghost"
@@ -84,21 +90,13 @@ function nodeNow(): NodeWorld | undefined {
 }
 
 .head {
-  display: flex;
-  align-items: center;
   gap: 4px;
   width: 100%;
   height: 34px;
   padding: 0 var(--space-4) 0 calc(var(--space-4) - 3px);
-  border: 0;
-  background: none;
   color: var(--text);
   font-size: var(--size-m);
   text-align: left;
-}
-
-.head:hover {
-  background: var(--surface-2);
 }
 
 .icon {
@@ -139,13 +137,7 @@ h3 {
   color: var(--text-2);
 }
 
-.none {
-  color: var(--text-3);
-}
-
 li {
-  display: flex;
-  align-items: center;
   gap: 6px;
   height: 28px;
   font-size: var(--size-s);
@@ -153,10 +145,6 @@ li {
 
 li .truncate {
   flex: 1;
-}
-
-.left {
-  color: var(--text-2);
 }
 
 li .button {

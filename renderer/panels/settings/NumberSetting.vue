@@ -40,13 +40,13 @@ function commit(): void {
 
 <template>
   <div class="setting" :class="{ fixed: fixed !== undefined }">
-    <div class="line">
+    <div class="line flex-row space-between">
       <UiTip :text="fixed === undefined ? field.meaning : `${field.meaning} ${fixed}`" side="right">
-        <label :for="id"
+        <label class="muted-text" :for="id"
           >{{ field.label }}<LockKeyhole v-if="fixed !== undefined" class="lock" aria-hidden="true"
         /></label>
       </UiTip>
-      <span class="number">
+      <span class="flex-row">
         <input
           :id="id"
           v-model="typed"
@@ -62,7 +62,7 @@ function commit(): void {
           @keydown.enter="commit"
           @keydown.esc="((typed = shown), ($event.target as HTMLElement).blur())"
         />
-        <span v-if="unitOf(field) !== ''" class="unit" aria-hidden="true">{{ unitOf(field) }}</span>
+        <span v-if="unitOf(field) !== ''" class="unit small-print" aria-hidden="true">{{ unitOf(field) }}</span>
       </span>
     </div>
     <UiSlider
@@ -84,14 +84,7 @@ function commit(): void {
 }
 
 .line {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   height: 24px;
-}
-
-label {
-  color: var(--text-2);
 }
 
 .lock {
@@ -111,18 +104,11 @@ label {
   cursor: default;
 }
 
-.number {
-  display: flex;
-  align-items: center;
-}
-
 .field {
   width: 64px;
 }
 
 .unit {
   min-width: 20px;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 </style>

@@ -14,8 +14,8 @@ const system = defineModel<QuorumSystem>({ required: true });
 </script>
 
 <template>
-  <div class="quorums" role="group" aria-label="Quorums">
-    <div class="kind" data-setting="Quorums">
+  <div class="quorums grid-gap-2" role="group" aria-label="Quorums">
+    <div class="kind flex-row space-between" data-setting="Quorums">
       <span>Quorums</span>
       <UiSelect
         label="Quorums"
@@ -33,15 +33,7 @@ const system = defineModel<QuorumSystem>({ required: true });
 </template>
 
 <style scoped>
-.quorums {
-  display: grid;
-  gap: var(--space-2);
-}
-
 .kind {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 28px;
   margin-top: var(--space-1);
 }

@@ -33,7 +33,7 @@ const nameOf = ({ rows, columns }: GridQuorums) => `${rows} × ${columns}`;
 </script>
 
 <template>
-  <div class="grid">
+  <div class="grid grid-gap-2">
     <div class="segments" role="group" aria-label="Rows and columns">
       <button
         v-for="each in grids"
@@ -79,11 +79,6 @@ const nameOf = ({ rows, columns }: GridQuorums) => `${rows} × ${columns}`;
 </template>
 
 <style scoped>
-.grid {
-  display: grid;
-  gap: var(--space-2);
-}
-
 svg {
   display: block;
   width: 100%;

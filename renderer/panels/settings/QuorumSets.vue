@@ -24,7 +24,7 @@ function cellName(phase: Phase, index: number, node: NodeId): string {
 <template>
   <div class="sets" :style="{ '--cell': `${cell}px` }">
     <section v-for="phase in phases" :key="phase" :class="`phase${phase}`" :aria-label="`Quorums of phase ${phase}`">
-      <header>
+      <header class="flex-row space-between">
         <span>Phase {{ phase }}</span>
         <button
           type="button"
@@ -84,9 +84,6 @@ function cellName(phase: Phase, index: number, node: NodeId): string {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   height: 24px;
   color: var(--text-2);
 }

@@ -9,8 +9,8 @@ const text = computed(() => `${value.value} of ${props.max} ${props.unit}`);
 </script>
 
 <template>
-  <div class="threshold">
-    <span class="label">Phase {{ phase }}</span>
+  <div class="threshold grid-gap-2">
+    <span class="muted-text">Phase {{ phase }}</span>
     <UiSlider
       v-model="value"
       :label="`Quorum of phase ${phase}`"
@@ -20,21 +20,15 @@ const text = computed(() => `${value.value} of ${props.max} ${props.unit}`);
       :text="text"
       :disabled="locked || max === 1"
     />
-    <output>{{ value }}<i> of {{ max }}</i></output>
+    <output>{{ value }}<i class="small-print"> of {{ max }}</i></output>
   </div>
 </template>
 
 <style scoped>
 .threshold {
-  display: grid;
   grid-template-columns: 52px 1fr 52px;
   align-items: center;
-  gap: var(--space-2);
   height: 26px;
-}
-
-.label {
-  color: var(--text-2);
 }
 
 output {
@@ -43,8 +37,6 @@ output {
 }
 
 i {
-  color: var(--text-2);
-  font-size: var(--size-s);
   font-style: normal;
   font-weight: 400;
 }

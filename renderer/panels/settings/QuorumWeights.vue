@@ -30,7 +30,7 @@ function key(event: KeyboardEvent, node: NodeId): void {
 <template>
   <div>
     <ul class="weights" aria-label="Weights">
-      <li v-for="node in voters" :key="node">
+      <li v-for="node in voters" :key="node" class="flex-row">
         <NodeDot :node="node" :hollow="weightAt(node) === 0" small aria-hidden="true" />
         <span
           class="stepper"
@@ -42,11 +42,23 @@ function key(event: KeyboardEvent, node: NodeId): void {
           :aria-valuemax="WEIGHT_MAX"
           @keydown="key($event, node)"
         >
-          <button type="button" tabindex="-1" :aria-label="`Decrease ${nameOf(node)}`" @click="add(node, -1)">
+          <button
+            type="button"
+            class="bare-button flex-row"
+            tabindex="-1"
+            :aria-label="`Decrease ${nameOf(node)}`"
+            @click="add(node, -1)"
+          >
             <Minus aria-hidden="true" />
           </button>
-          <b>{{ weightAt(node) }}</b>
-          <button type="button" tabindex="-1" :aria-label="`Increase ${nameOf(node)}`" @click="add(node, 1)">
+          <b class="semibold">{{ weightAt(node) }}</b>
+          <button
+            type="button"
+            class="bare-button flex-row"
+            tabindex="-1"
+            :aria-label="`Increase ${nameOf(node)}`"
+            @click="add(node, 1)"
+          >
             <Plus aria-hidden="true" />
           </button>
         </span>
@@ -74,8 +86,6 @@ function key(event: KeyboardEvent, node: NodeId): void {
 }
 
 li {
-  display: flex;
-  align-items: center;
   gap: 6px;
 }
 
@@ -92,13 +102,9 @@ li {
 }
 
 button {
-  display: flex;
-  align-items: center;
   justify-content: center;
   height: 100%;
   padding: 0;
-  border: 0;
-  background: none;
   color: var(--text-2);
 }
 
@@ -110,9 +116,5 @@ button svg {
   width: 11px;
   height: 11px;
   stroke-width: 2.2;
-}
-
-b {
-  font-weight: 600;
 }
 </style>

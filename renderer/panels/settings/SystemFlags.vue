@@ -13,7 +13,7 @@ const flags = computed(() => props.system.flags(props.config));
 
 <template>
   <div class="flags" role="group" :aria-label="`Configuration of ${system.title}`">
-    <code class="mono">
+    <code class="mono flex-wrap">
       <span v-for="flag in flags.split(/\s/)" :key="flag">{{ flag }}</span>
     </code>
     <IconButton
@@ -38,8 +38,6 @@ const flags = computed(() => props.system.flags(props.config));
 }
 
 code {
-  display: flex;
-  flex-wrap: wrap;
   column-gap: 2ch;
   font-variant-ligatures: none;
   user-select: text;

@@ -13,17 +13,23 @@ const client = computed(() => run.world?.nodes.get(node)?.view?.client ?? null);
 
 <template>
   <div v-if="client !== null" class="client">
-    <p class="count">
+    <p class="count muted-text">
       {{ countText(client.done) }} answered ·
       {{ client.waitingCount === 0 ? 'no pending requests' : `${countText(client.waitingCount)} pending` }}
     </p>
     <ul v-if="client.waiting.length > 0" aria-label="Pending operations">
-      <li v-for="{ session, sequence, text, server, attempts } in client.waiting" :key="`${session}.${sequence}`">
+      <li
+        v-for="{ session, sequence, text, server, attempts } in client.waiting"
+        :key="`${session}.${sequence}`"
+        class="flex-row gap-2 space-between"
+      >
         <span class="value">{{ text }}</span>
-        <span class="asked">asked<NodeDot :node="server" small />{{ attempts === 1 ? '' : `${attempts} times` }}</span>
+        <span class="asked flex-row"
+          >asked<NodeDot :node="server" small />{{ attempts === 1 ? '' : `${attempts} times` }}</span
+        >
       </li>
     </ul>
-    <p v-if="client.waitingCount > client.waiting.length" class="count">
+    <p v-if="client.waitingCount > client.waiting.length" class="count muted-text">
       and {{ countText(client.waitingCount - client.waiting.length) }} more
     </p>
   </div>
@@ -37,23 +43,13 @@ const client = computed(() => run.world?.nodes.get(node)?.view?.client ?? null);
   font-size: var(--size-s);
 }
 
-.count {
-  color: var(--text-2);
-}
-
 li {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  justify-content: space-between;
   min-height: 24px;
 }
 
 .asked {
-  display: flex;
   flex: none;
   gap: 4px;
-  align-items: center;
   color: var(--text-2);
 }
 </style>

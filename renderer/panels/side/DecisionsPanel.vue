@@ -81,7 +81,7 @@ const leader = computed(() => {
         </button>
       </header>
       <p v-if="!run.withholds" class="line outcome" :role="chosen?.conflict ? 'alert' : undefined">{{ outcome }}</p>
-      <p v-if="chosen !== null && isDecided(chosen)" class="line quiet voters">
+      <p v-if="chosen !== null && isDecided(chosen)" class="line quiet voters muted-text">
         <template v-if="chosen.quorum.length > 0">
           {{ capital(run.face.words.held) }} by
           <span class="decided" data-explain="The quorum that decided">
@@ -102,12 +102,14 @@ const leader = computed(() => {
       </p>
       <SlotTable :index="slot" :chosen="chosen" :aria-label="`${run.face.table.title} of ${name}`" />
       <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">
-        <li v-for="{ node, rank, text } in attempts" :key="node" class="line quiet">
+        <li v-for="{ node, rank, text } in attempts" :key="node" class="line quiet muted-text">
           <NodeDot :node="node" small /><RankTag v-if="rank !== null" :rank="rank" />{{ text }}
         </li>
       </ul>
     </template>
-    <p v-if="leader !== null" class="line quiet" tabindex="0" :data-explain="run.face.leader?.lesson">{{ leader }}</p>
+    <p v-if="leader !== null" class="line quiet muted-text" tabindex="0" :data-explain="run.face.leader?.lesson">
+      {{ leader }}
+    </p>
   </div>
 </template>
 
@@ -130,10 +132,6 @@ const leader = computed(() => {
 .which {
   margin-right: auto;
   font-weight: 600;
-}
-
-.quiet {
-  color: var(--text-2);
 }
 
 [role='alert'] {

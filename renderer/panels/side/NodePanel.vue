@@ -75,18 +75,18 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 </script>
 
 <template>
-  <div class="panel">
+  <div class="panel flex-column">
     <UiEmpty
       v-if="node === null"
       title="No node is selected"
       :text="`Click a node, or press its number, to ${run.program === null ? 'compare its memory with its disk' : 'read its standard error'}.`"
     >
-      <div class="choices">
+      <div class="choices flex-wrap">
         <button
           v-for="id in run.actors"
           :key="id"
           type="button"
-          class="choice"
+          class="choice bare-button"
           :aria-label="`Select ${nameOf(id)}`"
           @click="selection.selectNode(id)"
         >
@@ -95,14 +95,14 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
       </div>
     </UiEmpty>
     <template v-else>
-      <header>
+      <header class="flex-row gap-2">
         <NodeDot :node="node.node" :hollow="!node.up" />
         <h2>{{ nameOf(node.node) }}</h2>
         <span class="state" :class="{ down: !node.up }">{{
           node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
         }}</span>
-        <span v-if="isClient(node.node)" class="roles truncate">client</span>
-        <span v-else-if="node.roles !== ''" class="roles" tabindex="0" :data-explain="rolesMeaning">{{
+        <span v-if="isClient(node.node)" class="roles truncate small-print">client</span>
+        <span v-else-if="node.roles !== ''" class="roles small-print" tabindex="0" :data-explain="rolesMeaning">{{
           node.roles
         }}</span>
       </header>
@@ -111,7 +111,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
         {{ node.up ? node.status : 'only its disk remains' }}
       </p>
 
-      <div class="actions">
+      <div class="actions flex-wrap">
         <template v-if="node.up">
           <ActionButton v-if="proposes" name="propose" look="plain">Propose…</ActionButton>
           <SplitAction name="crash" look="plain" label="When to crash" :variants="crashes" />
@@ -121,7 +121,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
         <ActionButton v-else name="isolate" look="plain" />
       </div>
 
-      <div class="facts">
+      <div class="facts small-print">
         <span :class="{ unsafe }">{{ shownText(startText, run.withholds) }}</span>
         <span v-if="!isOpaque" class="truncate" :title="timers && `timers: ${timers}`">{{
           timers === '' ? 'no timer is set' : `timers: ${timers}`
@@ -145,7 +145,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
           none="No output up to this moment."
         />
       </section>
-      <footer v-else>
+      <footer v-else class="fine-print">
         <span class="mark changed">changed in the last step</span>
         <span class="mark differs">disk differs from memory</span>
       </footer>
@@ -155,15 +155,11 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 
 <style scoped>
 .panel {
-  display: flex;
-  flex-direction: column;
   height: 100%;
   min-height: 0;
 }
 
 .choices {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1);
   justify-content: center;
   margin-top: var(--space-3);
@@ -171,9 +167,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 
 .choice {
   padding: 4px;
-  border: 0;
   border-radius: 50%;
-  background: none;
 }
 
 .choice:hover {
@@ -181,10 +175,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 }
 
 header {
-  display: flex;
   flex: none;
-  align-items: center;
-  gap: var(--space-2);
   height: 44px;
   padding: 0 var(--space-4);
 }
@@ -211,8 +202,6 @@ h2 {
 .roles {
   text-align: right;
   margin-left: auto;
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .status {
@@ -246,9 +235,7 @@ h3 {
 }
 
 .actions {
-  display: flex;
   flex: none;
-  flex-wrap: wrap;
   gap: 6px;
   padding: var(--space-2) var(--space-4) var(--space-3);
 }
@@ -258,8 +245,6 @@ h3 {
   flex: none;
   gap: 2px;
   padding: 0 var(--space-4) var(--space-3);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 .unsafe {
@@ -281,8 +266,6 @@ footer {
   gap: var(--space-4);
   padding: 6px var(--space-4);
   border-top: 1px solid var(--line);
-  color: var(--text-2);
-  font-size: var(--size-xs);
 }
 
 .mark {

@@ -84,7 +84,7 @@ function toggleStory(): void {
 
     <div v-if="why.question !== null" class="detail"><WhyPanel /></div>
     <section v-else-if="panel !== null" class="detail" :aria-label="`${labelOf(panel)} panel`" :data-panel="panel">
-      <div class="heading">
+      <div class="heading flex-row space-between">
         <h2>{{ labelOf(panel) }}</h2>
         <IconButton :icon="X" :label="`Close ${labelOf(panel)}`" :tip="false" @click="close" />
       </div>
@@ -97,7 +97,7 @@ function toggleStory(): void {
       <ScenarioCard />
     </template>
 
-    <div v-if="!ui.presenting || column.card !== null" class="heading">
+    <div v-if="!ui.presenting || column.card !== null" class="heading flex-row space-between">
       <template v-if="showsSteps">
         <h2>Steps</h2>
         <button v-if="byHand.draft === null" type="button" class="button ghost word edit" @click="byHand.edit()">
@@ -137,7 +137,10 @@ function toggleStory(): void {
     <StepsPanel v-if="showsSteps" />
     <div v-else-if="isStoryOpen" class="content"><StoryPanel /></div>
 
-    <div v-if="column.hasControls && run.session !== null && !(showsSteps && byHand.active)" class="controls">
+    <div
+      v-if="column.hasControls && run.session !== null && !(showsSteps && byHand.active)"
+      class="controls grid-gap-2"
+    >
       <ProposeField />
       <NetworkSliders stacked />
     </div>
@@ -177,10 +180,7 @@ function toggleStory(): void {
 }
 
 .heading {
-  display: flex;
   flex: none;
-  align-items: center;
-  justify-content: space-between;
   height: 36px;
   padding: 0 var(--space-3) 0 var(--space-5);
 }
@@ -218,9 +218,7 @@ h2 {
 }
 
 .controls {
-  display: grid;
   flex: none;
-  gap: var(--space-2);
   padding: var(--space-3) var(--space-5) var(--space-2);
   border-top: 1px solid var(--line);
   font-size: var(--size-frame);

@@ -86,13 +86,14 @@ const highest = computed(() =>
 </script>
 
 <template>
-  <table :class="{ even: isEven }">
+  <table class="fixed-table" :class="{ even: isEven }">
     <thead>
       <tr>
-        <th scope="col">Node</th>
+        <th class="small-print" scope="col">Node</th>
         <th
           v-for="(column, i) in columns"
           :key="column.title"
+          class="small-print"
           :class="{ bare: i > 0 && bare[i] }"
           scope="col"
           tabindex="0"
@@ -106,11 +107,12 @@ const highest = computed(() =>
       <tr
         v-for="row in rows"
         :key="row.node"
+        class="hover-tint"
         :class="{ down: !row.up, selected: selection.node === row.node }"
         @click="selection.selectNode(row.node)"
       >
         <th scope="row">
-          <button type="button" class="name" :aria-label="`Select ${nameOf(row.node)}`">
+          <button type="button" class="name bare-button" :aria-label="`Select ${nameOf(row.node)}`">
             <NodeDot :node="row.node" :hollow="!row.up" />
           </button>
         </th>
@@ -138,12 +140,6 @@ const highest = computed(() =>
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  border-collapse: collapse;
-  table-layout: fixed;
-}
-
 th {
   font-weight: 400;
   text-align: left;
@@ -152,8 +148,6 @@ th {
 thead th {
   height: 24px;
   padding: 0 var(--space-2);
-  color: var(--text-2);
-  font-size: var(--size-s);
 }
 
 th:first-child {
@@ -183,10 +177,6 @@ tbody tr:last-child {
   border-bottom: 1px solid var(--line);
 }
 
-tbody tr:hover {
-  background: var(--surface-2);
-}
-
 tbody tr.selected {
   background: var(--accent-soft);
 }
@@ -194,9 +184,7 @@ tbody tr.selected {
 .name {
   display: inline-flex;
   padding: 2px;
-  border: 0;
   border-radius: 50%;
-  background: none;
 }
 
 td {

@@ -11,7 +11,7 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
 </script>
 
 <template>
-  <table class="tree" aria-label="State of the node">
+  <table class="tree fixed-table small-text" aria-label="State of the node">
     <thead>
       <tr>
         <th scope="col"><span class="sr-only">Part</span></th>
@@ -29,7 +29,7 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
           <button
             v-if="row.branch"
             type="button"
-            class="twist"
+            class="twist bare-button"
             :aria-expanded="row.open"
             @click="touched.set(row.path, !row.open)"
           >
@@ -45,13 +45,6 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
 </template>
 
 <style scoped>
-.tree {
-  width: 100%;
-  border-collapse: collapse;
-  table-layout: fixed;
-  font-size: var(--size-s);
-}
-
 thead th {
   position: sticky;
   z-index: 1;
@@ -99,9 +92,7 @@ thead th:last-child {
   gap: 2px;
   max-width: 100%;
   padding: 0;
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   color: var(--text);
 }
 

@@ -45,7 +45,7 @@ onMounted(() => field.value?.focus());
 </script>
 
 <template>
-  <form class="editor" aria-label="Edit the steps" @submit.prevent="play()">
+  <form class="editor flex-column gap-2" aria-label="Edit the steps" @submit.prevent="play()">
     <textarea
       ref="field"
       v-model="text"
@@ -64,7 +64,7 @@ onMounted(() => field.value?.focus());
       Only steps are played again. A drag, heal or setting after a changed line stays in the old branch.
     </p>
     <p v-for="problem in problems" :key="problem" role="alert">{{ problem }}</p>
-    <div class="buttons">
+    <div class="buttons flex-wrap">
       <button type="button" class="button ghost" @click="byHand.draft = null">Cancel</button>
       <button v-if="hasPast" type="button" class="button" :disabled="isBusy" @click="play(true)">
         Play from time 0
@@ -78,10 +78,7 @@ onMounted(() => field.value?.focus());
 
 <style scoped>
 .editor {
-  display: flex;
   flex: 1 1 0;
-  flex-direction: column;
-  gap: var(--space-2);
   min-height: 0;
   padding: 0 var(--space-3) var(--space-3);
   overflow: hidden auto;
@@ -108,8 +105,6 @@ p {
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-1);
   justify-content: end;
 }

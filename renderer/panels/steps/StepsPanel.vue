@@ -39,7 +39,7 @@ onUnmounted(() => document.removeEventListener('paste', paste));
 
 <template>
   <StepsEditor v-if="byHand.draft !== null" />
-  <section v-show="byHand.draft === null" class="steps" aria-label="Steps">
+  <section v-show="byHand.draft === null" class="steps flex-column" aria-label="Steps">
     <p v-if="lines.length === 0" class="none">
       {{
         byHand.hasPhases
@@ -55,8 +55,13 @@ onUnmounted(() => document.removeEventListener('paste', paste));
         :key="i"
         :class="{ ahead: i >= byHand.count, impossible }"
       >
-        <button type="button" :aria-current="i === byHand.count - 1 ? 'step' : undefined" @click="byHand.show(i + 1)">
-          <span class="number">{{ i + 1 }}</span>
+        <button
+          type="button"
+          class="bare-button"
+          :aria-current="i === byHand.count - 1 ? 'step' : undefined"
+          @click="byHand.show(i + 1)"
+        >
+          <span class="number small-print">{{ i + 1 }}</span>
           <NodeText class="text" :text="text" />
           <NodeText v-if="outcome !== '' && !run.withholds" class="outcome" :text="outcome" />
         </button>
@@ -72,9 +77,7 @@ onUnmounted(() => document.removeEventListener('paste', paste));
 
 <style scoped>
 .steps {
-  display: flex;
   flex: 1 1 0;
-  flex-direction: column;
   min-height: 0;
   overflow: hidden auto;
   font-size: var(--size-frame);
@@ -110,9 +113,7 @@ li button {
   align-items: baseline;
   width: 100%;
   padding: 3px var(--space-1);
-  border: 0;
   border-radius: var(--radius-2);
-  background: none;
   color: var(--text);
   font: inherit;
   text-align: left;
@@ -125,8 +126,6 @@ li button:hover,
 }
 
 .number {
-  color: var(--text-2);
-  font-size: var(--size-s);
   text-align: right;
 }
 

@@ -87,9 +87,7 @@ watch(
       <h3>Expected</h3>
       <ul>
         <li v-for="{ text, state } in expectations" :key="text" :class="state">
-          <ExpectationIcon :state="state" /><span
-            ><span class="sr-only">{{ state }}: </span>{{ text }}</span
-          >
+          <ExpectationIcon :state="state" /><span><span class="sr-only">{{ state }}: </span>{{ text }}</span>
         </li>
       </ul>
     </template>

@@ -32,7 +32,7 @@ const choices = computed(() => {
 </script>
 
 <template>
-  <div class="playback" role="group" aria-label="Playback">
+  <div class="playback flex-row" role="group" aria-label="Playback">
     <ActionButton name="step-back" look="ghost" square />
     <ActionButton v-if="recording" name="stop-program" look="primary" square>
       <template #icon><Square class="solid" aria-hidden="true" /></template
@@ -67,9 +67,7 @@ const choices = computed(() => {
 
 <style scoped>
 .playback {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 2px;
 }
 

@@ -140,7 +140,7 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
     @pointerleave="pointer = null"
     @click="pointed !== null && timeline.seek(pointed.seq + 1)"
   >
-    <canvas ref="canvas" class="canvas" aria-hidden="true" />
+    <canvas ref="canvas" class="overlay" aria-hidden="true" />
     <p class="sr-only">Leaders: {{ spoken === '' ? 'none yet' : spoken }}</p>
     <div
       v-if="pointed !== null"
@@ -160,13 +160,6 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
 
 .band.pointed {
   cursor: pointer;
-}
-
-.canvas {
-  position: absolute;
-  inset: 0;
-  width: 100%;
-  height: 100%;
 }
 
 .tip {

@@ -67,7 +67,7 @@ watch(
 </script>
 
 <template>
-  <section class="strip" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
+  <section class="strip flex-row flex-wrap" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
     <PlaybackControls
       :playing="run.playing || timeline.replaying"
       :recording="run.isRecording && !past"
@@ -116,10 +116,7 @@ watch(
 .strip {
   position: relative;
   z-index: 3;
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-2);
-  align-items: center;
   min-height: 56px;
   padding: 0 var(--space-3);
   border-top: 1px solid var(--line);

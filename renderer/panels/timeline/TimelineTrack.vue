@@ -194,7 +194,7 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
       @pointerleave="pointer = null"
       @keydown="onKeydown"
     >
-      <canvas ref="canvas" class="canvas" aria-hidden="true" />
+      <canvas ref="canvas" class="canvas overlay" aria-hidden="true" />
       <span v-if="veiled" class="veil" :style="{ left: `${x}px` }" />
       <span v-if="hover !== null && !dragging" class="hair" :style="{ transform: `translateX(${hover.x}px)` }" />
       <span class="head" :style="{ transform: `translateX(${x}px)` }"><span class="knob" /></span>
@@ -240,10 +240,6 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
 }
 
 .canvas {
-  position: absolute;
-  inset: 0;
-  width: 100%;
-  height: 100%;
   pointer-events: none;
 }
 

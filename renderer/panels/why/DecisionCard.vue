@@ -37,8 +37,8 @@ const text = computed(() => {
 <template>
   <section v-if="decision !== null">
     <h3>Could it have gone differently?</h3>
-    <p class="text" role="status"><NodeText :text="text" /></p>
-    <div class="buttons">
+    <p class="text muted-text" role="status"><NodeText :text="text" /></p>
+    <div class="buttons flex-wrap gap-2">
       <button type="button" class="button" @click="timeline.seek(decision.seq)">
         <Flag aria-hidden="true" />Show the decision
       </button>
@@ -61,14 +61,7 @@ h3 {
   font-weight: 650;
 }
 
-.text {
-  color: var(--text-2);
-}
-
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   margin-top: var(--space-2);
 }
 </style>

@@ -27,11 +27,11 @@ const shown = computed(() => {
       v-for="campaign in shown"
       :key="campaign.start.seq"
       type="button"
-      class="election"
+      class="election flex-wrap space-between"
       :aria-current="campaign === why.campaign"
       @click="why.ask({ type: 'election', slot: why.subject, since: campaign.start.seq })"
     >
-      <NodeText :text="why.resultOf(campaign)" /><time class="mono">{{ clockText(campaign.start.at) }}</time>
+      <NodeText :text="why.resultOf(campaign)" /><time class="mono muted-text">{{ clockText(campaign.start.at) }}</time>
     </button>
     <button v-if="why.campaigns.length > shown.length" type="button" class="button ghost" @click="count *= 3">
       Show earlier
@@ -47,9 +47,6 @@ h3 {
 }
 
 .election {
-  display: flex;
-  flex-wrap: wrap;
-  justify-content: space-between;
   column-gap: var(--space-3);
   width: 100%;
   margin-bottom: var(--space-1);
@@ -65,9 +62,5 @@ h3 {
 [aria-current='true'] {
   border-color: var(--line-strong);
   background: var(--surface-2);
-}
-
-time {
-  color: var(--text-2);
 }
 </style>

@@ -42,13 +42,13 @@ const canBeKeptOpen = computed(() => {
 
 <template>
   <div class="future" role="status">
-    <p v-if="future.failure !== ''" class="failure">This cannot be answered here: {{ future.failure }}.</p>
+    <p v-if="future.failure !== ''" class="warn-text">This cannot be answered here: {{ future.failure }}.</p>
     <p v-else-if="future.answer === null" class="looking">Searching possible futures…</p>
     <template v-else>
-      <p class="verdict">{{ futureVerdict(run.face, future.answer) }}</p>
+      <p class="verdict semibold">{{ futureVerdict(run.face, future.answer) }}</p>
       <ul>
         <li v-for="({ id, text, way }, i) in outcomes" :key="i">
-          <span class="text">{{ text }}<span v-if="way !== ''" class="way">{{ way }}</span></span>
+          <span class="text wrap-anywhere">{{ text }}<span v-if="way !== ''" class="way">{{ way }}</span></span>
           <button
             v-if="id !== null"
             type="button"
@@ -76,10 +76,6 @@ const canBeKeptOpen = computed(() => {
 </template>
 
 <style scoped>
-.verdict {
-  font-weight: 600;
-}
-
 ul {
   margin: var(--space-2) 0;
   padding: 0;
@@ -91,10 +87,6 @@ li {
   grid-template-columns: minmax(0, 1fr) auto;
   align-items: center;
   min-height: 32px;
-}
-
-.text {
-  overflow-wrap: anywhere;
 }
 
 .paper {
@@ -116,9 +108,5 @@ li {
   color: var(--text-2);
   font-size: var(--size-s);
   line-height: 17px;
-}
-
-.failure {
-  color: var(--warn);
 }
 </style>

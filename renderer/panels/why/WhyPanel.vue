@@ -62,15 +62,15 @@ async function copy(): Promise<void> {
 </script>
 
 <template>
-  <section class="why" aria-label="Why">
-    <header>
+  <section class="why flex-column" aria-label="Why">
+    <header class="flex-row">
       <button type="button" class="button ghost" @click="why.close()"><ArrowLeft aria-hidden="true" />Back</button>
       <button v-if="!ui.compared" type="button" class="button ghost" @click="ui.showBelow('diagram')">Diagram</button>
       <IconButton :icon="Copy" label="Copy as text" @click="copy" />
     </header>
     <div v-if="explanation !== null" class="body">
       <h2>{{ explanation.title }}</h2>
-      <p class="summary"><NodeText :text="explanation.summary.text" /></p>
+      <p class="summary muted-text"><NodeText :text="explanation.summary.text" /></p>
       <div v-if="why.subject > 0 && run.whyNot('futures') === null" class="outlook">
         <h3 v-if="why.future?.slot === why.subject">Can it still change?</h3>
         <FutureCard
@@ -88,7 +88,7 @@ async function copy(): Promise<void> {
         <li v-for="(reason, i) in explanation.reasons" :key="i">
           <button
             type="button"
-            class="reason"
+            class="reason bare-button hover-tint"
             aria-description="Shows this moment"
             :disabled="reason.seq === null"
             @click="reason.seq !== null && showMoment(reason)"
@@ -102,7 +102,7 @@ async function copy(): Promise<void> {
       <button v-if="isMissing" type="button" class="button" @click="timeline.seek(chosen!.seq + 1)">
         Go to this moment
       </button>
-      <div v-if="explanation.remedies.length > 0" class="remedies">
+      <div v-if="explanation.remedies.length > 0" class="remedies flex-wrap gap-2">
         <ActionButton
           v-for="{ action, node } in explanation.remedies"
           :key="`${action} ${node}`"
@@ -120,17 +120,13 @@ async function copy(): Promise<void> {
 
 <style scoped>
 .why {
-  display: flex;
-  flex-direction: column;
   min-height: 0;
   height: 100%;
   background: var(--surface);
 }
 
 header {
-  display: flex;
   flex: none;
-  align-items: center;
   height: 40px;
   padding: 0 var(--space-3);
   border-bottom: 1px solid var(--line);
@@ -168,10 +164,6 @@ h3 {
   margin: 4px 0 var(--space-3);
 }
 
-.summary {
-  color: var(--text-2);
-}
-
 .reasons {
   margin: 0 -10px;
   padding: 0;
@@ -184,17 +176,11 @@ h3 {
   gap: 0 10px;
   width: 100%;
   padding: 7px 10px;
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   font: inherit;
   text-align: left;
   overflow-wrap: anywhere;
   user-select: text;
-}
-
-.reason:hover {
-  background: var(--surface-2);
 }
 
 .number {
@@ -216,9 +202,6 @@ time {
 }
 
 .remedies {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   margin-top: var(--space-3);
 }
 </style>

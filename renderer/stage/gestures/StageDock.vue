@@ -46,7 +46,7 @@ const membersTip = computed(() => {
 </script>
 
 <template>
-  <section class="dock" aria-label="Dock" data-no-drag>
+  <section class="dock flex-column" aria-label="Dock" data-no-drag>
     <UiTip :text="addTip" side="left">
       <button
         type="button"
@@ -92,8 +92,6 @@ const membersTip = computed(() => {
   position: absolute;
   top: 56px;
   right: 8px;
-  display: flex;
-  flex-direction: column;
   gap: 6px;
   align-items: stretch;
   width: 58px;

@@ -34,7 +34,12 @@ function openMenu(packet: number, { currentTarget }: MouseEvent): void {
 </script>
 
 <template>
-  <div class="inbox" role="group" :aria-label="`Waiting at ${name}`" :style="{ '--node': `var(--node-${inbox.node})` }">
+  <div
+    class="inbox flex-column"
+    role="group"
+    :aria-label="`Waiting at ${name}`"
+    :style="{ '--node': `var(--node-${inbox.node})` }"
+  >
     <div class="head">
       <b>{{ alias === undefined ? name : `${alias} (${name})` }}</b>
       <button
@@ -89,8 +94,6 @@ function openMenu(packet: number, { currentTarget }: MouseEvent): void {
 
 <style scoped>
 .inbox {
-  display: flex;
-  flex-direction: column;
   padding: 1px 2px;
   border: 1px solid var(--line-strong);
   border-left: 3px solid var(--node);

@@ -29,8 +29,8 @@ function placeText({ index, count, more }: PhaseShown): string {
     aria-label="Quorums on the stage"
     data-no-drag
   >
-    <header>
-      <h2>{{ quorums.title }}</h2>
+    <header class="flex-row space-between">
+      <h2 class="wrap-anywhere semibold">{{ quorums.title }}</h2>
       <ActionButton name="quorums" look="ghost" square class="close"
         ><template #icon><X aria-hidden="true" /></template
       ></ActionButton>
@@ -43,9 +43,9 @@ function placeText({ index, count, more }: PhaseShown): string {
     >
       <svg viewBox="0 0 18 10" aria-hidden="true"><path d="M1 5h16" /></svg>
       <div>
-        <p><b>Phase {{ shown.phase }}</b> {{ shown.rule }}</p>
+        <p><b class="semibold">Phase {{ shown.phase }}</b> {{ shown.rule }}</p>
         <p class="members">
-          <span v-if="!isShort" class="dots">
+          <span v-if="!isShort" class="dots flex-wrap">
             <NodeDot
               v-for="node in shown.quorum"
               :key="node"
@@ -57,6 +57,7 @@ function placeText({ index, count, more }: PhaseShown): string {
           <span v-if="shown.count > 1" class="step">
             <button
               type="button"
+              class="bare-button"
               :aria-label="`Previous quorum of phase ${shown.phase}`"
               @click="store.step(shown.phase, -1)"
             >
@@ -65,6 +66,7 @@ function placeText({ index, count, more }: PhaseShown): string {
             <span>{{ placeText(shown) }}</span>
             <button
               type="button"
+              class="bare-button"
               :aria-label="`Next quorum of phase ${shown.phase}`"
               @click="store.step(shown.phase, 1)"
             >
@@ -123,15 +125,7 @@ function placeText({ index, count, more }: PhaseShown): string {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 22px;
-}
-
-h2 {
-  overflow-wrap: anywhere;
-  font-weight: 600;
 }
 
 .close {
@@ -144,10 +138,6 @@ h2 {
   display: grid;
   grid-template-columns: 18px 1fr;
   gap: 7px;
-}
-
-.phase b {
-  font-weight: 600;
 }
 
 svg path {
@@ -183,8 +173,6 @@ svg path {
 }
 
 .dots {
-  display: flex;
-  flex-wrap: wrap;
   gap: 2px;
 }
 
@@ -206,9 +194,7 @@ svg path {
 .step button {
   display: flex;
   padding: 1px;
-  border: 0;
   border-radius: var(--radius-1);
-  background: none;
   color: var(--text-2);
 }
 

@@ -21,9 +21,9 @@ function releaseAll(): void {
 </script>
 
 <template>
-  <div class="bar" role="group" aria-label="Held packets">
+  <div class="bar flex-row" role="group" aria-label="Held packets">
     <UiTip :text="meaning" side="top">
-      <button type="button" class="text" :aria-label="`${count}. ${meaning}`">{{ count }}</button>
+      <button type="button" class="text bare-button" :aria-label="`${count}. ${meaning}`">{{ count }}</button>
     </UiTip>
     <ActionButton name="deliver-next" look="ghost" side="top">Deliver next</ActionButton>
     <button v-if="all" type="button" class="button ghost" :aria-disabled="run.locked !== null" @click="releaseAll">
@@ -34,9 +34,7 @@ function releaseAll(): void {
 
 <style scoped>
 .bar {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 2px;
   height: 30px;
   padding: 0 2px 0 4px;
@@ -49,8 +47,6 @@ function releaseAll(): void {
 
 .text {
   padding: 0 4px 0 8px;
-  border: 0;
-  background: none;
   color: var(--accent-text);
   font-weight: 600;
 }

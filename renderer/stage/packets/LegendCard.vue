@@ -40,7 +40,12 @@ const crown = computed(() =>
     <ul class="kinds" aria-label="Kinds of packets">
       <li v-for="(kind, i) in run.protocol.messages" :key="kind.name" v-memo="[kind, counts[i], shown.hidden.has(i)]">
         <UiTip :text="kind.meaning" side="right">
-          <button type="button" class="kind" :aria-pressed="!shown.hidden.has(i)" @click="shown.toggle(i)">
+          <button
+            type="button"
+            class="kind bare-button flex-row flex-wrap hover-tint"
+            :aria-pressed="!shown.hidden.has(i)"
+            @click="shown.toggle(i)"
+          >
             <svg viewBox="-9 -9 18 18" aria-hidden="true">
               <path :d="shapePath(kind.shape, 6.5)" :fill="isHollow(kind) ? 'none' : 'currentcolor'" />
             </svg>
@@ -92,21 +97,12 @@ const crown = computed(() =>
 }
 
 .kind {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 0 6px;
   width: 100%;
   min-height: 24px;
   padding: 0;
-  border: 0;
-  background: none;
   color: var(--text);
   font: inherit;
-}
-
-.kind:hover {
-  background: var(--surface-2);
 }
 
 .kind[aria-pressed='false'] .name {

@@ -14,11 +14,11 @@ const isImpaired = computed(() => props.regions.some((region) => region.isImpair
 </script>
 
 <template>
-  <div class="region-bar" role="group" aria-label="Regions" data-no-drag>
+  <div class="region-bar flex-row" role="group" aria-label="Regions" data-no-drag>
     <div
       v-for="region in regions"
       :key="region.name"
-      class="region"
+      class="region flex-row"
       :class="{ down: region.isDown }"
       :style="{ '--tint': `var(${tintOf(region)})` }"
       role="group"
@@ -69,8 +69,6 @@ const isImpaired = computed(() => props.regions.some((region) => region.isImpair
   position: absolute;
   right: 8px;
   left: 8px;
-  display: flex;
-  align-items: center;
   gap: var(--space-1);
   min-height: 32px;
   overflow-x: auto;
@@ -80,8 +78,6 @@ const isImpaired = computed(() => props.regions.some((region) => region.isImpair
 }
 
 .region {
-  display: flex;
-  align-items: center;
   min-width: 84px;
   padding-left: var(--space-2);
   border: 1px solid color-mix(in srgb, var(--tint) 45%, transparent);
