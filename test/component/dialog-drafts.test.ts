@@ -57,7 +57,7 @@ it.each([
 });
 
 it('each note has its own draft', async () => {
-  const { write, edit } = useNotes();
+  const { write } = useNotes();
   await typeAndLeave(await fieldAfter(write), 'New');
-  expect((await fieldAfter(() => edit({ at: 0, seq: 0, text: 'Old' }))).value).toBe('Old');
+  expect((await fieldAfter(() => write({ at: 0, seq: 0, text: 'Old' }))).value).toBe('Old');
 });
