@@ -66,10 +66,3 @@ export interface Action {
   readonly blocked?: (context: ActionContext) => string | null;
   readonly perform: (context: ActionContext) => unknown;
 }
-
-/** What an action does instead, in a view that covers the run. The run's locks do not apply to it. */
-export interface ActionOverride extends Partial<Pick<Action, 'title' | 'meaning'>> {
-  /** Whether the button looks disabled. A press still counts, because the view's state may lag behind. */
-  readonly isIdle?: () => boolean;
-  readonly perform: () => unknown;
-}

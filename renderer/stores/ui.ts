@@ -4,7 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckedFile } from '#check/linearizability/check-file.ts';
 import type { MainProblem, WindowArgument } from '#contract/index.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import type { ActionOverride } from '../actions/action.ts';
+import type { Cover } from '../actions/cover.ts';
 import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';
 
@@ -41,12 +41,6 @@ export interface Toast {
   /** Marks a toast about the current run, which is dismissed when another run opens. */
   readonly aboutRun?: true;
   readonly action?: { readonly label: string; perform(): void };
-}
-
-/** A view that covers the run, and takes over some of its actions. */
-interface Cover {
-  readonly actions: Readonly<Record<string, ActionOverride>>;
-  takesKeysOf(action: string): boolean;
 }
 
 /** Above this number of toasts, the oldest expiring one is dropped. */
