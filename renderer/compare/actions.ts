@@ -1,7 +1,7 @@
 /** Makes the run's buttons, keys and menu entries for playback, undo and files act on the whole comparison. */
 import { onUnmounted } from 'vue';
 import { commandText } from '#contract/command-text.ts';
-import type { ActionOverride } from '../actions/cover.ts';
+import type { ActionOverride } from '../stores/cover.ts';
 import { belongsToFocus } from '../actions/keys.ts';
 import { useUi } from '../stores/ui.ts';
 import { useComparisonNotes } from './notes.ts';

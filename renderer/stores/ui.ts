@@ -4,7 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckedFile } from '#check/linearizability/check-file.ts';
 import type { MainProblem, WindowArgument } from '#contract/index.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import type { Cover } from '../actions/cover.ts';
+import type { Cover } from './cover.ts';
 import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';
 

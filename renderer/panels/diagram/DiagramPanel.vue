@@ -13,7 +13,7 @@ import { latencyText, tickText } from '#util/format.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import ZoomButtons from '../../chart/ZoomButtons.vue';
+import ZoomButtons from '../../components/ZoomButtons.vue';
 import UiTip from '../../components/UiTip.vue';
 import { paintShapes } from '../../lib/shape-painter.ts';
 import { useCone } from '../../stores/cone.ts';

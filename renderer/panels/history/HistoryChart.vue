@@ -15,7 +15,7 @@ import { svgOf } from '#picture/svg.ts';
 import { tickText } from '#util/format.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import ZoomButtons from '../../chart/ZoomButtons.vue';
+import ZoomButtons from '../../components/ZoomButtons.vue';
 import { useFiles } from '../../stores/files.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ArrowRightToLine, Maximize2, Minus, Plus } from '@lucide/vue';
 import type { Ref } from 'vue';
-import IconButton from '../components/IconButton.vue';
+import IconButton from './IconButton.vue';
 
 defineProps<{
   viewport: { readonly following: Ref<boolean>; zoom(factor: number): void; fit(): void; follow(): void };
