@@ -4,7 +4,7 @@
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, afterEach } from 'vitest';
 import { ClusterService } from '#electron/main/run/cluster-service.ts';
 import { Comparisons } from '#electron/main/experiments/comparisons.ts';
@@ -55,7 +55,11 @@ let scratch: string | undefined;
 
 /** Errors that the main process would log. A test that expects an error must remove it from this list. */
 export const mainErrors: unknown[] = [];
-const report = (error: unknown): void => void mainErrors.push(error);
+
+/** A bridge outlives its test file, and may then trip over its deleted folder. That is no error of the next file. */
+function reporterFor(folder: string): (error: unknown) => void {
+  return (error) => void (dirname(folder) === scratch && mainErrors.push(error));
+}
 
 /** Registers the bridge's hooks for one test file. The set-up of component tests calls it. */
 export function useBridges(): void {
@@ -81,6 +85,7 @@ export class InlineBridge implements SynodBridge {
   readonly handlers: RequestHandlers;
   /** Holds saved files and the journals of recent runs. */
   readonly folder = mkdtempSync(join((scratch ??= mkdtempSync(join(tmpdir(), 'synod-component-'))), 'files-'));
+  private readonly report = reporterFor(this.folder);
   /** Every request in order, except acknowledgements. */
   readonly requests: { channel: WindowChannel; argument: unknown }[] = [];
   readonly acknowledged: number[] = [];
@@ -107,7 +112,7 @@ export class InlineBridge implements SynodBridge {
   }
 
   private constructor() {
-    const { folder } = this;
+    const { folder, report } = this;
     const { options } = testService();
     const send = (channel: MainChannel, message: unknown) => this.emit(channel, message);
     const service = (this.service = new ClusterService({
@@ -166,7 +171,7 @@ export class InlineBridge implements SynodBridge {
     else this.requests.push({ channel, argument: given });
     if (this.delays.has(channel)) await this.delays.get(channel);
     if (channel !== 'frame:acknowledge') this.flushTimeline();
-    const reply = handleRequest(this.handlers, channel, given, report);
+    const reply = handleRequest(this.handlers, channel, given, this.report);
     // A search finishes only when the test calls `futures.work`, so `waitForReplies` must not wait for it.
     if (!channel.startsWith('future:')) inFlight.add(reply);
     return structuredClone(await reply.finally(() => inFlight.delete(reply)));
