@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { emsOf } from '#view/stage/rows/labels.ts';
@@ -92,7 +93,7 @@ it('a value is text in the table, and a long one is abridged', async () => {
   expect(cell('1:1.1:2:1')).toMatch(/^accepted <b>&l\w*…$/);
 });
 
-it('the keyboard reaches every cell of a long duel, and a screen reader hears each', async () => {
+it('the keyboard reaches every cell of a long duel, and a screen reader hears each', SLOW, async () => {
   const on = await story('duelling-proposers', 10);
   show(ServerRows);
   expect(all('data-hidden-attempts')).not.toEqual([]);

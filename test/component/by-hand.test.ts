@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import SidePanel from '#renderer/panels/side/SidePanel.vue';
 import { useByHand } from '#renderer/stores/by-hand.ts';
@@ -83,7 +84,7 @@ describe('steps as text', () => {
     expect([on.run.world!.chosen.get(1)!.value, branchCount(on)]).toEqual(['red', 2]);
   });
 
-  it('a pasted scenario opens with its steps, and its names stand on the stage', async () => {
+  it('a pasted scenario opens with its steps, and its names stand on the stage', SLOW, async () => {
     const on = await byHand('raft');
     const clipboardData = new DataTransfer();
     const scenario =

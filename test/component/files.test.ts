@@ -85,7 +85,7 @@ describe('files', () => {
 describe('library', () => {
   const cards = () => [...document.querySelectorAll<HTMLElement>('.card')];
 
-  it('the library lists every scenario, and filters by words', async () => {
+  it('the library lists every scenario, and filters by words', SLOW, async () => {
     show(LibraryDialog);
     await settled();
     expect(cards().map((card) => card.querySelector('.title')!.textContent)).toEqual(

@@ -76,7 +76,7 @@ it('islands keep their positions in the past, and after going live again', SLOW,
   expectSame(await settledPlaces(), now);
 });
 
-it('the positions of islands are saved and reopened with a run', async () => {
+it('the positions of islands are saved and reopened with a run', SLOW, async () => {
   const { bridge, run, files } = await partitionedStage();
   const before = await settledPlaces();
   await run.command({ type: 'propose', node: 1 });

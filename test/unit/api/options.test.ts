@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import { checkCommand } from '#cli/check/options.ts';
 import { flagOf } from '#headless/options/declare.ts';
 import { runCommand } from '#cli/run/options.ts';
@@ -80,7 +81,7 @@ it('the types have every option of the command line', () => {
   expect(typeErrors(lines.join('\n'))).toEqual([]);
 });
 
-it('the types have every field of a result', async () => {
+it('the types have every field of a result', SLOW, async () => {
   const out = join(folder, 'saved.synod');
   const waiting = { protocol: 'paxos', until: '1 s', commands: [{ when: 'healed', type: 'mend' }] };
   const RunResult = [

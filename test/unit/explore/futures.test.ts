@@ -36,7 +36,7 @@ describe('the futures of dueling proposers', () => {
 });
 
 describe('the adversary', () => {
-  it('the adversarial scheduler keeps both outcomes possible for the requested number of steps', () => {
+  it('the adversarial scheduler keeps both outcomes possible for the requested number of steps', SLOW, () => {
     const request = { type: 'adversary', protocol: 'paxos', from: duelUntil(300_000), slot: 1, steps: 25 } as const;
     const { result, findings } = runJobInline(jobOf(request));
     expect([count(result, 'steps'), result.complete]).toEqual([25, true]);

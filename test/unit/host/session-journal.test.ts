@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
 import type { JournalSession } from '#engine/cluster/run-file/journal.ts';
 import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
@@ -162,7 +163,7 @@ describe('a session journal', () => {
     expect(readFileSync(journal.path, 'utf8').slice(before).split('\n').length).toBeLessThan(10);
   });
 
-  test('a session journal compacts outdated marks', async () => {
+  test('a session journal compacts outdated marks', SLOW, async () => {
     const { journal } = begin(scratch(), { compactBytes: 4000 });
     const lines = (): number => readFileSync(journal.path, 'utf8').split('\n').length;
     await journal.append(batchOf(first));

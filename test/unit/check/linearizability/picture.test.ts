@@ -80,7 +80,7 @@ describe('the bars of a client history', () => {
 });
 
 describe('placeOrder', () => {
-  it('placeOrder puts linearization points inside their bars, in order', () => {
+  it('placeOrder puts linearization points inside their bars, in order', SLOW, () => {
     const verdict = checkHistory(long);
     if (verdict.type !== 'linearizable') throw new Error('it is linearizable');
     const picture = layOut(long);

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { mergeShards } from '#cli/fuzz/fuzz.ts';
@@ -101,7 +102,7 @@ describe('shards', () => {
     summary: fuzzSummaryFor({ ...options, shard: { index, of: 3 } }),
   }));
 
-  test('shards merged in reverse order equal the unsharded result', () => {
+  test('shards merged in reverse order equal the unsharded result', SLOW, () => {
     const whole = fuzzSummaryFor(options);
     expect(whole.findings.length).toBeGreaterThan(1);
     const { perSecond: _, ...together } = merged([...shards].reverse());

@@ -35,7 +35,7 @@ test.each([
   expect(unchosenSettings(startsOf(`compare: ${list}`)).map((text) => text.split(' ')[1])).toEqual(differences);
 });
 
-test('etcd wins the failover after a pause of the leader, but only where that was measured', () => {
+test('etcd wins the failover after a pause of the leader, but only where that was measured', SLOW, () => {
   const { wins, unfair } = summaryOf(`${SYSTEMS}\nregions: three-zones\n${at5('fault, node: leader, fault: freeze')}`);
   expect(unfair).toEqual([]);
   expect(wins).toEqual([[], []]);

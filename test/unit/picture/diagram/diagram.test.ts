@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import { drawDiagram, flightsIn } from '#picture/diagram/draw.ts';
 import type { DiagramDrawing } from '#picture/diagram/drawn.ts';
 import { causesOf, coneOf } from '#picture/diagram/causes.ts';
@@ -146,7 +147,7 @@ describe('the diagram', () => {
     expect(flightsIn(drawn({ hidden }))).toEqual(all.filter(({ kind }) => !hidden.has(kind)));
   });
 
-  it('the diagram has a bounded number of shapes, however many packets are visible', () => {
+  it('the diagram has a bounded number of shapes, however many packets are visible', SLOW, () => {
     const many = traced({ protocol: 'multipaxos', nodes: 5, seed: 1, until: 300 * SECOND, commands: [] });
     const wide = { ...view, scale: 1000 / (300 * SECOND) };
     const given = drawn({

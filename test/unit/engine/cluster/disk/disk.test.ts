@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import type { RestartDisk } from '#engine/cluster/events/events.ts';
 import { Disk, type DiskSave, type DiskWrite } from '#engine/cluster/disk/disk.ts';
 import { LayeredMap, type DiskLayer } from '#engine/cluster/disk/layers.ts';
@@ -141,7 +142,7 @@ describe('a disk snapshot', () => {
     }
   });
 
-  it('a disk snapshot equals a full copy after any mix of writes, deletes and snapshots', () => {
+  it('a disk snapshot equals a full copy after any mix of writes, deletes and snapshots', SLOW, () => {
     for (let seed = 1; seed <= 100; seed++) {
       const random = createRandom(seed);
       let layers = new LayeredMap();

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { SLOW } from '#test/support/tiers.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { createHeader, ENGINE_VERSION } from '#engine/cluster/run.ts';
 import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
@@ -371,7 +372,7 @@ describe('the run file parser rejects hostile input', () => {
     expect(refusalOf(edited('"config": {', `"config": {${wide},`)).message).toContain('more than 10,000 fields');
   });
 
-  test('the run file parser rejects too many bytes, spaces or values', () => {
+  test('the run file parser rejects too many bytes, spaces or values', SLOW, () => {
     expect(refusalOf(' '.repeat(RUN_FILE_BYTES_MAX + 1)).message).toContain('too large for a run: 33,554,433 bytes');
     expect(refusalOf(' '.repeat(RUN_FILE_BYTES_MAX)).message).toContain('more than 1000 spaces in a row');
     const many = Array.from({ length: 9000 }, () => `[${'[],'.repeat(300)}0]`).join();
