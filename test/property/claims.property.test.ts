@@ -139,7 +139,7 @@ describe.each(protocols.map(({ name }) => name))(
     const auditOf = (run: AuditedRun): Audit => audits.get(run) ?? audits.set(run, audit(run)).get(run)!;
 
     for (const run of runs)
-      it(`in ${run.name}`, slowUnless(QUICK_STORIES.includes(run.name)), () => {
+      it.each([run.name])('every claim holds in %s', slowUnless(QUICK_STORIES.includes(run.name)), () => {
         expect(auditOf(run).refuted).toEqual([]);
       });
 

@@ -1,4 +1,4 @@
-/** The promises of docs/internals/architecture.md, in its order. */
+/** The promises of docs/internals/architecture.md. */
 import type { RuleTable } from './table.ts';
 
 export const architecture: RuleTable = {
@@ -77,6 +77,11 @@ export const architecture: RuleTable = {
         'unit/engine/cluster/disk/disk.test.ts',
         'a restart undoes a lost or torn save correctly when it writes a key several times',
       ],
+    },
+    {
+      rule: 'checkpoints share unchanged records',
+      edit: ['layers: this.records.freeze()', 'layers: [this.records.all()]'],
+      test: ['unit/engine/cluster/disk/disk.test.ts', 'a disk snapshot shares unchanged records with other snapshots'],
     },
   ],
   'src/simulator/runner/runner.ts': [
@@ -193,6 +198,11 @@ export const architecture: RuleTable = {
         'unit/engine/cluster/promises.test.ts',
         'a checkpoint stays as it was, whatever its run and those resumed from it do',
       ],
+    },
+    {
+      rule: 'watching does not change the digest',
+      edit: ['const view = this.observe', 'if (this.observe) this.writer.out.clear(); const view = this.observe'],
+      test: ['unit/engine/cluster/promises.test.ts', 'watching does not change the digest'],
     },
   ],
   'src/simulator/runner/timers.ts': [
@@ -440,6 +450,11 @@ export const architecture: RuleTable = {
       rule: 'a crash terminates the thread',
       edit: ["this.operations.push({ type: 'terminate', node: state.node });", ''],
       test: ['unit/engine/cluster/promises.test.ts', 'a crash asks the host to end the node’s thread'],
+    },
+    {
+      rule: "a program's output is journalled",
+      edit: ['this.journal.push({ at: place.at,', "if (command.type !== 'output') this.journal.push({ at: place.at,"],
+      test: ['unit/protocols/program/replay.test.ts', 'a run replays without the %s program, from checkpoints too'],
     },
   ],
   'src/engine/cluster/scheduler/merge.ts': [
@@ -809,6 +824,408 @@ export const architecture: RuleTable = {
       rule: 'the journal waits for the sync',
       edit: ['await this.#handle!.datasync();', 'void this.#handle!.datasync();'],
       test: ['unit/host/session-journal.test.ts', 'an append resolves only after the file is synced'],
+    },
+  ],
+  'src/api/test-program.ts': [
+    {
+      rule: 'the library imports nothing from the command line',
+      edit: ['export async function testProgram', "import '#cli/main.ts'; export async function testProgram"],
+      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+    },
+  ],
+  'renderer/lib/throttle.ts': [
+    {
+      rule: 'the window imports nothing that needs Node',
+      edit: ['const GRACE_MS', "import '#host/frames.ts'; const GRACE_MS"],
+      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+    },
+    {
+      rule: 'text updates share one clock',
+      edit: ['for (const [other, at] of waiting) if (at <= now) other();', ''],
+      test: ['component/in-step.test.ts', 'throttled writers flush together, and write no value twice'],
+    },
+    {
+      rule: 'text is written once per period',
+      edit: ['if (period === 0 || due <= now)', 'if (true)'],
+      test: [
+        'component/in-step.test.ts',
+        'a throttled writer writes the first value at once, then once per period, and always the last',
+      ],
+    },
+  ],
+  'src/host/frames.ts': [
+    {
+      rule: 'a window that falls behind gets a snapshot',
+      edit: ['this.behind || waiting > FRAME_EVENTS_MAX)', 'this.behind)'],
+      test: ['unit/host/frames.test.ts', 'a frame with too many events becomes a snapshot with the latest ones'],
+    },
+  ],
+  'src/check/recheck.ts': [
+    {
+      rule: 'a released run is rechecked',
+      edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (true'],
+      test: ['unit/check/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
+    },
+    {
+      rule: 'a recheck reports all violations of a step',
+      edit: ['from?.monitor, true)', 'from?.monitor, false)'],
+      test: ['unit/check/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
+    },
+    {
+      rule: 'a new run is not rechecked',
+      edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (false'],
+      test: ['unit/check/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
+    },
+    {
+      rule: "a program's run is not rechecked",
+      edit: ['|| protocol.name === PROGRAM', ''],
+      test: ['unit/check/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
+    },
+    {
+      rule: 'the oldest engines are rechecked by their own rules',
+      edit: ['run.engine < ENGINE_LOG_RULES ?', 'false ?'],
+      test: ['unit/check/recheck.test.ts', 'the oldest engines are rechecked by their own rules'],
+    },
+    {
+      rule: "later engines are rechecked by today's rules",
+      edit: ['run.engine < ENGINE_LOG_RULES ?', 'true ?'],
+      test: [
+        'unit/scenario/textbook-questions.test.ts',
+        'a vote that came after a promise is not blamed on that promise',
+      ],
+    },
+    {
+      rule: 'a recorded violation keeps its event number',
+      edit: ['same?.at === one.at ?', 'false ?'],
+      test: ['unit/check/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
+    },
+    {
+      rule: 'a recorded violation is listed once',
+      edit: ['!keys.has(violationKey(one))', 'true'],
+      test: ['unit/check/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
+    },
+    {
+      rule: 'an unconfirmed violation stays',
+      edit: ['all: [...found, ...unconfirmed]', 'all: [...found]'],
+      test: ['unit/check/recheck.test.ts', 'a recorded violation stays, even if the recheck does not find it'],
+    },
+    {
+      rule: 'a recheck resumes with its findings',
+      edit: ['from?.found ?? []', '[]'],
+      test: ['unit/check/recheck.test.ts', 'a recheck resumes from any event'],
+    },
+    {
+      rule: "a recheck resumes with its checks' state",
+      edit: ['protocol, from?.monitor', 'protocol, undefined'],
+      test: ['unit/check/recheck.test.ts', 'a recheck resumes from any event'],
+    },
+  ],
+  'src/headless/run/report.ts': [
+    {
+      rule: 'a summary lists rechecked violations',
+      edit: ['this.#recheck?.take(event);', ''],
+      test: [
+        'unit/scenario/textbook-questions.test.ts',
+        'a vote that breaks P1a and chooses a second value violates both checks, the cause first',
+      ],
+    },
+  ],
+  'src/scenario/expect.ts': [
+    {
+      rule: 'expectations see rechecked violations',
+      edit: ['if (this.recheck === null) return', 'if (true) return'],
+      test: [
+        'unit/scenario/textbook-questions.test.ts',
+        'a vote that breaks P1a and chooses a second value violates both checks, the cause first',
+      ],
+    },
+  ],
+  'electron/main/run/run-tree.ts': [
+    {
+      rule: 'undo is a fork',
+      edit: ['void branches.fork(wanted.run, wanted.end)', '{}'],
+      test: ['unit/electron/main/run/run-tree.test.ts', 'undoing a command continues the run from just before it'],
+    },
+  ],
+  'electron/main/run/session.ts': [
+    {
+      rule: 'a tree of branches has one replayer',
+      edit: [
+        'const { replayer } = this; const judge',
+        'const replayer = this.#engine.startReplayer(true); const judge',
+      ],
+      test: [
+        'unit/electron/main/run/run-tree.test.ts',
+        'the branches of a tree share one replayer, and another run gets its own',
+      ],
+    },
+  ],
+  'src/experiments/compare/run/cluster-group.ts': [
+    {
+      rule: 'compared clusters reach the same time',
+      edit: [
+        'for (const one of this.clusters) one.runUntil(at);',
+        'this.clusters.forEach((one, i) => one.runUntil(at - i));',
+      ],
+      test: [
+        'unit/experiments/compare/live.test.ts',
+        'a fault hits all clusters at the same virtual time, and every run replays to its digest',
+      ],
+    },
+  ],
+  'src/experiments/compare/run/live-comparison.ts': [
+    {
+      rule: 'a fault strikes all compared clusters',
+      edit: ['if (!all || other === index)', 'if (true)'],
+      test: [
+        'unit/experiments/compare/live.test.ts',
+        'a fault hits all clusters at the same virtual time, and every run replays to its digest',
+      ],
+    },
+    {
+      rule: 'a fault strikes compared clusters at once',
+      edit: ['if (own !== null)', 'follower.runUntil(shown.now + 1); if (own !== null)'],
+      test: [
+        'unit/experiments/compare/live.test.ts',
+        'a fault hits all clusters at the same virtual time, and every run replays to its digest',
+      ],
+    },
+    {
+      rule: 'a command for one cluster spares the others',
+      edit: ['if (!all || other === index)', 'if (other === index)'],
+      test: [
+        'unit/experiments/compare/live.test.ts',
+        'a command for one cluster affects only that one, and a refused command affects none',
+      ],
+    },
+    {
+      rule: 'a fault in the past strikes all clusters there',
+      edit: [
+        'const { shown } = this; const before',
+        'const { shown } = this; shown.clusters[0].runUntil(shown.now + 1); const before',
+      ],
+      test: [
+        'unit/experiments/compare/past.test.ts',
+        'a command in the past forks all clusters, and undo restores the previous future',
+      ],
+    },
+  ],
+  'src/experiments/compare/run/mirror-command.ts': [
+    {
+      rule: "a fault of the leader strikes each cluster's own",
+      edit: ["if ('leader' in command &&", 'if (false &&'],
+      test: ['unit/experiments/compare/live.test.ts', 'a fault of the leader strikes the own leader of each cluster'],
+    },
+  ],
+  'src/host/program/probe.ts': [
+    {
+      rule: 'the probe builds a lab',
+      edit: ['await buildIfLab(options);', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the probe builds a lab'],
+    },
+  ],
+  'src/host/go-lab/overlay.ts': [
+    {
+      rule: "the overlay hides the course's labrpc",
+      edit: ['overlay[path] = null', 'void path'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+    {
+      rule: "the overlay adds Synod's labrpc",
+      edit: ['of Object.entries(adapter)', 'of []'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: 'the overlay hides the tester',
+      edit: ['overlay[file.path] = remnantOf(file)', 'void file'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+    {
+      rule: 'the overlay keeps the Persister',
+      edit: ["!file.code.includes('func MakePersister(')", 'true'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+  ],
+  'src/host/go-lab/runtime.ts': [
+    {
+      rule: 'the overlay replaces the clock',
+      edit: ["{ [join(folder, 'time_fake.go')]: clock }", '{}'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the choice of a select',
+      edit: ["'uint32(synodRand() % uint64($1))'", "'$&'"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the order of maps',
+      edit: ['return synodRand()', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the keys of the hash function',
+      edit: ["'$1([32]byte{1})'", "'$&'"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay stops preemption',
+      edit: ['return synodMonitor()', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay stops the scavenger',
+      edit: ['{ return };', '{};'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'edits of one file of the runtime add up',
+      edit: ['overlay[path] ?? (existsSync', '(existsSync'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'lock-step needs every edit of the runtime',
+      edit: ['if (!find.test(text)) return null;', ''],
+      test: [
+        'unit/host/go-lab/overlay.test.ts',
+        'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
+      ],
+    },
+  ],
+  'src/host/go-lab/build.ts': [
+    {
+      rule: "a lab is built with the runtime's overlay",
+      edit: ["''), ...runtime }", "''), }"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: "a lab is built with Go's fake time",
+      edit: ['}, tags))', "}, ''))"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: 'a fallback to wall-clock time is told',
+      edit: ["if (notice !== '')", 'if (false)'],
+      test: [
+        'unit/host/go-lab/overlay.test.ts',
+        'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
+      ],
+    },
+  ],
+  'src/engine/cluster/events/frames.ts': [
+    {
+      rule: 'packets glide up to 2× speed',
+      edit: ['speed > 2', 'speed >= 2'],
+      test: ['unit/host/frames.test.ts', 'packets glide up to twice the usual speed, above which a run is fast'],
+    },
+  ],
+  'renderer/stage/nodes/plate.css': [
+    {
+      rule: 'the window observes no intersections',
+      edit: [
+        'white-space: nowrap; pointer-events: none;',
+        'white-space: nowrap; pointer-events: none; content-visibility: auto;',
+      ],
+      test: [
+        'tidy/window.test.ts',
+        'nothing observes intersections, which would cost a page frame for each move of a packet',
+      ],
+    },
+  ],
+  'renderer/App.vue': [
+    {
+      rule: 'only the stage loads before the first paint',
+      edit: [
+        "const RecoveryCard = onDemand(() => import('./dialogs/RecoveryCard.vue'));",
+        "import RecoveryCard from './dialogs/RecoveryCard.vue';",
+      ],
+      test: ['tidy/window.test.ts', 'only the stage loads before the first paint'],
+    },
+  ],
+  'renderer/dialogs/OpenDialog.vue': [
+    {
+      rule: 'a dialog loads when it is shown',
+      edit: [
+        "const LabDialog = onDemand(() => import('../panels/lab/LabDialog.vue'));",
+        "import LabDialog from '../panels/lab/LabDialog.vue';",
+      ],
+      test: ['tidy/window.test.ts', 'the other panels and dialogs load only when they are shown'],
+    },
+  ],
+  'renderer/panels/lower/LowerPanel.vue': [
+    {
+      rule: 'a panel loads when it is shown',
+      edit: [
+        "const LogPanel = onDemand(() => import('../log/LogPanel.vue'));",
+        "import LogPanel from '../log/LogPanel.vue';",
+      ],
+      test: ['tidy/window.test.ts', 'the other panels and dialogs load only when they are shown'],
+    },
+  ],
+  'electron/main/launch/compile-cache.ts': [
+    {
+      rule: 'threads use the compile cache',
+      edit: ['process.env.NODE_COMPILE_CACHE = folder;', ''],
+      test: [
+        'unit/electron/main/launch/compile-cache.test.ts',
+        'the compile cache is kept for the same program and cleared for another',
+      ],
+    },
+  ],
+  'src/host/thread/spares.ts': [
+    {
+      rule: 'a spare thread is used',
+      edit: ['const [worker = start(options)] = pool.idle;', 'const [worker = start(options)] = [];'],
+      test: [
+        'unit/host/thread/spares.test.ts',
+        'the spare thread pool passes on worker data, keeps kinds apart and ends only unused spares',
+      ],
+    },
+  ],
+  'renderer/compare/cluster-app.ts': [
+    {
+      rule: 'stores belong to a run',
+      edit: ['useRun(pinia)', 'useRun()'],
+      test: ['tidy/stores.test.ts', 'no code falls back on the global Pinia'],
+    },
+  ],
+  'electron/main/files/files.ts': [
+    {
+      rule: "a scenario is saved from the request's document",
+      edit: ['extras } = await document.contents()', 'extras } = await this.#service.document.contents()'],
+      test: ['unit/electron/main/files/files.test.ts', 'a request keeps its document while the dialog is open: %s'],
+    },
+    {
+      rule: "an export is made from the request's document",
+      edit: ['tree } = await document.contents()', 'tree } = await this.#service.document.contents()'],
+      test: ['unit/electron/main/files/files.test.ts', 'a request keeps its document while the dialog is open: %s'],
+    },
+  ],
+  'src/kit/face/claim.ts': [
+    {
+      rule: 'a phrase carries its claim',
+      edit: ['claims: [{ ...claim, type } as Claim]', 'claims: []'],
+      test: ['unit/kit/face/claim.test.ts', 'a sentence carries the claim of each of its phrases'],
+    },
+    {
+      rule: 'a sentence carries the claims of its parts',
+      edit: ['? [] : part.claims', '? [] : []'],
+      test: ['unit/kit/face/claim.test.ts', 'a sentence carries the claim of each of its phrases'],
+    },
+  ],
+  'src/view/model/chosen.ts': [
+    {
+      rule: 'a claim about who knows a value is verified',
+      edit: ["extent: others.length === 0 ? 'all'", "extent: true ? 'all'"],
+      test: ['property/claims.property.test.ts', 'every claim holds in %s'],
     },
   ],
 };

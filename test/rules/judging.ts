@@ -473,11 +473,37 @@ export const judging: RuleTable = {
         'the demands for service and recovery fail a linearizable run that has stopped serving',
       ],
     },
+    {
+      rule: 'a process that ends is a failure of a run',
+      edit: ["if (event.type === 'crash' &&", 'if (false &&'],
+      test: [
+        'unit/headless/program/outcome.test.ts',
+        'a process that ends is a failure, and a crash by command is none',
+      ],
+    },
+    {
+      rule: 'a crash by command is no failure',
+      edit: ["event.error !== '' &&", ''],
+      test: [
+        'unit/headless/program/outcome.test.ts',
+        'a process that ends is a failure, and a crash by command is none',
+      ],
+    },
   ],
   'src/headless/program/required-service.ts': [
     {
       rule: 'two leaders are no election',
       edit: ['.size === 1) return', '.size >= 1) return'],
+      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+    },
+    {
+      rule: 'a run may end during an election',
+      edit: ['if (lostAt !== null &&', 'if (false &&'],
+      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+    },
+    {
+      rule: 'an election must end in time',
+      edit: ['&& end - lostAt < SILENCE_US', ''],
       test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
   ],
@@ -518,6 +544,272 @@ export const judging: RuleTable = {
         'unit/teaching/challenge/grade.test.ts',
         'the shortest solution among the branches counts, whatever happened in the others',
       ],
+    },
+  ],
+  'src/check/service/leadership.ts': [
+    {
+      rule: 'a leader needs a quorum',
+      edit: ['if (reader === null) return true;', 'if (true) return true;'],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+    },
+    {
+      rule: "a stopped server is no part of a leader's quorum",
+      edit: ['if (answers(node) && !stalls', 'if (!stalls'],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+    },
+    {
+      rule: 'a partition cuts a leader off',
+      edit: ['connected(world.groups, a, b) &&', ''],
+      test: ['unit/experiments/compare/service.test.ts', 'failover starts immediately after %s'],
+    },
+    {
+      rule: 'a leader must reach its quorum',
+      edit: ['&& isLinkOpen(world, a, b)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+    },
+    {
+      rule: 'a leader must hear its quorum',
+      edit: ['&& isLinkOpen(world, b, a)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+    },
+    {
+      rule: 'a frozen leader does not serve',
+      edit: ['&& frozen.get(node)! <= world.at', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+    },
+    {
+      rule: 'a leader with a stalled disk does not serve',
+      edit: ['|| stalls.get(leader) === true', ''],
+      test: [
+        'unit/check/service/service-log.test.ts',
+        'a leader does not count while its disk, or that of every follower, has stalled',
+      ],
+    },
+    {
+      rule: "a stalled disk is no part of a leader's quorum",
+      edit: ['!stalls.has(node) &&', ''],
+      test: [
+        'unit/check/service/service-log.test.ts',
+        'a leader does not count while its disk, or that of every follower, has stalled',
+      ],
+    },
+    {
+      rule: "an erased disk is no part of a leader's quorum",
+      edit: ['for (const node of voters)', 'for (const node of members)'],
+      test: [
+        'unit/experiments/compare/service.test.ts',
+        "a server with an erased disk counts towards the leader's quorum only after it is admitted again",
+      ],
+    },
+  ],
+  'src/check/service/stalls.ts': [
+    {
+      rule: 'a short sync is no stall',
+      edit: ['diskDelay >= (protocol.leaderTimeout?.(world.config) ?? Infinity)', 'diskDelay > 0'],
+      test: ['unit/check/service/service-log.test.ts', 'a disk that is merely slow has not stalled'],
+    },
+  ],
+  'src/check/service/service-log.ts': [
+    {
+      rule: 'a leader serves again when its freeze ends',
+      edit: ['if (this.leadership.until <= at)', 'if (false)'],
+      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+    },
+    {
+      rule: "a program's error is no service",
+      edit: ['|| didNotHappen(event.result)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'an error of a program is no answer'],
+    },
+  ],
+  'src/check/service/summary.ts': [
+    {
+      rule: 'a read has no latency',
+      edit: ['if (request.isRead) return;', ''],
+      test: ['unit/check/service/summary.test.ts', 'only writes have a latency'],
+    },
+    {
+      rule: 'a 99th percentile needs 100 writes',
+      edit: ['samples < P99_SAMPLES_MIN', 'false'],
+      test: ['unit/check/service/summary.test.ts', 'a 99th percentile needs 100 writes'],
+    },
+    {
+      rule: 'start-up is no outage',
+      edit: [
+        'this.#outage = longer(this.#outage, after(this.#startUpEnd,',
+        'this.#outage = longer(this.#outage, after(0,',
+      ],
+      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+    },
+    {
+      rule: 'a fault ends start-up',
+      edit: ['Math.min(this.#startUpEnd, record.at)', 'this.#startUpEnd'],
+      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+    },
+    {
+      rule: 'a read does not end an outage of writes',
+      edit: ['&& (!request.isRead || writes.size === 0)', ''],
+      test: ['unit/check/service/summary.test.ts', 'an answered read does not end an outage while a write waits'],
+    },
+    {
+      rule: 'a failed request does not end an outage',
+      edit: ["if ('hasFailed' in record) return;", ''],
+      test: ['unit/check/service/summary.test.ts', 'a failed request does not end an outage'],
+    },
+    {
+      rule: 'the first election is no failover',
+      edit: ['if (this.#gaps.length > 0) this.#failover', 'this.#failover'],
+      test: ['unit/check/service/summary.test.ts', 'the first election is no failover'],
+    },
+  ],
+  'src/headless/program/required-recovery.ts': [
+    {
+      rule: 'only a write after the last fault is a recovery',
+      edit: ['call.at!.invoked >= at &&', ''],
+      test: ['unit/headless/program/required-recovery.test.ts', 'only a write after the last fault is a recovery'],
+    },
+    {
+      rule: '--require-recovery fails a late peer',
+      edit: ['if (late) return', 'if (false) return'],
+      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
+    },
+    {
+      rule: '--require-recovery fails a peer without the last entry',
+      edit: ['return idle ?', 'return false ?'],
+      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
+    },
+  ],
+  'src/headless/run/history-verdict.ts': [
+    {
+      rule: 'a summary does not pass a history without answers',
+      edit: ['if (answered === 0)', 'if (false)'],
+      test: [
+        'unit/headless/run/history-verdict.test.ts',
+        'the summary calls a history linearizable only if it has an answer, and no wrong one',
+      ],
+    },
+    {
+      rule: 'a summary does not pass a cut history',
+      edit: ['if (this.#calls > SUMMARY_CALLS_MAX)', 'if (false)'],
+      test: ['unit/headless/run/history-verdict.test.ts', 'the summary gives no verdict on a history that it has cut'],
+    },
+  ],
+  'src/headless/run/conclude.ts': [
+    {
+      rule: 'a violation gives a run exit code 6',
+      edit: ['report.violated || verdict', 'verdict'],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'a wrong reply gives a run exit code 6',
+      edit: ["|| verdict === 'violation'", ''],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'an expected violation does not fail a run',
+      edit: ['&& !report.violationExpected', ''],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'a failed process gives a run exit code 8',
+      edit: ['if (failures.length > 0)', 'if (false)'],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'different answers give a run exit code 4',
+      edit: ["if (exactness?.state === 'differs')", 'if (false)'],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'a broken expectation gives a run exit code 5',
+      edit: ['if (report.broken)', 'if (false)'],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'an unevaluated expectation gives a run exit code 7',
+      edit: ['report.unevaluated ||', ''],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'no success gives a run exit code 7',
+      edit: ["verdict === 'unanswered' ||", ''],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: 'an undecided history gives a run exit code 7',
+      edit: ["|| verdict === 'unknown'", ''],
+      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+    {
+      rule: '--strict fails a run with a warning',
+      edit: ['return strict ?', 'return false ?'],
+      test: ['unit/headless/run/conclude.test.ts', 'a warning fails a run only under --strict'],
+    },
+    {
+      rule: '--require-service applies to a run',
+      edit: ['required.requireService ?', 'false ?'],
+      test: ['unit/headless/run/conclude.test.ts', '%s replaces the verdict of a run'],
+    },
+    {
+      rule: '--require-recovery applies to a run',
+      edit: ['required.requireRecovery ?', 'false ?'],
+      test: ['unit/headless/run/conclude.test.ts', '%s replaces the verdict of a run'],
+    },
+  ],
+  'src/headless/test/stages.ts': [
+    {
+      rule: 'a violation gives a test exit code 6',
+      edit: ['violation: EXIT_VIOLATION', 'violation: EXIT_OK'],
+      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'a lack of service gives a test exit code 7',
+      edit: ["'no-service': EXIT_UNKNOWN", "'no-service': EXIT_OK"],
+      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'an incomplete test has exit code 7',
+      edit: ['incomplete: EXIT_UNKNOWN', 'incomplete: EXIT_OK'],
+      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'a failed process gives a test exit code 8',
+      edit: ["'program-failed': EXIT_PROGRAM", "'program-failed': EXIT_OK"],
+      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'different answers give a test exit code 4',
+      edit: ["'not-deterministic': EXIT_DIVERGED", "'not-deterministic': EXIT_OK"],
+      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'a program that does not start fails a test',
+      edit: ['return EXIT_PROGRAM;', 'return EXIT_OK;'],
+      test: ['unit/headless/test/stages.test.ts', 'a program that does not start fails the test'],
+    },
+    {
+      rule: '--strict fails a test with a warning',
+      edit: ['options.strict ?', 'false ?'],
+      test: ['unit/headless/test/stages.test.ts', 'a warning fails a test only under --strict'],
+    },
+    {
+      rule: '--strict counts the warnings of the stages',
+      edit: ['warned.push(...report.warnings);', ''],
+      test: ['unit/headless/test/stages.test.ts', 'a warning fails a test only under --strict'],
+    },
+    {
+      rule: 'a test that is interrupted at its start has exit code 130',
+      edit: ['if (signal.aborted && error instanceof Refusal)', 'if (false)'],
+      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
+    },
+    {
+      rule: 'an interrupted test has exit code 130',
+      edit: ['signal.aborted && !outcome.complete', 'false'],
+      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
+    },
+    {
+      rule: 'an interrupted test keeps the exit code of its finding',
+      edit: ['signal.aborted && !outcome.complete', 'signal.aborted'],
+      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
     },
   ],
 };

@@ -12,13 +12,13 @@ const cache = join(outDir, '.stripped');
 export function load(url, context, next) {
   if (!url.endsWith('.ts') && !url.endsWith('?raw')) return next(url, context);
   const text = readFileSync(new URL(url), 'utf8');
-  const source = url.endsWith('?raw') ? `export default ${JSON.stringify(text)};` : prelude(text, url) + withoutTypes(text, url);
+  const source = url.endsWith('?raw') ? `export default ${JSON.stringify(text)};` : withDirname(withoutTypes(text, url), url);
   return { format: 'module', source, shortCircuit: true };
 }
 
-/** The built program is CommonJS, and finds its other files by `__dirname`. */
-function prelude(text, url) {
-  return text.includes('__dirname') ? `const __dirname = ${JSON.stringify(dirname(fileURLToPath(url)))};` : '';
+/** The built program is CommonJS, and finds its other files by `__dirname`, which a test may stub as a global. */
+function withDirname(code, url) {
+  return code.replaceAll('__dirname', () => `(globalThis.__dirname ?? ${JSON.stringify(dirname(fileURLToPath(url)))})`);
 }
 
 function withoutTypes(text, filename) {

@@ -3,6 +3,7 @@ import { readEvents } from '#engine/cluster/events/event-log.ts';
 import {
   FRAMES_UNACKNOWLEDGED_MAX,
   FRAME_EVENTS_MAX,
+  isFast,
   SNAPSHOT_TAIL_EVENTS,
   type Frame,
 } from '#engine/cluster/events/frames.ts';
@@ -243,4 +244,13 @@ describe('applying frames', () => {
       expect(kinds).toEqual(new Set(['frame', 'snapshot', 'none']));
     });
   }
+});
+
+it('packets glide up to twice the usual speed, above which a run is fast', () => {
+  expect(([1, 2, 4, 'max'] as const).map((speed) => isFast({ playing: true, speed }))).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
 });

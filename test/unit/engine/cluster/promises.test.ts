@@ -171,3 +171,13 @@ it('a command records its own time, and not that of the last event', () => {
   const cluster = puppets(puppetHeader(1), propose(1));
   expect(cluster.run().journal).toMatchObject([{ at: 1, seq: 2 }]);
 });
+
+it('watching does not change the digest', () => {
+  const [watched, unwatched] = [true, false].map((observe) => {
+    const cluster = new InlineCluster(headerWith(), { observe });
+    cluster.command({ type: 'propose', node: 1, value: 'red' });
+    cluster.runUntil(2000 * MS);
+    return cluster.digest;
+  });
+  expect(watched).toBe(unwatched);
+});

@@ -1,6 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { createHeader } from '#engine/cluster/run.ts';
+import { leaderFault } from '#engine/cluster/script/leader-faults.ts';
+import { leaderOf } from '#engine/cluster/world/leader.ts';
 import type { ComparedCommandResult, FromLive, LiveRequests, LiveRun } from '#experiments/compare/live.ts';
 import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
 import { comparisonStartOf } from '#experiments/compare/run/start.ts';
@@ -166,4 +168,18 @@ test('a comparison exported as a scenario has the same headers and commands', ()
     expect(header).toEqual(starts[i]!.header);
     expect(script).toEqual(commandsOf(before[i]!));
   });
+});
+
+test('a fault of the leader strikes the own leader of each cluster', () => {
+  // With one seed, both would elect n5.
+  ask('command', { cluster: 2, all: false, command: { type: 'crash', node: 5, point: 'now' } });
+  ask('advance', { by: 15_000_000 });
+  const leaders = () =>
+    ask('worlds', null)
+      .slice(1)
+      .map((world) => leaderOf(world)?.node);
+  const [node, other] = leaders();
+  expect(other).not.toBe(node);
+  ask('command', { cluster: 1, all: true, command: leaderFault('crash', node!, []) });
+  expect(leaders()).toEqual([undefined, undefined]);
 });

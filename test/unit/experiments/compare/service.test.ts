@@ -17,7 +17,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { SLOW } from '#test/support/tiers.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 const S = 1_000_000;
 
@@ -83,19 +83,23 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
     expect(failover).toEqual({ from: 30 * S, us: S, open: true });
   });
 
-  test("a server with an erased disk counts towards the leader's quorum only after it is admitted again", SLOW, () => {
-    const failovers = [false, true].map((isAdmitted) => {
-      const one = play(headerOf(scenario(protocol, '')), 30);
-      const [erased, other] = [1, 2, 3].filter((node) => node !== leaderOf(one.measures.world).node);
-      one.cluster.command({ type: 'crash', node: erased, point: 'now' });
-      one.cluster.command({ type: 'restart', node: erased, disk: 'erased' });
-      one.runUntil((isAdmitted ? 120 : 30.1) * S);
-      one.cluster.command({ type: 'crash', node: other, point: 'now' });
-      one.runUntil(one.cluster.now + S);
-      return one.measured().service.failover?.us;
-    });
-    expect(failovers).toEqual([S, undefined]);
-  });
+  test(
+    "a server with an erased disk counts towards the leader's quorum only after it is admitted again",
+    slowUnless(protocol === 'raft'),
+    () => {
+      const failovers = [false, true].map((isAdmitted) => {
+        const one = play(headerOf(scenario(protocol, '')), 30);
+        const [erased, other] = [1, 2, 3].filter((node) => node !== leaderOf(one.measures.world).node);
+        one.cluster.command({ type: 'crash', node: erased, point: 'now' });
+        one.cluster.command({ type: 'restart', node: erased, disk: 'erased' });
+        one.runUntil((isAdmitted ? 120 : 30.1) * S);
+        one.cluster.command({ type: 'crash', node: other, point: 'now' });
+        one.runUntil(one.cluster.now + S);
+        return one.measured().service.failover?.us;
+      });
+      expect(failovers).toEqual([S, undefined]);
+    },
+  );
 
   test('the past of a single run has the numbers and faults of that moment, also after a fork', SLOW, () => {
     const [early, whole] = [70, 400].map((seconds) => play(headerOf(faulty), seconds));

@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { programVerdict } from '#check/linearizability/answered.ts';
 import { HistoryRecorder } from '#check/linearizability/history.ts';
+import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { ProgramJudge } from '#headless/program/outcome.ts';
 import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
 
@@ -35,4 +36,15 @@ it('the demands for service and recovery fail a linearizable run that has stoppe
   expect([outcome.verdict, judge.requiringService(outcome, true, 8e6).verdict]).toEqual(['passed', 'unanswered']);
   judge.take({ type: 'partition', groups: [[1, 2, 3]], at: 8e6, seq: 1e6 });
   expect(judge.requiringRecovery(outcome, [1, 2, 3]).verdict).toBe('unanswered');
+});
+
+it('a process that ends is a failure, and a crash by command is none', () => {
+  const { cluster } = programRun('lock-step', proxyTo('lin-kv'));
+  const judge = new ProgramJudge();
+  for (const [node, error] of [
+    [1, ''],
+    [2, 'exited'],
+  ] as const)
+    judge.take({ type: 'crash', node, error, point: 'now', at: 0, seq: node } as RunEvent);
+  expect(judge.outcome(cluster.run(), []).failures).toEqual([{ node: 2, at: 0, error: 'exited' }]);
 });

@@ -113,6 +113,17 @@ test('a run that is replaced during the dialog is still the one that is saved', 
   expect(service.document.path).toBeNull();
 });
 
+test.each([
+  ['scenario', (one: Files) => one.saveScenario()],
+  ['export', (one: Files) => one.export('csv', { from: 0, until: Infinity })],
+])('a request keeps its document while the dialog is open: %s', async (_, request) => {
+  await service.command(crash(1));
+  const save = () => service.begin(defaultRunStart({ nodes: 3, seed: 2 })).then(() => path('first'));
+  const dialogs = { save, open: expect.unreachable, replace: expect.unreachable };
+  await request(new Files(service, dialogs, appInfo, path('errors.log')));
+  expect(readFileSync(path(readdirSync(folder)[0]!), 'utf8')).toContain('crash');
+});
+
 test('a saved run keeps its events and expectations', async () => {
   const scenario = path('lesson.yaml');
   writeFileSync(

@@ -51,6 +51,14 @@ describe('a fork', () => {
     expect(world.replayers[0]!.closed).toBe(false);
   });
 
+  test('the branches of a tree share one replayer, and another run gets its own', async () => {
+    await play(1);
+    await service.fork({ run: 1, seq: 10 });
+    expect(world.replayers).toHaveLength(1);
+    await service.begin(defaultRunStart({ nodes: 3, seed: 2 }));
+    expect(world.replayers).toHaveLength(2);
+  });
+
   test('a fork is announced before its first frame, and frames of its parent stop', async () => {
     await play(1);
     world.sent.length = 0;

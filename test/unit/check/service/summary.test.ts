@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import type { ServiceRecord } from '#check/service/service-log.ts';
+import { P99_SAMPLES_MIN, serviceOf } from '#check/service/summary.ts';
+
+const END = 1000;
+
+function operation(at: number, until: number, isRead = false, ending: object = { type: 'answered' }): object[] {
+  const request = { node: 16, at, isRead };
+  return [
+    { type: 'asked', at, request },
+    { ...ending, at: until, request },
+  ];
+}
+const serviceIn = (...records: object[]) =>
+  serviceOf(
+    (records.flat() as ServiceRecord[]).toSorted((a, b) => a.at - b.at),
+    END,
+  );
+const leader = (at: number, node: number | null) => ({ type: 'leader', at, leader: node });
+
+it('only writes have a latency', () => {
+  expect(serviceIn(operation(0, 10), operation(20, 90, true)).latency).toMatchObject({ samples: 1, max: 10 });
+});
+
+it('a 99th percentile needs 100 writes', () => {
+  const p99Of = (length: number) => serviceIn(...Array.from({ length }, (_, i) => operation(i, i + 1))).latency!.p99;
+  expect([p99Of(P99_SAMPLES_MIN - 1), p99Of(P99_SAMPLES_MIN)]).toEqual([null, 1]);
+});
+
+it('start-up is no outage, and ends with the first write or fault', () => {
+  expect(serviceIn(operation(0, 100), operation(200, 210)).outage).toEqual({ from: 200, us: 10, open: false });
+  expect(serviceIn(operation(0, 100), { type: 'fault', at: 40 }).outage).toEqual({ from: 40, us: 60, open: false });
+});
+
+it('an answered read does not end an outage while a write waits', () => {
+  const { outage } = serviceIn(operation(0, 1), operation(10, 110), operation(20, 60, true));
+  expect(outage).toEqual({ from: 10, us: 100, open: false });
+});
+
+it('a failed request does not end an outage', () => {
+  const failed = operation(10, 20, false, { type: 'abandoned', hasFailed: true });
+  expect(serviceIn(operation(0, 1), failed).outage).toEqual({ from: 10, us: END - 10, open: true });
+});
+
+it('the first election is no failover', () => {
+  const { failover } = serviceIn(leader(100, 1), leader(200, null), leader(210, 2));
+  expect(failover).toEqual({ from: 200, us: 10, open: false });
+});
