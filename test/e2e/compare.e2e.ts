@@ -176,13 +176,14 @@ test('a file with several protocols opens as a comparison @long', async ({ launc
     args: [join(import.meta.dirname, '..', 'unit', 'experiments', 'compare', 'leader-cut-off.yaml')],
   });
   await expect(cluster(app, 'Raft')).toBeVisible();
-  await app.advance(6, 'compare');
+  // The file plays as it opens, for an unknown time. From here on, every cluster has its second leader.
+  await app.advance(30, 'compare');
   for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
     await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
   await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
   await app.resize(...TALL);
-  await app.advance(20, 'compare');
-  await expect(app.page.getByText(/^Isolation of the leader .* ago, in all three at once/)).toBeVisible();
+  await app.advance(21, 'compare');
+  await expect(app.page.getByText(/^The partition was healed .* ago, in all three at once/)).toBeVisible();
 });
 
 test('a comparison and its dialog are accessible @long', async ({ person }) => {
