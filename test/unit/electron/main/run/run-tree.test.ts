@@ -47,16 +47,16 @@ describe('a fork', () => {
     ]);
     expect(world.clusters[0]!.closed).toBe(true);
     expect(world.discarded).toEqual(['/runs/test-1']);
-    expect(world.replayers).toHaveLength(1);
+    expect(world.replayers.length).toBe(1);
     expect(world.replayers[0]!.closed).toBe(false);
   });
 
   test('the branches of a tree share one replayer, and another run gets its own', async () => {
     await play(1);
     await service.fork({ run: 1, seq: 10 });
-    expect(world.replayers).toHaveLength(1);
+    expect(world.replayers.length).toBe(1);
     await service.begin(defaultRunStart({ nodes: 3, seed: 2 }));
-    expect(world.replayers).toHaveLength(2);
+    expect(world.replayers.length).toBe(2);
   });
 
   test('a fork is announced before its first frame, and frames of its parent stop', async () => {
