@@ -11,12 +11,15 @@ const FORBIDDEN = [
   /\bcrypto\b/,
   /\bset(?:Timeout|Interval|Immediate)\s*\(/,
   /\bqueueMicrotask\b/,
-  /(?<![.\w])process\./,
+  /(?<!\bthis\.)\bprocess\./,
   /\bconsole\./,
   /\bfetch\s*\(/,
+  /\bstructuredClone\b/,
   /\bglobalThis\b/,
   /\brequire\s*\(/,
 ];
+/** A runner's checkpoint copies messages, whose shape only the protocol knows. */
+const CLONES = 'src/simulator/runner/runner.ts';
 // These would hide a forbidden global from the compiler. The Base64 functions are pure.
 const SILENCERS = /@ts-(?:ignore|expect-error|nocheck)|\bdeclare (?:const|function|global|var)\b(?! atob\(| btoa\()/;
 
@@ -29,7 +32,7 @@ describe('pure source', () => {
 
   it('pure source uses no clock, randomness or I/O', () => {
     const found = files.flatMap((name) =>
-      code(read(name)).flatMap((line, index) => {
+      code(name === CLONES ? read(name).replaceAll('structuredClone', '') : read(name)).flatMap((line, index) => {
         return FORBIDDEN.some((pattern) => pattern.test(line)) ? [`${name}:${index + 1} ${line.trim()}`] : [];
       }),
     );
