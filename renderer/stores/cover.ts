@@ -4,7 +4,7 @@ export interface Cover {
   takesKeysOf(action: string): boolean;
 }
 
-/** What an action does instead. The run's locks do not apply to it. */
+/** Replaces an action while another view covers the run. The replacement works even if the run blocks the action. */
 export interface ActionOverride {
   readonly title?: string | (() => string);
   readonly meaning?: string;

@@ -25,7 +25,7 @@ export interface SavedFinding {
 export interface FindingNotices {
   drafted(file: string | null): void;
   saved(file: string): void;
-  /** True if a finding can no longer be printed. */
+  /** True once the output is closed, such as a pipe whose reader has left. */
   isOutputClosed(): boolean;
 }
 

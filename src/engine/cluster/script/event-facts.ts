@@ -203,7 +203,7 @@ export class FactTracker {
       this.facts.conflict = this.facts.news.filter((one) => this.conflicts(one)).length > 0;
   }
 
-  /** Records a value that is chosen or believed chosen. @returns whether it is new, and not the slot's first */
+  /** Records a value that is chosen or believed chosen. Returns true if it is a new rival to an earlier value. */
   private conflicts(one: EventFacts['news'][number]): boolean {
     return addSlotValue(this.state.taken, one) && this.state.taken.get(one.slot)!.length > 1;
   }

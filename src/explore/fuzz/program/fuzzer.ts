@@ -132,7 +132,7 @@ export class ProgramFuzzer {
     const smallest = shrinks ? yield* withProgressUpdates(shrinkingProgram(found, how), update) : found;
     const { fuzzed } = smallest;
     const confirming = (run: FuzzRun, twice = true) => withProgressUpdates(this.executing(run, 'fresh', twice), update);
-    // Starting processes is most of the cost. Second ones are needed only to show where the answers differ.
+    // Starting processes is most of the cost, so each server gets a twin process only to locate a differing answer.
     let executed = yield* confirming(fuzzed, isBrief);
     if (!isBrief && answersIn(executed) !== answersIn(smallest.executed)) executed = yield* confirming(fuzzed);
     if (isBrief && executed.violation?.check !== check) executed = yield* confirming(found.fuzzed);
