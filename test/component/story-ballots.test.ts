@@ -73,6 +73,22 @@ describe('the story of a duel', () => {
     expect([namedIn(entries).length, folded.map(Number)]).toEqual([12, [prepared.length - 12]]);
   });
 
+  it('a fold of ballots stands at its first, so that the times of the story never go back', () => {
+    const { entries } = told(
+      scenario(
+        'protocol: paxos, nodes: 5, network: { latency: 10 ms }, config: { backoff: false }',
+        'at: 0 s, type: partition, groups: [[n1], [n2, n3, n4], [n5]]',
+        ...DUEL,
+        'at: 20 s, type: crash, node: n3',
+      ),
+      60,
+    );
+    const times = entries.map(({ at, span }) => span?.[0] ?? at);
+    const fold = entries.find(({ title }) => /prepare \d+ ballots/.test(title))!;
+    expect(fold.span!.map((at) => at > 20 * SECOND)).toEqual([false, true]);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  });
+
   it('gives the loser an ending, with the vote that defeated it', () => {
     expect(lines(told(libraryRun('adopted-value'), 9).entries)).toEqual(
       expect.arrayContaining([

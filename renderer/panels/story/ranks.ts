@@ -125,9 +125,10 @@ export class RankTeller {
     const place = this.phases.isShared ? '' : slotSuffix(world, slot);
     const claim = { slot, nodes, from: first.rank, rank: last.rank, count, since: first.seq, until: last.seq };
     const { text, claims }: Statement = say`${prepares(claim, this.face)}${place}`;
+    // Other entries may fall within a fold. It stands at its first rank, so that the story's times never go back.
     return {
-      seq: last.seq,
-      at: last.at,
+      seq: first.seq,
+      at: first.at,
       title: text,
       claims,
       node: nodes.length === 1 ? nodes[0]! : null,

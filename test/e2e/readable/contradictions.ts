@@ -30,12 +30,11 @@ export async function contradictions({ page }: Person): Promise<string[]> {
           found.push(`the heading calls column ${dataset.column} ${dataset.verdict}`);
       }
 
-      // An entry for several events stands at its first or at its last, and shows both times.
-      const spans = all('[aria-label="Story"] time').map(({ textContent }) =>
-        textContent.split('–').map((time) => time.split(':').reduce((sum, part) => 60 * sum + parseFloat(part), 0)),
+      const times = all('[aria-label="Story"] time').map(({ textContent }) =>
+        textContent.split(':').reduce((sum, part) => 60 * sum + parseFloat(part), 0),
       );
-      const reached = spans.reduce((now, span) => span.find((time) => time >= now) ?? Infinity, 0);
-      if (reached === Infinity) found.push(`the story's times are ${spans.map((span) => span.join('–')).join(', ')}`);
+      if (!times.every((time, i) => time >= (times[i - 1] ?? 0)))
+        found.push(`the story's times are ${times.join(', ')}`);
       return found;
     },
     await factsOf(page),

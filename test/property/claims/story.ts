@@ -18,8 +18,11 @@ export function checkStory(scene: AuditScene, entries: readonly StoryEntry[]): v
         { text: entry.tone === 'own' ? detail : `${title} ${detail}`, claims: entry.claims },
         node,
       );
-    if (entry.span !== undefined)
-      scene.recordClaim('story: span', entry.span.includes(at) && entry.span[0] <= entry.span[1], entry);
+    if (entry.span !== undefined) {
+      const [from, until] = entry.span;
+      const isInOrder = (entries[i - 1]?.at ?? 0) <= from && from <= until;
+      scene.recordClaim('story: span', entry.span.includes(at) && isInOrder, entry);
+    }
     const range = /(\d+) (?:to|and) (\d+) are \w+$/.exec(title);
     for (let slot = Number(range?.[1]); scene.isSound && slot <= Number(range?.[2]); slot++) {
       const decided = ledger.decision(slot)?.seq ?? seq;
