@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Leader timelines of all clusters on one time axis, with leaderless gaps, decisions and faults. Drag to seek. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
+import { briefCommandText } from '#contract/command-text.ts';
 import type { ComparisonStatus } from '#contract/index.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import type { Face } from '#kit/face/face.ts';
@@ -8,7 +9,6 @@ import { nameOf } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
 import { useSize } from '../lib/use-size.ts';
-import { faultText } from './headline.ts';
 import {
   spanStartFor,
   liveSpanStart,
@@ -54,7 +54,7 @@ const lines = computed(() =>
 const ticks = computed(() => ticksFrom(from.value));
 const faults = computed(() =>
   props.news.faults
-    .map(({ at, command }) => ({ at: shareOf(at, from.value), text: faultText(command) }))
+    .map(({ at, command }) => ({ at: shareOf(at, from.value), text: briefCommandText(command) }))
     .filter(({ at }) => at >= 0 && at <= 1),
 );
 const height = computed(() => HEAD + ROW * props.clusters.length);

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The run's playback controls and track, on a comparison's axis of virtual time. */
 import { computed, reactive } from 'vue';
+import { briefCommandText } from '#contract/command-text.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import type { MarkKind, TimelineMark } from '#engine/cluster/timeline.ts';
 import { clockText } from '#util/format.ts';
 import ActionButton from '../components/ActionButton.vue';
 import PlaybackControls from '../panels/timeline/PlaybackControls.vue';
 import TimelineTrack from '../panels/timeline/TimelineTrack.vue';
-import { faultText } from './headline.ts';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 
@@ -26,7 +26,7 @@ const notes = useComparisonNotes();
 const isPast = computed(() => comparison.past !== null);
 const marks = computed(() =>
   (comparison.status?.faults ?? []).map(({ at, command, only }): TimelineMark => {
-    const text = `${only === undefined ? '' : `${only.join(', ')}: `}${faultText(command)}`;
+    const text = `${only === undefined ? '' : `${only.join(', ')}: `}${briefCommandText(command)}`;
     const heals = command.type === 'partition' && command.groups.length === 1;
     return {
       seq: at,

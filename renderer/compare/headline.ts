@@ -1,10 +1,8 @@
-import { commandText } from '#contract/command-text.ts';
-import { namesRole, type ComparisonStatus } from '#contract/index.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
+import { briefCommandText } from '#contract/command-text.ts';
+import type { ComparisonStatus } from '#contract/index.ts';
 import type { World } from '#engine/cluster/world/world.ts';
-import { listText, nodeList } from '#kit/face/listing.ts';
+import { listText } from '#kit/face/listing.ts';
 import { withoutCheckName } from '#kit/proofs/harm.ts';
-import { isClient } from '#kit/protocol.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { islandStatus } from '#view/model/islands.ts';
 
@@ -72,23 +70,7 @@ export function latestFaultText(
   if (last === undefined)
     return `Drag a node off its island${count === 1 || !actsOnAll ? ' to cut it off' : ': it is cut off in every cluster'}.`;
   const ago = Math.round((at - last.at) / 100_000) * 100_000;
-  const text = faultText(last.command);
+  const text = briefCommandText(last.command);
   const where = last.only === undefined ? `${together[count]} at once` : `in ${listText(last.only)} only`;
   return `${capital(text)} ${ago === 0 ? 'just now' : `${latencyText(ago)} ago`}${count === 1 ? '' : `, ${where}`}.`;
-}
-
-/** Describes a command. For a partition, names only the servers outside the largest island. */
-export function faultText(command: Command): string {
-  if (command.type !== 'partition' || namesRole(command)) return commandText(command);
-  const islands = command.groups
-    .map((group) => group.filter((node) => !isClient(node)))
-    .filter((group) => group.length > 0);
-  const largest = islands.reduce((best, group) => (group.length > best.length ? group : best), []);
-  const others = islands
-    .filter((group) => group !== largest)
-    .flat()
-    .sort((a, b) => a - b);
-  return others.length === 0
-    ? 'the partition was healed'
-    : `${nodeList(others)} ${others.length === 1 ? 'was' : 'were'} cut off`;
 }

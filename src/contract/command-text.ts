@@ -1,10 +1,11 @@
 import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import type { Direction } from '#engine/network/topology.ts';
-import { nameOf as actorName, type NodeId } from '#kit/protocol.ts';
+import { isClient, nameOf as actorName, type NodeId } from '#kit/protocol.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { FOLLOWER, LEADER } from '#engine/cluster/script/leader.ts';
+import { namesRole } from '#engine/cluster/script/leader-placeholder.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
-import { listText } from '#kit/face/listing.ts';
+import { listText, nodeList } from '#kit/face/listing.ts';
 import { LEADERS_REGION } from '#engine/network/regions.ts';
 import { directionText } from '#engine/cluster/events/fault-text.ts';
 
@@ -76,6 +77,22 @@ export function commandText(command: Command): string {
     case 'configure':
       return 'protocol change';
   }
+}
+
+/** Like `commandText`, but for a partition names only the servers outside the largest island. */
+export function briefCommandText(command: Command): string {
+  if (command.type !== 'partition' || namesRole(command)) return commandText(command);
+  const islands = command.groups
+    .map((group) => group.filter((node) => !isClient(node)))
+    .filter((group) => group.length > 0);
+  const largest = islands.reduce((best, group) => (group.length > best.length ? group : best), []);
+  const others = islands
+    .filter((group) => group !== largest)
+    .flat()
+    .sort((a, b) => a - b);
+  return others.length === 0
+    ? 'the partition was healed'
+    : `${nodeList(others)} ${others.length === 1 ? 'was' : 'were'} cut off`;
 }
 
 export function regionText(name: string | undefined): string {

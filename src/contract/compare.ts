@@ -27,7 +27,6 @@ export { singleRunNotes } from '#experiments/compare/summary.ts';
 export type { ServiceSeries } from '#check/service/series.ts';
 export { serviceFacts } from '#check/service/text.ts';
 export { leaderFault } from '#engine/cluster/script/leader-faults.ts';
-export { namesRole } from '#engine/cluster/script/leader-placeholder.ts';
 export { tableCsv, tableSvg } from '#experiments/compare/table.ts';
 
 export const REPEAT_SEEDS = 200;
