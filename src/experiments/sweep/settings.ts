@@ -2,6 +2,7 @@ import { foundersOf, transports } from '#engine/cluster/deployment.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { CLIENTS_MAX, NODES_MAX } from '#kit/protocol.ts';
 import { hasQuorums, quorumsIn } from '#kit/votes/quorum.ts';
+import { declarationAt, type ValueDeclaration } from '#kit/config/declaration.ts';
 import { effectiveConfig } from '#kit/config/engines.ts';
 import { isShown, type Setting, type Unit } from '#kit/settings.ts';
 import type { LinkFault } from '#engine/network/faults/fault.ts';
@@ -225,10 +226,7 @@ function quorumSizes(base: RunHeader): Variable[] {
   ];
 }
 
-/**
- * Returns a sweep variable for each configuration field. If a field has no control in the window, its unit is read from
- * its documentation text.
- */
+/** Returns a sweep variable for each configuration field, also for those without a control in the window. */
 function configFields(base: RunHeader): Variable[] {
   const { settingTable, settings = [], fields = {} } = protocolNamed(base.protocol);
   const controls = new Map(settings.flatMap((group) => Object.entries(group.fields)));
@@ -236,7 +234,7 @@ function configFields(base: RunHeader): Variable[] {
     const [key, inner] = path.split('.') as [string, string?];
     const outer: unknown = (controls.has(path) ? effectiveConfig(settingTable, base.config) : configOf(base))[key];
     const current = inner !== undefined && isPlain(outer) ? outer[inner] : outer;
-    const field = controls.get(path) ?? documented(path, fields[path]!, current);
+    const field = controls.get(path) ?? withoutControl(path, declarationAt(settingTable, path), current);
     if (field === null) return [];
     return [
       {
@@ -252,10 +250,11 @@ function configFields(base: RunHeader): Variable[] {
   });
 }
 
-function documented(path: string, meaning: string, current: unknown): Setting | null {
+function withoutControl(path: string, declaration: ValueDeclaration, current: unknown): Setting | null {
+  const meaning = declaration.help;
   const label = capital(kebabCase(path)).replaceAll('-', ' ').replace('.', ': ');
   if (typeof current === 'boolean') return { type: 'flag', label, meaning };
   if (typeof current !== 'number') return null;
-  const unit = meaning.includes('µs') ? 'µs' : meaning.startsWith('Per cent') ? 'percent' : 'count';
+  const unit = ('unit' in declaration && declaration.unit) || 'count';
   return { type: 'number', label, meaning, unit, min: 0, max: Infinity };
 }

@@ -81,7 +81,8 @@ export type NestedDeclaration = Pick<Common<object>, 'sample'> & {
 };
 
 export type ScalarDeclaration = FlagDeclaration | NumberDeclaration | ChoiceDeclaration;
-export type Declaration = ScalarDeclaration | CustomDeclaration | NestedDeclaration;
+export type ValueDeclaration = ScalarDeclaration | CustomDeclaration;
+export type Declaration = ValueDeclaration | NestedDeclaration;
 export type Declarations = { readonly [name: string]: Declaration };
 
 /**
@@ -142,6 +143,13 @@ export type ConfigFrom<Ds> = {
  */
 export function isStoredWhenSet(declaration: Declaration): boolean {
   return declaration.since !== undefined && declaration.default === declaration.before;
+}
+
+/** Returns the declaration of a value by its path, such as `load.keys`. */
+export function declarationAt({ declarations }: SettingTable, path: string): ValueDeclaration {
+  const [name, ...inner] = path.split('.');
+  const declaration = declarations[name!]!;
+  return declaration.type === 'nested' ? declarationAt(declaration.table, inner.join('.')) : declaration;
 }
 
 /** The type and limits of a timer or timeout: 1 ms to one hour, and up to a minute in the panel. */
