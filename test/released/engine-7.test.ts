@@ -1,6 +1,6 @@
 /** Files made with engine 7 give the same results today. runs.test.ts replays its runs, and flags.test.ts reads its help. */
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,6 +12,7 @@ import { openRunFile } from '../../src/scenario/run-file.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';
 import { scenarioRun } from '../../src/scenario/start.ts';
 import { headerInEngine } from '../../src/teaching/challenge/engines.ts';
+import { breadth } from '../support/breadth.ts';
 import { typeErrors } from '../support/library-types.ts';
 import { inProcess } from './in-process.ts';
 import { ENGINE_7, filesEnding, jsonLines, synod } from './released.ts';
@@ -86,6 +87,9 @@ it('a script that uses every export of the library prints its released output', 
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(root, join(cwd, 'node_modules', 'synod'), 'junction');
   expect(await synod(['new', 'alice', '--language', 'javascript'], { cwd })).toMatchObject({ code: 0 });
+  // The stages before the one with the bug take a fifth of the test's time, however fast the machine is.
+  const script = read('library/use.mjs').replace('seconds: 300', `seconds: ${breadth(60, 300)}`);
+  writeFileSync(join(cwd, 'use.mjs'), script);
   const printed = await promisify(execFile)(process.execPath, ['use.mjs'], { cwd });
   expect(printed).toEqual({ stdout: read('library/use.out.txt'), stderr: '' });
 });

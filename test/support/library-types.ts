@@ -1,8 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import ts from 'typescript';
+import type TypeScript from 'typescript';
 import { writeDeclarations } from '#build/declarations.mjs';
+
+// An import would first scan the compiler's 9 MB for its exports.
+const ts: typeof TypeScript = createRequire(import.meta.url)('typescript');
 
 /** Compiles TypeScript beside the library's published declarations, and returns the errors. */
 export function typeErrors(source: string): string[] {
