@@ -949,6 +949,11 @@ export const architecture: RuleTable = {
   ],
   'electron/main/run/session.ts': [
     {
+      rule: 'the run never waits for the replayer',
+      edit: ['replayer.load(begun.run,', 'await replayer.load(begun.run,'],
+      test: ['unit/electron/main/run/late-start.test.ts', 'a run never waits for its replayer'],
+    },
+    {
       rule: 'a tree of branches has one replayer',
       edit: [
         'const { replayer } = this; const judge',
@@ -1226,6 +1231,42 @@ export const architecture: RuleTable = {
       rule: 'a claim about who knows a value is verified',
       edit: ["extent: others.length === 0 ? 'all'", "extent: true ? 'all'"],
       test: ['property/claims.property.test.ts', 'every claim holds in %s'],
+    },
+  ],
+  'src/engine/cluster/given.ts': [
+    {
+      rule: 'the header keeps a given state as written',
+      edit: ['{ given: state }', '{ given: read(header).complete }'],
+      test: [
+        'unit/scenario/given.test.ts',
+        'the header keeps a given state as written, without the fields that were left out',
+      ],
+    },
+  ],
+  'electron/main/run/engine.ts': [
+    {
+      rule: 'the stage is drawn before the run starts',
+      edit: ['...(seen && { after: seen }),', ''],
+      test: ['unit/electron/main/run/late-start.test.ts', 'the run starts only after the stage is drawn'],
+    },
+    {
+      rule: 'the stage is drawn before the replayer starts',
+      edit: ['...(!soon && { after: parts.settled })', ''],
+      test: ['unit/electron/main/run/late-start.test.ts', 'the replayer starts only after the window has settled'],
+    },
+  ],
+  'electron/main/run/run-document.ts': [
+    {
+      rule: 'the stage is drawn before the autosave starts',
+      edit: ['tell, engine.settled)', 'tell, Promise.resolve())'],
+      test: ['unit/electron/main/run/late-start.test.ts', 'the autosave starts only after the window has settled'],
+    },
+  ],
+  'build/bundle.mjs': [
+    {
+      rule: 'bundles are ASCII',
+      edit: ['proxySupport, asciiOnly,', 'proxySupport,'],
+      test: ['unit/build/bundle.test.ts', 'a bundle is ASCII, and its text keeps its characters'],
     },
   ],
 };

@@ -284,6 +284,11 @@ export const judging: RuleTable = {
   ],
   'src/explore/fuzz/program/fuzzer.ts': [
     {
+      rule: 'processes that differ are not deterministic',
+      edit: ["if (exactness.state !== 'differs') return executed;", 'return executed;'],
+      test: ['unit/explore/judged-run.test.ts', 'a program is not deterministic if two processes of a server differ'],
+    },
+    {
       rule: 'the trial runs on two processes',
       edit: ["this.executing(fuzzed, 'reused', true)", "this.executing(fuzzed, 'reused', false)"],
       test: ['unit/explore/judged-run.test.ts', 'the trial and every tenth seed run on two processes'],

@@ -39,7 +39,7 @@ export class Modules {
       const json = JSON.parse(readFileSync(path, 'utf8'));
       return { ...json, default: json };
     }
-    if (!path.endsWith('.ts')) return import(/* @vite-ignore */ path);
+    if (!path.endsWith('.ts') && !this.#texts.has(path)) return import(/* @vite-ignore */ path);
 
     const exports: Exports = {};
     this.#loaded.set(path, exports);

@@ -141,6 +141,15 @@ describe('determinism', () => {
     expect(() => finish(fuzzer.executingTrial(trial))).toThrow('did not repeat');
   });
 
+  it('a program is not deterministic if two processes of a server differ', () => {
+    let starts = 0;
+    const fuzzer = fuzzerOf((io, init) => {
+      if (++starts % 2 === 0) io.send('synod', { type: 'report', role: 'follower' });
+      return good(io, init);
+    });
+    expect(() => finish(fuzzer.executingSeed(trial, 10))).toThrow(/not deterministic.* n1 differ at line 1:/);
+  });
+
   it('new processes must confirm a finding', () => {
     const fuzzer = fuzzerOf(inventing, good);
     const executed = finish(fuzzer.executingSeed(trial, 1));

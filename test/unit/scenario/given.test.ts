@@ -102,6 +102,12 @@ it('a given state is completed with only the terms, votes and promises that it i
   expect(acceptors.n1!.accepted).toEqual({ ballot: '1.1', value: '007' });
 });
 
+it('the header keeps a given state as written, without the fields that were left out', () => {
+  const run = given('raft', ['log: [1, 2]', 'log: [1]', '']);
+  expect(run.header.given).toEqual({ n1: { log: [1, 2] }, n2: { log: [1] } });
+  expect(stateOnDisks(atStart(run).cluster)!.n1).toMatchObject({ term: 2, log: [1, 2] });
+});
+
 it('Multi-Paxos reads votes as text, as objects and by slot, and a ballot’s owner has promised it', () => {
   const servers = ['accepted: { 3: NoOp@1.1 }', 'accepted: [{ ballot: 2.3, value: 007 }, ~, none]', 'votes: none'];
   const run = given('multipaxos', servers);
