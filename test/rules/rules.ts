@@ -2,8 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { architecture } from './architecture.ts';
-import { judging } from './judging.ts';
+import { events } from './architecture/events.ts';
+import { exactness } from './architecture/exactness.ts';
+import { nodes } from './architecture/nodes.ts';
+import { programs } from './architecture/programs.ts';
+import { scheduler } from './architecture/scheduler.ts';
+import { threads } from './architecture/threads.ts';
+import { window } from './architecture/window.ts';
+import { safety } from './judging/safety.ts';
+import { service } from './judging/service.ts';
+import { verdicts } from './judging/verdicts.ts';
 import { multipaxos } from './multipaxos.ts';
 import { paxos } from './paxos.ts';
 import { raft } from './raft.ts';
@@ -19,13 +27,13 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The name of each rule starts with that of its table. */
 export const rules: readonly Rule[] = Object.entries({
-  architecture,
+  architecture: { ...nodes, ...scheduler, ...events, ...exactness, ...threads, ...programs, ...window },
   paxos,
   multipaxos,
   raft,
   zab,
   twophase,
-  judging,
+  judging: { ...safety, ...verdicts, ...service },
 }).flatMap(([name, table]) =>
   Object.entries(table).flatMap(([source, removals]) =>
     removals.map((removal) => ({ ...removal, source, rule: `${name}: ${removal.rule}` })),

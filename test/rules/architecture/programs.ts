@@ -1,0 +1,141 @@
+/** The promises of docs/internals/architecture.md under *Programs*. */
+import type { RuleTable } from '../table.ts';
+
+export const programs: RuleTable = {
+  'src/simulator/program/live-node.ts': [
+    {
+      rule: 'after a fork, a process gets the earlier inputs',
+      edit: ['while (this.fed < count &&', 'while (false &&'],
+      test: [
+        'unit/protocols/program/replies.test.ts',
+        'after a fork, a new process first gets the inputs of the old one',
+      ],
+    },
+    {
+      rule: 'after a fork, a process must repeat its answers',
+      edit: ['if (recorded !== undefined) this.compare(input, recorded, answer);', ''],
+      test: [
+        'unit/protocols/program/replay.test.ts',
+        'a lock-step program that answers differently after a fork is not exact',
+      ],
+    },
+    {
+      rule: 'a second process must give the same answers',
+      edit: ['if (this.twin !== null && this.error === null)', 'if (false && this.error === null)'],
+      test: [
+        'unit/protocols/program/replay.test.ts',
+        'if a lock-step program answers differently in two runs, the first differing line is reported',
+      ],
+    },
+  ],
+  'src/api/test-program.ts': [
+    {
+      rule: 'the library imports nothing from the command line',
+      edit: ['export async function testProgram', "import '#cli/main.ts'; export async function testProgram"],
+      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+    },
+  ],
+  'src/host/program/probe.ts': [
+    {
+      rule: 'the probe builds a lab',
+      edit: ['await buildIfLab(options);', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the probe builds a lab'],
+    },
+  ],
+  'src/host/go-lab/overlay.ts': [
+    {
+      rule: "the overlay hides the course's labrpc",
+      edit: ['overlay[path] = null', 'void path'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+    {
+      rule: "the overlay adds Synod's labrpc",
+      edit: ['of Object.entries(adapter)', 'of []'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: 'the overlay hides the tester',
+      edit: ['overlay[file.path] = remnantOf(file)', 'void file'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+    {
+      rule: 'the overlay keeps the Persister',
+      edit: ["!file.code.includes('func MakePersister(')", 'true'],
+      test: [
+        'unit/host/go-lab/go-lab.test.ts',
+        "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
+      ],
+    },
+  ],
+  'src/host/go-lab/runtime.ts': [
+    {
+      rule: 'the overlay replaces the clock',
+      edit: ["{ [join(folder, 'time_fake.go')]: clock }", '{}'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the choice of a select',
+      edit: ["'uint32(synodRand() % uint64($1))'", "'$&'"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the order of maps',
+      edit: ['return synodRand()', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay fixes the keys of the hash function',
+      edit: ["'$1([32]byte{1})'", "'$&'"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay stops preemption',
+      edit: ['return synodMonitor()', ''],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'the overlay stops the scavenger',
+      edit: ['{ return };', '{};'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'edits of one file of the runtime add up',
+      edit: ['overlay[path] ?? (existsSync', '(existsSync'],
+      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+    },
+    {
+      rule: 'lock-step needs every edit of the runtime',
+      edit: ['if (!find.test(text)) return null;', ''],
+      test: [
+        'unit/host/go-lab/overlay.test.ts',
+        'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
+      ],
+    },
+  ],
+  'src/host/go-lab/build.ts': [
+    {
+      rule: "a lab is built with the runtime's overlay",
+      edit: ["''), ...runtime }", "''), }"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: "a lab is built with Go's fake time",
+      edit: ['}, tags))', "}, ''))"],
+      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+    },
+    {
+      rule: 'a fallback to wall-clock time is told',
+      edit: ["if (notice !== '')", 'if (false)'],
+      test: [
+        'unit/host/go-lab/overlay.test.ts',
+        'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
+      ],
+    },
+  ],
+};

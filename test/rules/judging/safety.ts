@@ -1,0 +1,182 @@
+/** The steps by which a user's program is judged: whether it is safe. */
+import type { RuleTable } from '../table.ts';
+
+export const safety: RuleTable = {
+  'src/protocols/program/lin-kv.ts': [
+    {
+      rule: 'an indefinite error may have taken effect',
+      edit: ["DEFINITE.includes(code) ? 'did-not-happen' : 'indefinite'", "'did-not-happen'"],
+      test: ['unit/protocols/program/replies.test.ts', 'the reply to a %s, %j, counts as %s'],
+    },
+    {
+      rule: 'a definite error took no effect',
+      edit: ["DEFINITE.includes(code) ? 'did-not-happen' : 'indefinite'", "'indefinite'"],
+      test: ['unit/protocols/program/replies.test.ts', 'the reply to a %s, %j, counts as %s'],
+    },
+    {
+      rule: "a missing key is a read's answer",
+      edit: ["if (type === 'get' && code === KEY_MISSING)", 'if (false)'],
+      test: ['unit/protocols/program/replies.test.ts', 'the reply to a %s, %j, counts as %s'],
+    },
+    {
+      rule: "a failed comparison is a swap's answer",
+      edit: ['code === KEY_MISSING || code === COMPARISON_FAILED', 'code === KEY_MISSING'],
+      test: ['unit/protocols/program/replies.test.ts', 'the reply to a %s, %j, counts as %s'],
+    },
+    {
+      rule: 'a reply of another type is no answer',
+      edit: ['if (body.type !== expected)', 'if (false)'],
+      test: ['unit/protocols/program/replies.test.ts', 'the reply to a %s, %j, counts as %s'],
+    },
+  ],
+  'src/protocols/program/client.ts': [
+    {
+      rule: 'a late reply does not answer a later request',
+      edit: ['pending === null || id !== sequence', 'pending === null'],
+      test: ['unit/protocols/program/replies.test.ts', 'a late reply does not answer a later request'],
+    },
+    {
+      rule: 'no value is written twice',
+      edit: ['setup.clients.length + setup.node - CLIENT_FIRST + 1', 'setup.clients.length'],
+      test: ['unit/protocols/program/replies.test.ts', 'no value is written twice, by any client'],
+    },
+  ],
+  'src/check/linearizability/model.ts': [
+    {
+      rule: 'a read must return the current value',
+      edit: ["given.type === 'value' && given.value === result.value", "given.type === 'value'"],
+      test: [
+        'unit/check/linearizability/linearizability.test.ts',
+        'the checker gives the known verdict for model %s, linearizable %s: %s',
+      ],
+    },
+    {
+      rule: 'a failed swap must have found another value',
+      edit: ["result.type === 'swapped' && !result.swapped;", "result.type === 'swapped';"],
+      test: [
+        'unit/check/linearizability/linearizability.test.ts',
+        'the checker gives the known verdict for model %s, linearizable %s: %s',
+      ],
+    },
+  ],
+  'src/check/linearizability/pending.ts': [
+    {
+      rule: 'operations keep their order in real time',
+      edit: ['return this.#calls[this.#byReturn.first]!.returned;', 'return Infinity;'],
+      test: [
+        'unit/check/linearizability/linearizability.test.ts',
+        'the checker gives the known verdict for model %s, linearizable %s: %s',
+      ],
+    },
+  ],
+  'src/check/linearizability/check.ts': [
+    {
+      rule: 'an unanswered write may have taken effect',
+      edit: ['call.result !== null || model.kindOf(call) !== null', 'call.result !== null'],
+      test: [
+        'unit/check/linearizability/linearizability.test.ts',
+        'the checker gives the known verdict for model %s, linearizable %s: %s',
+      ],
+    },
+    {
+      rule: 'every key is checked',
+      edit: ['hopeless === undefined ? parts :', 'hopeless === undefined ? parts.slice(0, 1) :'],
+      test: ['unit/check/linearizability/linearizability.test.ts', 'the checker orders the operations of every key'],
+    },
+    {
+      rule: 'a search that gives up is no pass',
+      edit: ['if (open !== null)', 'if (false)'],
+      test: [
+        'unit/check/linearizability/linearizability.test.ts',
+        'the linearizability checker returns unknown at the state, memory or time limit',
+      ],
+    },
+  ],
+  'src/check/linearizability/answered.ts': [
+    {
+      rule: 'a history without a success is no pass',
+      edit: ['if (succeeded === 0)', 'if (false)'],
+      test: [
+        'unit/headless/program/outcome.test.ts',
+        'a history without a success is no pass, although it is linearizable',
+      ],
+    },
+    {
+      rule: 'an undecided history is no pass',
+      edit: ["if (type === 'unknown')", 'if (false)'],
+      test: ['unit/headless/program/outcome.test.ts', 'an undecided or cut history is no pass'],
+    },
+  ],
+  'src/protocols/program/checks/invariants.ts': [
+    {
+      rule: 'two leaders of a term are found',
+      edit: ["if (facts.protocol !== 'paxos')", 'if (false)'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'a shortened log is found',
+      edit: ['last < held.index', 'last < held.index - 1'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'a replaced committed entry is found',
+      edit: ['slot <= held.index;', 'slot < held.index;'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'a loss in a restart is found',
+      edit: ['if (hasRestarted && (facts.protocol', 'if (hasRestarted && (true || facts.protocol'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'different values of one term and index are found',
+      edit: ['if (earlier.value !== value)', 'if (false)'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'different previous terms are found',
+      edit: ['previousTerm !== earlier.previousTerm', 'false'],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'an incomplete leader is found',
+      edit: ['checkCompleteness(inspection);', ''],
+      test: ['unit/protocols/program/reports.test.ts', 'violate %s, also in a replay'],
+    },
+    {
+      rule: 'a late leader is not blamed',
+      edit: ['entry.byTerm >= leads || entry.value', 'entry.value'],
+      test: ['unit/protocols/program/reports.test.ts', 'may show %s'],
+    },
+    {
+      rule: 'a lying disk excuses a loss',
+      edit: ['|| facts.damaged.has(node)', ''],
+      test: ['unit/protocols/program/reports.test.ts', 'a lying disk excuses entries that are lost in a restart'],
+    },
+  ],
+  'src/check/incident/wrong-reply.ts': [
+    {
+      rule: 'the first wrong reply is the one explained',
+      edit: ['const wrong = firstWrong(calls);', 'const wrong = firstWrong(calls.slice(4));'],
+      test: [
+        'unit/check/incident/wrong-reply.test.ts',
+        'a stale read is told with both writes, and later wrong replies are left out',
+      ],
+    },
+  ],
+  'src/headless/run/history-verdict.ts': [
+    {
+      rule: 'a summary does not pass a history without answers',
+      edit: ['if (answered === 0)', 'if (false)'],
+      test: [
+        'unit/headless/run/history-verdict.test.ts',
+        'the summary calls a history linearizable only if it has an answer, and no wrong one',
+      ],
+    },
+    {
+      rule: 'a summary does not pass a cut history',
+      edit: ['if (this.#calls > SUMMARY_CALLS_MAX)', 'if (false)'],
+      test: ['unit/headless/run/history-verdict.test.ts', 'the summary gives no verdict on a history that it has cut'],
+    },
+  ],
+};

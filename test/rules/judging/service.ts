@@ -1,0 +1,217 @@
+/** The steps by which a user's program is judged: whether it serves. */
+import type { RuleTable } from '../table.ts';
+
+export const service: RuleTable = {
+  'src/explore/judge/recovery.ts': [
+    {
+      rule: 'a laggard is blamed only if the others serve without it',
+      edit: ['return isSpare ? failAt', 'return true ? failAt'],
+      test: ['unit/explore/judge.test.ts', 'there is no finding for %s'],
+    },
+    {
+      rule: 'a laggard that serves is not blamed',
+      edit: ["if (serves) return 'recovered';", "if (false) return 'recovered';"],
+      test: ['unit/explore/judge.test.ts', 'there is no finding for %s'],
+    },
+    {
+      rule: 'lost data excuses a lack of writes',
+      edit: ["if (run.hasLostData) return 'disk'; const writes", 'const writes'],
+      test: [
+        'unit/explore/judged-run.test.ts',
+        'a run fails if only reads succeed after healing, unless a disk has lost data',
+      ],
+    },
+  ],
+  'src/explore/judge/service.ts': [
+    {
+      rule: 'one success is no service',
+      edit: ['successes.length >= SUCCESSES &&', 'successes.length >= 1 &&'],
+      test: ['unit/explore/judged-run.test.ts', 'a program that stops after a few operations does not serve'],
+    },
+    {
+      rule: 'every kind of request must succeed',
+      edit: ['if (hasKinds && successes.length', 'if (successes.length'],
+      test: ['unit/explore/test/verdict.test.ts', 'a wall-clock round fails if one kind of request never succeeds'],
+    },
+  ],
+  'src/check/incident/no-service.ts': [
+    {
+      rule: 'five seconds of silence are a lack of service',
+      edit: ['end.at - since < silence', 'end.at - since <= silence'],
+      test: [
+        'unit/check/incident/no-service.test.ts',
+        'five seconds without a success are a lack of service, and less is not',
+      ],
+    },
+    {
+      rule: 'silence during a fault is no incident',
+      edit: ['Math.max(stoppedAt, healedAt)', 'stoppedAt'],
+      test: ['unit/check/incident/no-service.test.ts', 'a silence counts only from the end of the last fault'],
+    },
+    {
+      rule: 'a kind of request that never succeeds is an incident',
+      edit: ['stoppageIn(calls, trail, end) ?? unservedIn(calls, trail)', 'stoppageIn(calls, trail, end)'],
+      test: [
+        'unit/check/incident/no-service.test.ts',
+        'a kind of request that never succeeds while others do is a lack of service',
+      ],
+    },
+    {
+      rule: 'a read is no write',
+      edit: ["call.operation.type !== 'get' && isSuccess(call)", 'isSuccess(call)'],
+      test: [
+        'unit/explore/judged-run.test.ts',
+        'a run fails if only reads succeed after healing, unless a disk has lost data',
+      ],
+    },
+  ],
+  'src/headless/program/required-service.ts': [
+    {
+      rule: 'two leaders are no election',
+      edit: ['.size === 1) return', '.size >= 1) return'],
+      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+    },
+    {
+      rule: 'a run may end during an election',
+      edit: ['if (lostAt !== null &&', 'if (false &&'],
+      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+    },
+    {
+      rule: 'an election must end in time',
+      edit: ['&& end - lostAt < SILENCE_US', ''],
+      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+    },
+  ],
+  'src/check/service/leadership.ts': [
+    {
+      rule: 'a leader needs a quorum',
+      edit: ['if (reader === null) return true;', 'if (true) return true;'],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+    },
+    {
+      rule: "a stopped server is no part of a leader's quorum",
+      edit: ['if (answers(node) && !stalls', 'if (!stalls'],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+    },
+    {
+      rule: 'a partition cuts a leader off',
+      edit: ['connected(world.groups, a, b) &&', ''],
+      test: ['unit/experiments/compare/service.test.ts', 'failover starts immediately after %s'],
+    },
+    {
+      rule: 'a leader must reach its quorum',
+      edit: ['&& isLinkOpen(world, a, b)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+    },
+    {
+      rule: 'a leader must hear its quorum',
+      edit: ['&& isLinkOpen(world, b, a)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+    },
+    {
+      rule: 'a frozen leader does not serve',
+      edit: ['&& frozen.get(node)! <= world.at', ''],
+      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+    },
+    {
+      rule: 'a leader with a stalled disk does not serve',
+      edit: ['|| stalls.get(leader) === true', ''],
+      test: [
+        'unit/check/service/service-log.test.ts',
+        'a leader does not count while its disk, or that of every follower, has stalled',
+      ],
+    },
+    {
+      rule: "a stalled disk is no part of a leader's quorum",
+      edit: ['!stalls.has(node) &&', ''],
+      test: [
+        'unit/check/service/service-log.test.ts',
+        'a leader does not count while its disk, or that of every follower, has stalled',
+      ],
+    },
+    {
+      rule: "an erased disk is no part of a leader's quorum",
+      edit: ['for (const node of voters)', 'for (const node of members)'],
+      test: [
+        'unit/experiments/compare/service.test.ts',
+        "a server with an erased disk counts towards the leader's quorum only after it is admitted again",
+      ],
+    },
+  ],
+  'src/check/service/stalls.ts': [
+    {
+      rule: 'a short sync is no stall',
+      edit: ['diskDelay >= (protocol.leaderTimeout?.(world.config) ?? Infinity)', 'diskDelay > 0'],
+      test: ['unit/check/service/service-log.test.ts', 'a disk that is merely slow has not stalled'],
+    },
+  ],
+  'src/check/service/service-log.ts': [
+    {
+      rule: 'a leader serves again when its freeze ends',
+      edit: ['if (this.leadership.until <= at)', 'if (false)'],
+      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+    },
+    {
+      rule: "a program's error is no service",
+      edit: ['|| didNotHappen(event.result)', ''],
+      test: ['unit/check/service/service-log.test.ts', 'an error of a program is no answer'],
+    },
+  ],
+  'src/check/service/summary.ts': [
+    {
+      rule: 'a read has no latency',
+      edit: ['if (request.isRead) return;', ''],
+      test: ['unit/check/service/summary.test.ts', 'only writes have a latency'],
+    },
+    {
+      rule: 'a 99th percentile needs 100 writes',
+      edit: ['samples < P99_SAMPLES_MIN', 'false'],
+      test: ['unit/check/service/summary.test.ts', 'a 99th percentile needs 100 writes'],
+    },
+    {
+      rule: 'start-up is no outage',
+      edit: [
+        'this.#outage = longer(this.#outage, after(this.#startUpEnd,',
+        'this.#outage = longer(this.#outage, after(0,',
+      ],
+      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+    },
+    {
+      rule: 'a fault ends start-up',
+      edit: ['Math.min(this.#startUpEnd, record.at)', 'this.#startUpEnd'],
+      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+    },
+    {
+      rule: 'a read does not end an outage of writes',
+      edit: ['&& (!request.isRead || writes.size === 0)', ''],
+      test: ['unit/check/service/summary.test.ts', 'an answered read does not end an outage while a write waits'],
+    },
+    {
+      rule: 'a failed request does not end an outage',
+      edit: ["if ('hasFailed' in record) return;", ''],
+      test: ['unit/check/service/summary.test.ts', 'a failed request does not end an outage'],
+    },
+    {
+      rule: 'the first election is no failover',
+      edit: ['if (this.#gaps.length > 0) this.#failover', 'this.#failover'],
+      test: ['unit/check/service/summary.test.ts', 'the first election is no failover'],
+    },
+  ],
+  'src/headless/program/required-recovery.ts': [
+    {
+      rule: 'only a write after the last fault is a recovery',
+      edit: ['call.at!.invoked >= at &&', ''],
+      test: ['unit/headless/program/required-recovery.test.ts', 'only a write after the last fault is a recovery'],
+    },
+    {
+      rule: '--require-recovery fails a late peer',
+      edit: ['if (late) return', 'if (false) return'],
+      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
+    },
+    {
+      rule: '--require-recovery fails a peer without the last entry',
+      edit: ['return idle ?', 'return false ?'],
+      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
+    },
+  ],
+};
