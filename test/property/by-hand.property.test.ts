@@ -86,7 +86,8 @@ describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (proto
       const played = new Played(headerWith({ protocol, seed, ...client, ...SETTINGS[seed % SETTINGS.length] }));
       const { cluster } = played;
       let possible = 0;
-      for (let visits = 0; visits < 3; visits++) {
+      // Idle two-phase commit refuses most steps, so it may take further visits to play enough of them.
+      for (let visits = 0; visits < (possible > 5 ? 3 : 6); visits++) {
         // The second visit may follow the first at once, and any may begin between two events of one instant.
         if (nextFloat(random) < 0.8) cluster.runUntil(cluster.now + nextInteger(random, 0, 8 * SECOND));
         for (let steps = nextInteger(random, 0, 3); steps > 0; steps--) cluster.step();
