@@ -10,20 +10,36 @@ const out = join(__dirname, '..', '..', 'out') + sep;
 const cache = join(out, '.compiled');
 const load = Module._extensions['.js'];
 
+/** V8 compiles a function at its first call, so an entry is written again after the bundle has run for this long. */
+const WARM_AFTER_MS = 700;
+
 Module._extensions['.js'] = (module, filename) => {
   if (!filename.startsWith(out) || !filename.endsWith('.cjs')) return load(module, filename);
   // V8 compares only the length of the source, so an entry begins with the bundle's time.
   const stamp = Buffer.from(`${statSync(filename).mtimeMs}\n`);
-  const entry = join(cache, relative(out, filename).replaceAll(sep, '-'));
-  const kept = existsSync(entry) ? readFileSync(entry) : undefined;
-  const cachedData = kept?.subarray(0, stamp.length).equals(stamp) ? kept.subarray(stamp.length) : undefined;
+  const cold = join(cache, relative(out, filename).replaceAll(sep, '-'));
+  const warm = `${cold}.warm`;
+  const warmData = read(warm, stamp);
+  const cachedData = warmData ?? read(cold, stamp);
   const script = new Script(Module.wrap(readFileSync(filename, 'utf8').replace(/^#!/, '//')), { filename, cachedData });
   const { exports } = module;
   script.runInThisContext().call(exports, exports, Module.createRequire(filename), module, filename, dirname(filename));
-  // Another process must not read half a file, and Windows cannot replace one that is being read.
-  if (script.cachedDataRejected === false || process.platform === 'win32') return;
+  // Windows cannot replace a file that is being read.
+  if (process.platform === 'win32') return;
+  const isAccepted = script.cachedDataRejected === false;
+  if (!isAccepted) write(cold, stamp, script);
+  if (!isAccepted || warmData === undefined) setTimeout(write, WARM_AFTER_MS, warm, stamp, script).unref();
+};
+
+function read(entry, stamp) {
+  const kept = existsSync(entry) ? readFileSync(entry) : undefined;
+  return kept?.subarray(0, stamp.length).equals(stamp) ? kept.subarray(stamp.length) : undefined;
+}
+
+/** Another process must not read half a file. */
+function write(entry, stamp, script) {
   const draft = `${entry}.${process.pid}.${threadId}`;
   mkdirSync(cache, { recursive: true });
   writeFileSync(draft, Buffer.concat([stamp, script.createCachedData()]));
   renameSync(draft, entry);
-};
+}
