@@ -89,6 +89,21 @@ describe('the story of a duel', () => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
+  it('the retry that gets through keeps its own entry, after the heal', () => {
+    const { entries, prepared } = told(
+      scenario(
+        'protocol: paxos, nodes: 5, network: { latency: 10 ms }, config: { backoff: false }',
+        'at: 0 s, type: partition, groups: [[n1], [n2, n3, n4], [n5]]',
+        ...DUEL,
+        'at: 1 s, type: crash, node: n5',
+        'at: 19 s, type: partition, groups: [[n1, n2, n3, n4, n5]]',
+      ),
+      25,
+    );
+    expect(entries.some(({ title }) => /^n1 prepares \d+ ballots/.test(title))).toBe(true);
+    expect(namedIn(entries.filter(({ at }) => at > 19 * SECOND))).toEqual([prepared.at(-1)]);
+  });
+
   it('gives the loser an ending, with the vote that defeated it', () => {
     expect(lines(told(libraryRun('adopted-value'), 9).entries)).toEqual(
       expect.arrayContaining([

@@ -90,10 +90,11 @@ export class RankTeller {
     if (this.duels.size > DUELS_MAX) this.forgetOne();
     all.push({ first: start, last: start, count: 1, nodes: [rank.node] });
     const own = all.slice(all.findLastIndex(({ nodes }) => String(nodes) !== String(rank.node)) + 1);
-    // A node's first rank after a rival's keeps its entry, which says who overtook it.
-    const retries = own.slice(1);
+    // A node's first rank after a rival's keeps its entry, which says who overtook it. So does its latest, which may
+    // be the one that gets through.
+    const retries = own.slice(1, -1);
     if (retries.reduce((sum, { count }) => sum + count, 0) >= RETRIES_FOLDED_MIN)
-      all.splice(-retries.length, retries.length, retries.reduce(merged));
+      all.splice(-retries.length - 1, retries.length, retries.reduce(merged));
     if (all.length > FIRST_MAX + 1 + LATEST_MAX) all.splice(FIRST_MAX, 2, merged(all[FIRST_MAX]!, all[FIRST_MAX + 1]!));
   }
 
