@@ -41,6 +41,8 @@ export const useByHand = defineStore('by-hand', () => {
   const showsSteps = computed(() => (active.value || steps.value.length > 0) && !prefersStory.value);
   /** The text in the editor of steps; `null` while it is closed. */
   const draft = shallowRef<string | null>(null);
+  /** Why the draft was not played. The editor cannot keep this: it is off screen while a new branch has no steps. */
+  const draftProblems = shallowRef<readonly string[]>([]);
 
   watch(active, (is) => is && (prefersStory.value = false));
   watch(
@@ -168,6 +170,7 @@ export const useByHand = defineStore('by-hand', () => {
   /** Opens the editor with the steps, followed by `more` lines. A scenario stands alone. */
   function edit(more = ''): void {
     const lines = steps.value.map(({ step }) => textOf(step));
+    draftProblems.value = [];
     draft.value = /^\w+\s*:/m.test(more) ? more : [...lines, more].join('\n');
   }
 
@@ -189,6 +192,7 @@ export const useByHand = defineStore('by-hand', () => {
     prefersStory,
     showsSteps,
     draft,
+    draftProblems,
     textOf,
     enter,
     leave,

@@ -76,6 +76,20 @@ describe('steps as text', () => {
     expect(useByHand().steps).toHaveLength(5);
   });
 
+  it('an impossible step says why, even if the editor was off screen while it was tried', async () => {
+    await byHand();
+    await click('button', 'Edit as text');
+    const store = useByHand();
+    store.draft = 'n1 sends accept to n1';
+    await settled();
+    one('form[aria-label="Edit the steps"]').dispatchEvent(new Event('submit', { cancelable: true }));
+    store.prefersStory = true;
+    await settled();
+    store.prefersStory = false;
+    await settled();
+    expect(texts('.editor [role="alert"]')).toEqual([expect.stringMatching(/^Step 1: /)]);
+  });
+
   it('an edit replays from the first changed line, in a new branch', async () => {
     const on = await byHand();
     await type(TRACE);

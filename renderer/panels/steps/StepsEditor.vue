@@ -11,7 +11,6 @@ const run = useRun();
 const byHand = useByHand();
 const bridge = useBridge();
 const field = useTemplateRef<HTMLTextAreaElement>('field');
-const problems = shallowRef<readonly string[]>([]);
 const isBusy = shallowRef(false);
 const text = computed({ get: () => byHand.draft ?? '', set: (typed) => (byHand.draft = typed) });
 const isScenario = computed(() => /^(synod|protocol|nodes|names)\s*:/m.test(text.value));
@@ -37,8 +36,8 @@ async function attempt(fromStart: boolean): Promise<readonly string[]> {
 async function play(fromStart = false): Promise<void> {
   if (isBusy.value) return;
   isBusy.value = true;
-  problems.value = await attempt(fromStart).finally(() => (isBusy.value = false));
-  if (problems.value.length === 0) byHand.draft = null;
+  byHand.draftProblems = await attempt(fromStart).finally(() => (isBusy.value = false));
+  if (byHand.draftProblems.length === 0) byHand.draft = null;
 }
 
 onMounted(() => field.value?.focus());
@@ -63,7 +62,7 @@ onMounted(() => field.value?.focus());
     <p v-if="hasGaps && !isScenario" class="note" role="note">
       Only steps are played again. A drag, heal or setting after a changed line stays in the old branch.
     </p>
-    <p v-for="problem in problems" :key="problem" role="alert">{{ problem }}</p>
+    <p v-for="problem in byHand.draftProblems" :key="problem" role="alert">{{ problem }}</p>
     <div class="buttons flex-wrap">
       <button type="button" class="button ghost" @click="byHand.draft = null">Cancel</button>
       <button v-if="hasPast" type="button" class="button" :disabled="isBusy" @click="play(true)">

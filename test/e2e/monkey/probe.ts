@@ -31,6 +31,8 @@ export interface WindowSnapshot {
   /** Title of the open dialog, or empty. */
   readonly dialog: string;
   readonly fields: readonly string[];
+  /** What the editor of steps says about its text. */
+  readonly stepProblems: readonly string[];
   /** A dialog, menu or list is open. */
   readonly layered: boolean;
   readonly busy: boolean;
@@ -134,6 +136,7 @@ export function installProbe(seed: number): void {
         events: shown ? 0 : run.liveSeq,
         dialog: dialog?.querySelector('h2')?.textContent ?? '',
         fields: dialog === undefined ? [] : all('input, textarea', dialog).map(({ value }) => value),
+        stepProblems: all('[aria-label="Edit the steps"] [role="alert"]').map(({ textContent }) => textContent),
         layered: all(LAYERS).length > 0,
         busy:
           all('.sr-only[aria-busy]').length > 0 ||
