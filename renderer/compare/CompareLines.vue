@@ -8,6 +8,7 @@ import type { Face } from '#kit/face/face.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
+import { plural } from '#util/plural.ts';
 import { useSize } from '../lib/use-size.ts';
 import {
   spanStartFor,
@@ -60,7 +61,10 @@ const faults = computed(() =>
 const height = computed(() => HEAD + ROW * props.clusters.length);
 const spoken = computed(() =>
   lines.value
-    .map(({ title, line }) => `${title}: ${line?.decisions.length ?? 0} decisions in ${SPAN_US / 1_000_000} s`)
+    .map(({ title, line }) => {
+      const count = plural(line?.decisions.length ?? 0, 'decision');
+      return `${title}: ${line?.forgotten ? 'at least ' : ''}${count} in ${SPAN_US / 1_000_000} s`;
+    })
     .join('; '),
 );
 
@@ -142,6 +146,12 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
               {{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a leader{{ gap.open ? ', so far' : '' }}
             </text>
           </template>
+          <g v-if="line.forgotten > 0" class="forgotten">
+            <path :d="`M${x(0)} ${BAR + 8}H${x(line.forgotten)}`" />
+            <text v-if="line.forgotten * room > 190" class="gap" :x="x(line.forgotten / 2)" :y="BAR + 8">
+              earlier decisions not drawn
+            </text>
+          </g>
           <path class="decision" :d="line.decisions.map((at) => `M${x(at).toFixed(1)} ${BAR + 5}v6`).join('')" />
         </template>
       </g>
@@ -208,6 +218,15 @@ text {
   stroke: var(--chosen);
   stroke-linecap: round;
   stroke-width: 3;
+}
+
+.forgotten path {
+  stroke: var(--chosen);
+  stroke-dasharray: 2 3;
+}
+
+.forgotten text {
+  stroke-width: 4px;
 }
 
 .moment {

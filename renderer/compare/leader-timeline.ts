@@ -25,6 +25,8 @@ export interface LeaderTimeline {
   /** The visible periods without a leader. `us` is the full duration, and `open` means not yet ended. */
   readonly gaps: readonly (TimelineSpan & { readonly us: number; readonly open: boolean })[];
   readonly decisions: readonly number[];
+  /** The world keeps only its latest decisions. Up to this fraction of the width, some may be missing. */
+  readonly forgotten: number;
 }
 
 /** Returns the start (µs) of the visible span that ends at `now`; never negative. */
@@ -49,7 +51,7 @@ export function shareOf(at: number, from: number): number {
 
 /** @param now the cluster's live time, µs */
 export function leaderTimelineOf(
-  { terms, chosen }: World,
+  { terms, chosen, forgottenUpTo }: World,
   gaps: ComparisonStatus['gaps'][number],
   now: number,
   from = liveSpanStart(now),
@@ -75,7 +77,9 @@ export function leaderTimelineOf(
     open: gap.until === null,
   }));
   const decisions = [...chosen.values()].map(({ at }) => shareOf(at, from)).filter((at) => at >= 0 && at <= 1);
-  return { reigns, gaps: lacking.filter(isSeen), decisions };
+  const kept = [...chosen.values()].filter(({ slot }) => slot > forgottenUpTo);
+  const forgotten = forgottenUpTo === 0 ? 0 : share(Math.min(now, ...kept.map(({ at }) => at)));
+  return { reigns, gaps: lacking.filter(isSeen), decisions, forgotten };
 }
 
 function subtractGaps(

@@ -154,6 +154,16 @@ test('the hint does not say "every cluster" when actions apply to only one clust
   expect(latestFaultText({ at: 0, faults: [] }, 3, false)).toBe('Drag a node off its island to cut it off.');
 });
 
+test('the timeline marks the time whose decisions were forgotten, which is no outage', () => {
+  const world = worldOf('raft', 20_000_000);
+  expect(leaderTimelineOf(world, [], 20_000_000).forgotten).toBe(0);
+  const [first, second] = world.chosen.values();
+  world.chosen.delete(first!.slot);
+  expect(leaderTimelineOf({ ...world, forgottenUpTo: first!.slot }, [], 20_000_000).forgotten).toBe(
+    second!.at / SPAN_US,
+  );
+});
+
 test("the timeline interrupts a leader's span while it is cut off", () => {
   const world = worldOf('raft', 20_000_000);
   const [term] = world.terms;
