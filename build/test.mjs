@@ -74,16 +74,16 @@ await runCommand(async () => {
   if (runs('lint')) await times.stage('lint', () => lint(tally));
   if (runs('types')) await times.stage('types', () => checkTypes(tally));
   await attempt(tally, () => runTests({ ...values, runs, electron }, tally));
-  if (values.grep && tally.tests === 0 && tally.failed === 0) {
-    say(`No test ran whose name matches /${values.grep}/.`);
-    tally.check(false);
-  }
   say(times.text());
   if (workloadMs !== null && times.tests.length > 0) say(budgetReport(times.tests, (workloadMs + timeWorkload()) / 2));
   const left = suite.filter((name) => !runs(name));
   if (left.length > 0) say(`Stages not run: ${left.join(', ')}.`);
   if (tier === 'quick') say('Left to npm run test:slow: the tests marked slow, and packaging.');
   if (!values.long) say('Left to npm run test:long: more seeds, every size in every theme, the .deb, installations, Windows under Wine, Go labs.');
+  if (values.grep && tally.tests === 0 && tally.failed === 0) {
+    say(`No test ran whose name matches /${values.grep}/.`);
+    tally.check(false);
+  }
   if (tier === name) saveCounts(name, tally);
   say(tally.line());
   return tally.failed === 0 ? 0 : 1;
