@@ -108,6 +108,35 @@ test('dragging the timeline rewinds all clusters, and an action in the past fork
   await expect.poll(islands).toEqual([2, 2]);
 });
 
+test('the past of a comparison plays up to a question, and Continue plays on through a partition @long', async ({
+  person,
+}) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, nodes: 1 });
+  await begin(app, 11);
+  await dragOff(app, 'Raft', 5);
+  await expect.poll(() => islandsOf(app, 'Raft')).toHaveLength(2);
+  await app.advance(60, 'compare');
+  await app.request('compare:seek', { at: 7_000_000 });
+  const clock = page.locator('.compare [role="timer"]');
+  await expect(clock).toHaveText('00:07.000');
+  await page.keyboard.press('n');
+  await page.getByLabel('Text', { exact: true }).fill('Who is cut off?');
+  for (const answer of [1, 2]) await page.getByLabel(`Answer ${answer}`).fill(`n${answer}`);
+  await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await app.request('compare:seek', { at: 6_000_000 });
+  await expect(clock).toHaveText('00:06.000');
+
+  await page.locator('.compare').getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
+  await expect(clock).toHaveText('00:07.000');
+  expect(await islandsOf(app, 'Raft')).toHaveLength(1);
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await expect.poll(() => islandsOf(app, 'Raft')).toHaveLength(2);
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
+});
+
 test('stories of the atlas open from the dialog, with what to watch for @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });

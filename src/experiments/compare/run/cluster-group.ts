@@ -67,6 +67,12 @@ export class ClusterGroup {
     this.arrive(at);
   }
 
+  /** Runs until `at`, with the commands that the `later` copies of these clusters were given. */
+  follow(later: ClusterGroup, at: number): void {
+    this.clusters.forEach((one, i) => one.replayUntil(later.clusters[i]!.cluster.scheduler.journal, at));
+    this.arrive(at);
+  }
+
   /** Replays saved runs from time 0 to their common end, and yields the share done. @throws DivergedError */
   *restore(saved: readonly SavedRun[]): Generator<number, void> {
     const end = saved[0]!.end.at;

@@ -128,8 +128,6 @@ export class LiveComparison {
       case 'command':
         return this.command(argument.cluster, argument.all, argument.command);
       case 'playback':
-        // Starting playback returns to the live moment.
-        if (argument.playing === true) this.past = null;
         this.setPlayback({ ...this.playback, ...argument });
         return null;
       case 'step':
@@ -269,22 +267,31 @@ export class LiveComparison {
    */
   private seek(at: number | null): void {
     const resumes = this.resumes || this.playback.playing;
-    this.setPlayback({ ...this.playback, playing: at === null && resumes });
     this.past = at === null || at >= this.live.now ? null : this.live.at(at);
+    this.setPlayback({ ...this.playback, playing: at === null && resumes });
     this.resumes = at !== null && resumes;
   }
 
   /** Returns true if the time slice ended before playback caught up. */
   private play(): boolean {
-    const stop = this.stops.find((at) => at > this.now) ?? Infinity;
-    const limit = this.pacer.limit(this.now);
+    const stop = this.stops.find((at) => at > this.shown.now) ?? Infinity;
+    const limit = this.pacer.limit(this.shown.now);
     const end = this.clock() + SLICE_MS;
-    while (this.now < limit && this.playback.playing) {
-      this.runUntil(Math.min(limit, stop, this.now + STRIDE_US));
-      if (this.now === stop) this.setPlayback({ ...this.playback, playing: false });
+    while (this.shown.now < limit && this.playback.playing) {
+      const until = Math.min(limit, stop, this.shown.now + STRIDE_US);
+      if (this.past === null) this.runUntil(until);
+      else this.replayUntil(this.past, until);
+      if (this.shown.now === stop) this.setPlayback({ ...this.playback, playing: false });
       if (this.clock() >= end) return true;
     }
     return false;
+  }
+
+  /** Plays the past on, until it meets the live clusters. */
+  private replayUntil(past: ClusterGroup, at: number): void {
+    if (at >= this.live.now) this.past = null;
+    else past.follow(this.live, at);
+    this.markChanged();
   }
 
   private runUntil(at: number): void {
@@ -303,7 +310,7 @@ export class LiveComparison {
   private setPlayback(playback: Playback): void {
     this.playback = playback;
     this.resumes = false;
-    this.pacer.restart(playback.speed, this.now);
+    this.pacer.restart(playback.speed, this.shown.now);
     this.dirty = this.statusDirty = true;
   }
 

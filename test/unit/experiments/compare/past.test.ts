@@ -127,6 +127,29 @@ test('seeking shows all clusters at the same past time, and playback resumes fro
   for (const one of runs()) expect(replay(one.run, one.end.at).digest).toBe(one.digest);
 });
 
+test('the past plays on with its commands, pauses at a question, and then becomes the present', () => {
+  pass(300);
+  const { at } = ask('command', { cluster: 1, all: true, command: cutOff });
+  pass(500);
+  const before = (ask('playback', { playing: false }), runs());
+  const end = live.now;
+  ask('stops', [5_000_000]);
+  ask('seek', { at: 1_000_000 });
+  ask('playback', { playing: true });
+  pass(1000);
+  expect(messages.findLast(({ type }) => type === 'news')).toMatchObject({
+    news: { at: 5_000_000, end, playback: { playing: false } },
+  });
+  expect(starts.map((_, cluster) => ask('shown', { cluster }).digest)).toEqual(
+    referenceClusters(5_000_000, [{ at, command: cutOff }]).map(({ cluster }) => cluster.digest),
+  );
+  expect(runs()).toEqual(before);
+  ask('playback', { playing: true });
+  pass(500);
+  expect(live.now).toBeGreaterThan(end);
+  expect(ask('shown', { cluster: 1 })).toEqual(runs()[1]);
+});
+
 test('a command in the past forks all clusters, and undo restores the previous future', () => {
   pass(2000);
   const before = (ask('playback', { playing: false }), runs());
