@@ -269,10 +269,13 @@ export class Ledger {
   }
 
   #sync(server: LedgerServer, seq: number): void {
-    const { node, disk, log } = server;
     const records = server.unsynced.shift() ?? [];
-    this.records.push(...records.map((record) => ({ ...record, node, disk })));
     const reader = readerOf(this.#header.protocol);
+    // A damaged disk may lose even its first record. Its server cannot tell it from an erased one, and names it anew.
+    const named = this.hasSoundDisks ? 0 : Math.max(0, ...records.map((record) => reader?.log?.diskOf(record) ?? 0));
+    if (named > server.disk) Object.assign(server, { disk: named, log: new Map() });
+    const { node, disk, log } = server;
+    this.records.push(...records.map((record) => ({ ...record, node, disk })));
     if (reader === null) return;
     for (const record of records) {
       log.delete(reader.slotOf(record));
