@@ -71,7 +71,9 @@ for (const story of breadth(['joint-consensus'], everyFifth)) {
     await reader.open(printed(...as('handout')));
     const middle = await reader.seek(0.237);
     const end = await reader.seek(...Array.from({ length: 21 }, (_, i) => i / 20));
-    await expect(reader.page.locator('#clock')).toHaveText(`${seconds.toFixed(2)} s`);
+    // Time stands still in a trace, so its clock counts the steps.
+    const steps = events.filter(({ type }) => type === 'handStep').length;
+    await expect(reader.page.locator('#clock')).toHaveText(steps > 0 ? `Step ${steps}` : `${seconds.toFixed(2)} s`);
     await expect(reader.page.locator('#lines .ahead')).toHaveCount(0);
     const groups = events.findLast((event) => 'groups' in event)?.groups;
     expect(end.nodes).toHaveLength((groups?.flat() ?? names).length);
