@@ -25,7 +25,7 @@ export interface LeaderTimeline {
   /** The visible periods without a leader. `us` is the full duration, and `open` means not yet ended. */
   readonly gaps: readonly (TimelineSpan & { readonly us: number; readonly open: boolean })[];
   readonly decisions: readonly number[];
-  /** The world keeps only its latest decisions. Up to this fraction of the width, some may be missing. */
+  /** The fraction of the width, from the left, in which decisions may be missing: only the latest ones are kept. */
   readonly forgotten: number;
 }
 

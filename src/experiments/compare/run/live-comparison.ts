@@ -287,7 +287,7 @@ export class LiveComparison {
     return false;
   }
 
-  /** Plays the past on, until it meets the live clusters. */
+  /** Advances the shown past moment to `at`. Once it reaches the live time, the live clusters are shown again. */
   private replayUntil(past: ClusterGroup, at: number): void {
     if (at >= this.live.now) this.past = null;
     else past.follow(this.live, at);
