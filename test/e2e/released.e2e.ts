@@ -2,6 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from './fixtures.ts';
+import { Person } from './person.ts';
 
 const files = resolve(import.meta.dirname, '../released/files');
 
@@ -100,6 +101,9 @@ test('the data folder of engine 6 keeps its interrupted run, theme and lesson pr
   const offers = await app.request('recent:list', undefined);
   expect(offers).toHaveLength(3);
   await app.request('recent:open', { id: offers.find(({ closed }) => !closed)!.id });
+  // The saved positions must outlast their fitting to this window.
+  await expect(app.page.getByRole('button', { name: /^Heal/ })).toBeVisible();
+  await new Person(app).waitForStillStage();
   const path = join(userData, 'again.synod');
   await app.chooseFile(path);
   await app.request('run:save', { as: true });

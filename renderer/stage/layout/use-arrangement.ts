@@ -66,14 +66,14 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>) {
     };
     const cards = [...stage.cards.values()];
     const found = layOutAroundCards(cards, request);
+    const hasNewIsland = shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
     // Centre the islands if a command created them instead of a drag, because they would otherwise all move to one
     // side.
-    const isNew =
-      !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
+    const isNew = !byHand && shown.value.length > 1 && hasNewIsland;
     layout.value = isNew ? layOutAroundCards(cards, { ...request, memory: centred(found) }) : found;
     if (found.overflows || stage.leastHeight > 0) stage.leastHeight = heightNeeded(request);
     memory = layoutMemoryOf(layout.value);
-    places.note(memory.islands);
+    places.note(memory.islands, drop === null && !hasNewIsland);
   }
 
   /** Shows `groups` optimistically, with `nodes` at `at`, while `command` requests the change. */

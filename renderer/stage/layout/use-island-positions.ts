@@ -43,13 +43,17 @@ export function useIslandPositions() {
     return places.findLast(isIt) ?? others.findLast(isIt) ?? positionsWithSameServers(groups, others);
   }
 
-  /** Saves the current positions. A single island is always centred, so it is not saved. */
-  function note(islands: Islands): void {
+  /**
+   * Saves the current positions. A single island is always centred, so it is not saved.
+   * @param isFitted they were only fitted to this window and its cards, so they replace none that are saved
+   */
+  function note(islands: Islands, isFitted: boolean): void {
     const session = run.session;
     if (session === null || Object.keys(islands).length < 2) return;
     const key = keyOf(Object.keys(islands));
     const rounded = Object.fromEntries(Object.entries(islands).map(([island, at]) => [island, roundedTo(at)]));
-    places = [...places.filter((other) => keyOf(Object.keys(other)) !== key), rounded].slice(-PARTITIONS_MAX);
+    const others = places.filter((other) => keyOf(Object.keys(other)) !== key);
+    if (!isFitted || others.length === places.length) places = [...others, rounded].slice(-PARTITIONS_MAX);
     const text = JSON.stringify(places);
     if (text === lastSent) return;
     lastSent = text;

@@ -1,4 +1,7 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { useStage } from '#renderer/stores/stage.ts';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { one, play, settled, advanceClock, type TestScene } from '../mounting.ts';
 import { clearStage, stubStageLayout, placeOf, pointer, stage } from './stage-scene.ts';
@@ -35,13 +38,17 @@ async function partitionedStage(): Promise<TestScene> {
     ]),
   );
   await settledPlaces();
+  await dragToTop();
+  return made;
+}
+
+async function dragToTop(): Promise<void> {
   const caption = one('[data-island="4,5"].caption');
   pointer('pointerdown', caption, { x: 500, y: 300 });
   pointer('pointermove', one('.stage'), { x: 520, y: 10 });
   await settled();
   pointer('pointerup', one('.stage'), { x: 520, y: 10 });
   await settledPlaces();
-  return made;
 }
 
 it('undo restores the positions of islands', async () => {
@@ -98,4 +105,27 @@ it('the positions of islands are saved and reopened with a run', SLOW, async () 
   await settled();
   expect(run.world!.groups).toHaveLength(2);
   expectSame(await settledPlaces(), before);
+});
+
+it('saved positions stay as they are while the stage only fits them, and change when an island is dragged', async () => {
+  const { bridge, run, files } = await partitionedStage();
+  async function saved() {
+    await settledPlaces();
+    await files.save(false);
+    return JSON.parse(bridge.saved('counter.synod'));
+  }
+  // No stage has room for an island in its very corner.
+  const corners = [{ '1,2,3': { x: 0, y: 0 }, '4,5': { x: 1, y: 1 } }];
+  writeFileSync(join(bridge.folder, 'counter.synod'), JSON.stringify({ ...(await saved()), stage: corners }));
+  await run.newRun({ nodes: 5, seed: 99 });
+  await files.open();
+  expect((await saved()).stage).toEqual(corners);
+
+  const uncovered = places();
+  useStage().cover('note', { left: 0, top: 0, right: 1000, bottom: 200 });
+  expect((await saved()).stage).toEqual(corners);
+  expect(places()).not.toEqual(uncovered);
+
+  await dragToTop();
+  expect((await saved()).stage[0]['4,5'].y).toBeLessThan(1);
 });
