@@ -81,8 +81,7 @@ await runCommand(async () => {
   if (tier === 'quick') say('Left to npm run test:slow: the tests marked slow, and packaging.');
   if (!values.long) say('Left to npm run test:long: more seeds, every size in every theme, the .deb, installations, Windows under Wine, Go labs.');
   if (values.grep && tally.tests === 0 && tally.failed === 0) {
-    say(`No test ran whose name matches /${values.grep}/.`);
-    tally.check(false);
+    tally.check(false, `No test ran whose name matches /${values.grep}/.`);
   }
   if (tier === name) saveCounts(name, tally);
   say(tally.line());
@@ -125,6 +124,6 @@ async function attempt(tally, work) {
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     say(`\n${error.step}: ${error.message}\nRun this:  ${error.command}`);
-    tally.check(false);
+    tally.check(false, error.step);
   }
 }

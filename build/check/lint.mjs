@@ -24,7 +24,7 @@ async function check(tally, title, tool, flag, remedy) {
   const step = beginStep(title);
   const script = join(root, 'node_modules', tool, 'bin', tool);
   const { code, output } = await runQuietly(process.execPath, [script, flag], { cwd: root });
-  tally.check(code === 0);
+  tally.check(code === 0, title);
   step.end(code === 0 ? 'holds' : 'does not hold');
   if (code !== 0) say(`\n${output.trim()}${remedy}`);
 }

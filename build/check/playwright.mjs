@@ -5,6 +5,7 @@ import { withVirtualDisplay } from '../setup/display.mjs';
 import { outDir, root } from '../setup/paths.mjs';
 import { say } from '../setup/steps.mjs';
 import { startRunner } from './runner.mjs';
+import { failureLine } from './tally.mjs';
 
 /**
  * @param {import('./tally.mjs').Tally} tally
@@ -39,7 +40,10 @@ export async function runPlaywright(tally, { grep, env, project = 'e2e' }) {
   const untested = specs.filter(({ tests }) => tests.some(({ status }) => status === 'skipped')).map(({ title }) => title);
   // A test that passes only now and then counts as failed.
   const failed = (stats.unexpected ?? 0) + (stats.flaky ?? 0);
-  tally.runner({ passed: stats.expected ?? 0, failed, code, untested, narrowed: Boolean(grep) });
+  const failures = specs.flatMap(({ file, title, tests }) => tests
+    .filter(({ status }) => status === 'unexpected' || status === 'flaky')
+    .map(({ results }) => failureLine(`test/e2e/${file}`, title, results[0]?.error?.message)));
+  tally.runner({ name: 'Playwright', passed: stats.expected ?? 0, failed, code, failures, untested, narrowed: Boolean(grep) });
 }
 
 function specsOf({ specs = [], suites = [] }) {

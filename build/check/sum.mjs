@@ -14,9 +14,9 @@ export function forgetCounts(suite, folder = REPORTS) {
   rmSync(countsFile(suite, folder), { force: true });
 }
 
-export function saveCounts(suite, { passed, failed, untested }, folder = REPORTS) {
+export function saveCounts(suite, { passed, failed, failures, untested }, folder = REPORTS) {
   mkdirSync(folder, { recursive: true });
-  writeFileSync(countsFile(suite, folder), JSON.stringify({ passed, failed, untested }));
+  writeFileSync(countsFile(suite, folder), JSON.stringify({ passed, failed, failures, untested }));
 }
 
 /** Uses up the counts. A suite that left none is a failure. */
@@ -26,7 +26,7 @@ export function sumCounts(folders) {
     for (const [suite, command] of Object.entries(COMMANDS)) {
       const file = countsFile(suite, folder);
       const counts = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { passed: 0, failed: 1, untested: [`${command}, to its end`] };
-      tally.runner({ ...counts, code: 0 });
+      tally.runner({ ...counts, name: command, code: 0 });
       forgetCounts(suite, folder);
     }
   }

@@ -1,6 +1,9 @@
 // Counts what passed and what failed over all runners.
+import { stripVTControlCharacters } from 'node:util';
 import { SetupError } from '../setup/steps.mjs';
 import { Times } from './times.mjs';
+
+const REASON_LENGTH = 400;
 
 /** Sums the checks and tests of a whole `npm test`. */
 export class Tally {
@@ -8,6 +11,8 @@ export class Tally {
   failed = 0;
   /** How many of both were tests. */
   tests = 0;
+  /** What failed, a line each. */
+  failures = [];
   /** Names of tests that this machine cannot do. */
   untested = [];
   /** Stages that this machine cannot be set up for, each with the reason. */
@@ -17,23 +22,32 @@ export class Tally {
   /**
    * Counts a check that is one question, such as the types of one program.
    * @param {boolean} ok
+   * @param {string} name
    */
-  check(ok) {
-    if (ok) this.passed += 1;
-    else this.failed += 1;
+  check(ok, name) {
+    if (ok) {
+      this.passed += 1;
+    } else {
+      this.failed += 1;
+      this.failures.push(name);
+    }
   }
 
   /**
    * Counts what a test runner did. A runner that fails without a failed test (a crash, an unhandled error), or that
    * executed nothing, is a failure of its own, unless it was `narrowed` to tests that it may not have.
-   * @param {{ passed: number, failed: number, code: number, untested?: string[], narrowed?: boolean }} result
+   * @param {{ name: string, passed: number, failed: number, code: number, failures?: string[], untested?: string[],
+   *   narrowed?: boolean }} result
    */
-  runner({ passed, failed, code, untested = [], narrowed = false }) {
+  runner({ name, passed, failed, code, failures = [], untested = [], narrowed = false }) {
     this.tests += passed + failed;
     this.untested.push(...untested);
+    this.failures.push(...failures);
     this.passed += passed;
     this.failed += failed;
-    if (failed === 0 && (code !== 0 || (passed === 0 && !narrowed))) this.failed += 1;
+    if (failed > 0) return;
+    if (code !== 0) this.check(false, `${name} ended with code ${code}`);
+    else if (passed === 0 && !narrowed) this.check(false, `${name} ran no test`);
   }
 
   /**
@@ -53,8 +67,21 @@ export class Tally {
     await tests();
   }
 
-  /** The closing line, after one for each test that was not done: nobody shall take it for passed. */
+  /**
+   * The closing line, after one for each test that was not done, so that nobody takes it for passed, and one for each
+   * failure, because a build server may keep only the end of the output.
+   */
   line() {
-    return [...this.notRun.map((stage) => `not run: ${stage}`), ...this.untested.map((name) => `not run: ${name}`), `${this.passed} passed, ${this.failed} failed`].join('\n');
+    return [
+      ...[...this.notRun, ...this.untested].map((name) => `not run: ${name}`),
+      ...this.failures.map((name) => `failed: ${name}`),
+      `${this.passed} passed, ${this.failed} failed`,
+    ].join('\n');
   }
+}
+
+/** A failed test in one line: its file, its title, and how its error begins. */
+export function failureLine(file, title, error = '') {
+  const reason = stripVTControlCharacters(error).replace(/\s+/g, ' ').trim().slice(0, REASON_LENGTH);
+  return [file, title, reason].filter(Boolean).join(' > ');
 }

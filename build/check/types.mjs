@@ -18,7 +18,7 @@ export async function checkTypes(tally) {
   const step = beginStep('types');
   const { typeErrors } = await import('./types/compiler.mjs');
   const reports = await typeErrors(root, PROGRAMS);
-  for (const errors of reports) tally.check(errors.length === 0);
+  for (const [i, errors] of reports.entries()) tally.check(errors.length === 0, `types of ${PROGRAMS[i].folder}`);
   step.end(`${reports.filter((errors) => errors.length === 0).length} of ${PROGRAMS.length} programs hold`);
   for (const error of new Set(reports.flat())) say(error);
 }

@@ -7,6 +7,7 @@ import { runShown } from '../setup/run.mjs';
 import { say } from '../setup/steps.mjs';
 import { changedTests } from './changed.mjs';
 import { startRunner } from './runner.mjs';
+import { failureLine } from './tally.mjs';
 
 /** The stages that need no packaged application. Each is a folder of test/. */
 export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'property', 'threads', 'released', 'component'];
@@ -52,8 +53,19 @@ export async function runVitest(projects, tally, { grep, changed, env = process.
     tally.times.file(relative(root, name), endTime - startTime);
     for (const { title, duration } of assertionResults.filter(hasRun)) tally.times.test(relative(root, name), title, duration);
   }
+  const failures = vitestFailures(counts);
   // A file that does not load is a failed suite without a failed test; the runner's code tells.
-  tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested, narrowed });
+  tally.runner({ name: 'vitest', passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, failures, untested, narrowed });
+}
+
+/** A line for each failed test of a JSON report, and for each file that failed outside its tests. */
+export function vitestFailures({ testResults = [] }) {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const file = relative(root, name);
+    const tests = assertionResults.filter((test) => test.status === 'failed');
+    if (status === 'failed' && tests.length === 0) return [failureLine(file, '', message)];
+    return tests.map(({ fullName, failureMessages }) => failureLine(file, fullName, failureMessages[0]));
+  });
 }
 
 /** Runs the tests of what differs from the last commit, and again at every save, until it is interrupted. */

@@ -57,9 +57,9 @@ describe('the test tally', () => {
     tally.check(true);
     tally.runner({ passed: 3, failed: 0, code: 0 });
     expect(tally.line()).toBe('4 passed, 0 failed');
-    tally.check(false);
-    tally.runner({ passed: 1, failed: 2, code: 1 });
-    expect(tally.line()).toBe('5 passed, 3 failed');
+    tally.check(false, 'lint');
+    tally.runner({ passed: 1, failed: 2, code: 1, failures: ['a test', 'another'] });
+    expect(tally.line()).toBe('failed: lint\nfailed: a test\nfailed: another\n5 passed, 3 failed');
   });
 
   it('the test tally lists tests that cannot run on this machine without counting them', () => {
@@ -75,8 +75,8 @@ describe('the test tally', () => {
 
   it('the test tally counts a runner that crashed or ran no tests as a failure', () => {
     const tally = new Tally();
-    tally.runner({ passed: 3, failed: 0, code: 1 });
-    tally.runner({ passed: 0, failed: 0, code: 0 });
-    expect(tally.line()).toBe('3 passed, 2 failed');
+    tally.runner({ name: 'one', passed: 3, failed: 0, code: 1 });
+    tally.runner({ name: 'two', passed: 0, failed: 0, code: 0 });
+    expect(tally.line()).toBe('failed: one ended with code 1\nfailed: two ran no test\n3 passed, 2 failed');
   });
 });

@@ -6,6 +6,8 @@ import { budgetReport } from '#build/check/budget.mjs';
 import { saveCounts, sumCounts } from '#build/check/sum.mjs';
 import { Tally } from '#build/check/tally.mjs';
 import { Times } from '#build/check/times.mjs';
+import { vitestFailures } from '#build/check/vitest.mjs';
+import { root } from '#build/setup/paths.mjs';
 import { SetupError } from '#build/setup/steps.mjs';
 
 it('the report lists the time of every stage, including a failed one, and the ten slowest files', async () => {
@@ -26,13 +28,13 @@ it('the report lists the time of every stage, including a failed one, and the te
 });
 
 it.each([
-  [{ code: 0 }, '0 passed, 1 failed'],
+  [{ code: 0 }, 'failed: vitest ran no test\n0 passed, 1 failed'],
   [{ code: 0, narrowed: true }, '0 passed, 0 failed'],
-  [{ code: 1, narrowed: true }, '0 passed, 1 failed'],
+  [{ code: 1, narrowed: true }, 'failed: vitest ended with code 1\n0 passed, 1 failed'],
   [{ code: 0, passed: 2, untested: ['a test'] }, 'not run: a test\n2 passed, 0 failed'],
 ])('the tally counts a runner that ended with %j', (result, line) => {
   const tally = new Tally();
-  tally.runner({ passed: 0, failed: 0, ...result });
+  tally.runner({ name: 'vitest', passed: 0, failed: 0, ...result });
   expect(tally.line()).toBe(line);
 });
 
@@ -64,12 +66,25 @@ it('a test is over its budget by its multiple of the workload, not by its second
   expect(budgetReport(tests, 200)).toMatch(/^No quick test is over its budget/);
 });
 
-it('the closing line sums both suites, and a suite that left no counts is a failure', () => {
+it('the closing lines sum both suites and name what failed, and a suite that left no counts is a failure', () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-counts-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  saveCounts('quick', { passed: 5, failed: 1, untested: [] }, folder);
+  saveCounts('quick', { passed: 5, failed: 1, failures: ['a quick test'], untested: [] }, folder);
   saveCounts('slow', { passed: 2, failed: 0, untested: ['a test'] }, folder);
-  expect(sumCounts([folder]).line()).toBe('not run: a test\n7 passed, 1 failed');
+  expect(sumCounts([folder]).line()).toBe('not run: a test\nfailed: a quick test\n7 passed, 1 failed');
   saveCounts('quick', { passed: 5, failed: 0, untested: [] }, folder);
   expect(sumCounts([folder]).line()).toBe('not run: npm run test:slow, to its end\n5 passed, 1 failed');
+});
+
+it('a failed test and a file that does not load are named in one line each, with their errors', () => {
+  const tests = [
+    { status: 'passed', fullName: 'right', failureMessages: [] },
+    { status: 'failed', fullName: 'wrong', failureMessages: ['\u001b[31mexpected 1\n  to be 2\u001b[39m'] },
+  ];
+  const testResults = [
+    { name: join(root, 'a.ts'), status: 'failed', message: '', assertionResults: tests },
+    { name: join(root, 'b.ts'), status: 'failed', message: 'no such module', assertionResults: [] },
+    { name: join(root, 'c.ts'), status: 'passed', message: '', assertionResults: [tests[0]] },
+  ];
+  expect(vitestFailures({ testResults })).toEqual(['a.ts > wrong > expected 1 to be 2', 'b.ts > no such module']);
 });
