@@ -193,7 +193,7 @@ it('an entry for events at different times shows the first time and the last', a
   await play(on, 1000);
   await flushThrottled();
   await settled();
-  expect(one('.story li').textContent).toBe('n1 and n2 crashed1.0\n–2.0 s');
+  expect(one('.story li').textContent).toBe('n1 and n2 crashed1.0–\n2.0 s');
 });
 
 it('By hand, a proposer counts every promise, only wants its value, and tells heard votes from cast ones', () => {

@@ -52,7 +52,7 @@ function timeText(us: number): string {
  * look like a rank.
  */
 function spanText(span: readonly [number, number]): string {
-  const text = [...new Set(span.map(timeText))].join('\n–');
+  const text = [...new Set(span.map(timeText))].join('–\n');
   return text.includes(':') ? text : `${text} s`;
 }
 

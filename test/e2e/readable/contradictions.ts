@@ -31,7 +31,10 @@ export async function contradictions({ page }: Person): Promise<string[]> {
       }
 
       const times = all('[aria-label="Story"] time').map(({ textContent }) =>
-        textContent.split(':').reduce((sum, part) => 60 * sum + parseFloat(part), 0),
+        textContent
+          .split('–')[0]!
+          .split(':')
+          .reduce((sum, part) => 60 * sum + parseFloat(part), 0),
       );
       if (!times.every((time, i) => time >= (times[i - 1] ?? 0)))
         found.push(`the story's times are ${times.join(', ')}`);
