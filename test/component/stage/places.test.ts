@@ -107,7 +107,7 @@ it('the positions of islands are saved and reopened with a run', SLOW, async () 
   expectSame(await settledPlaces(), before);
 });
 
-it('saved positions stay as they are while the stage only fits them, and change when an island is dragged', async () => {
+it('saved positions stay as they are while the stage only fits them, and change with a drag or Rearrange', async () => {
   const { bridge, run, files } = await partitionedStage();
   async function saved() {
     await settledPlaces();
@@ -127,5 +127,11 @@ it('saved positions stay as they are while the stage only fits them, and change 
   expect(places()).not.toEqual(uncovered);
 
   await dragToTop();
-  expect((await saved()).stage[0]['4,5'].y).toBeLessThan(1);
+  const dragged = (await saved()).stage;
+  expect(dragged[0]['4,5'].y).toBeLessThan(1);
+
+  pointer('contextmenu', one('.stage'), { x: 500, y: 600 }, { button: 2 });
+  await settled();
+  one('[role="menuitem"]', 'Rearrange the islands').click();
+  expect((await saved()).stage).not.toEqual(dragged);
 });
