@@ -4,6 +4,7 @@ import type { GivenState } from '#kit/given.ts';
 import type { Rank } from '#kit/votes/rank.ts';
 import { escaped } from '#picture/svg.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { hashText } from '#util/random.ts';
 import type { PreparedPractice } from './prepare.ts';
 import type { SetQuestion } from './set.ts';
 
@@ -18,7 +19,7 @@ const STYLE = `
 @page { margin: 16mm; @bottom-center { content: 'Page ' counter(page) ' of ' counter(pages); font: 9pt system-ui, sans-serif; } }
 body { max-width: 180mm; margin: 0 auto; color: #111; background: #fff; font: 10.5pt/1.35 system-ui, sans-serif; }
 @media screen { body { padding: 12mm; } main + .key { margin-top: 16mm; padding-top: 8mm; border-top: 1px dashed #888; } }
-header { display: flex; justify-content: space-between; align-items: baseline; gap: 8mm; }
+header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; gap: 2mm 6mm; }
 h1 { margin: 0; font-size: 15pt; }
 h2 { margin: 0; font-size: inherit; }
 p { margin: 0 0 2mm; }
@@ -28,7 +29,7 @@ header + p { margin: 2mm 0 4mm; }
 .answer { padding: 1.5mm 0; font-size: 9.5pt; }
 .answer p { margin: 0; }
 .answer .wrong { color: #444; }
-.body { display: grid; grid-template-columns: 1fr 58mm; gap: 6mm; align-items: center; }
+.body { display: grid; grid-template-columns: 1fr minmax(min-content, 58mm); gap: 6mm; align-items: center; }
 table { justify-self: start; border-collapse: separate; border-spacing: 2px; font-variant-numeric: tabular-nums; }
 th, td { padding: 0 2mm; text-align: center; }
 thead th { color: #444; font-size: 8.5pt; font-weight: 400; }
@@ -45,15 +46,18 @@ main + .key { break-before: page; }
 export function sheetOf({ set, steps }: PreparedPractice, part: SheetPart | null): string {
   // The seed would let students generate the key, so only the key shows it. Browsers print the title on every page.
   const title = `${escaped(protocolNamed(set.protocol).title)} practice`;
+  const articles = set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n');
+  // Matches a printed sheet to its key. It hashes the questions, so it reveals nothing about the seed that they do not.
+  const code = `<span>Sheet ${hashText(articles).slice(0, 6).toUpperCase()}</span>`;
   const questions = `<main>
-<header><h1>${title}</h1><span>Name: ______________________________</span></header>
+<header><h1>${title}</h1>${code}<span>Name: ______________________________</span></header>
 <p>Tick one answer for each question. ${escaped(set.rules)}</p>
-${set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n')}
+${articles}
 </main>
 `;
   const focus = set.focus === undefined ? '' : ` --focus ${set.focus}`;
   const key = `<section class="key">
-<header><h1>Answer key: ${escaped(set.title)}</h1></header>
+<header><h1>Answer key: ${escaped(set.title)}</h1>${code}</header>
 <p>To see the cluster play each answer: <code>synod practice ${set.protocol} --seed ${set.seed} --questions ${set.questions.length}${focus} --out set.yaml</code>, then <code>synod app set.yaml</code>.</p>
 ${set.questions.map((question, i) => answerHtml(question, i + 1, steps[i]!.history)).join('\n')}
 </section>

@@ -81,6 +81,16 @@ it('the questions and the key can be saved apart, each with page numbers', async
   for (const page of [questions, key]) expect(page).toContain('counter(page)');
 });
 
+it('a sheet shares its code with its key, and not with another set', async () => {
+  async function codeOf(seed: number, part: string): Promise<string> {
+    const page = await saved(`paxos --seed ${seed} --questions 1 --part ${part}`, `${part}-${seed}.html`);
+    return /Sheet ([0-9A-F]{6})</.exec(page)![1]!;
+  }
+  const code = await codeOf(7, 'questions');
+  expect(await codeOf(7, 'key')).toBe(code);
+  expect(await codeOf(8, 'key')).not.toBe(code);
+});
+
 it.each([
   ['raft --part key', 'add --out NAME.html'],
   ['paxos --focus last-term-only', 'must be one of most-votes-win'],
