@@ -42,7 +42,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
           :aria-label="`${answer}: ${notes.votes[i]}`"
           @click="notes.vote(i)"
         >
-          <kbd v-if="notes.isWaiting" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
+          <kbd v-if="notes.isWaiting" class="kbd" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
           }}<b v-if="notes.votes[i]! > 0">{{ notes.votes[i] }}</b>
         </button>
       </li>
@@ -84,12 +84,6 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
 .most {
   border-color: var(--accent);
   box-shadow: inset 0 0 0 1px var(--accent);
-}
-
-kbd {
-  color: var(--text-3);
-  font-family: inherit;
-  font-size: var(--size-s);
 }
 
 .buttons {
