@@ -36,9 +36,9 @@ describe('the action registry', () => {
 
   it('no two actions share an ID or a shortcut', () => {
     const ids = actions.map(({ id }) => id);
-    expect(new Set(ids).size).toBe(ids.length);
+    expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
     const chords = actions.flatMap((action) => action.chords ?? []);
-    expect(new Set(chords).size).toBe(chords.length);
+    expect(chords.filter((chord, index) => chords.indexOf(chord) !== index)).toEqual([]);
   });
 
   it('every action has a one-sentence description', () => {
