@@ -16,7 +16,7 @@ function preVoteRule(voterTerm: number, { request, lastEntry }: VoteContext<Raft
 }
 
 export const elections: ElectionReader<RaftMessage> = {
-  kinds: ['request-vote', 'pre-vote'],
+  kinds: ['request-vote', 'pre-vote', 'vote', 'refuse'],
   binding: ['request-vote', 'vote'],
   request(message, node) {
     if (message.type !== 'request-vote' && message.type !== 'pre-vote') return null;
@@ -29,6 +29,12 @@ export const elections: ElectionReader<RaftMessage> = {
     if (message.type !== 'pre-voted') return null;
     if (message.granted) return 'granted';
     return message.own > message.term ? laterTerm(message.own) : { rule: preVoteRule(message.own, canvass) };
+  },
+  outcome(message, { stage, rank }) {
+    if (message.type !== 'vote' && message.type !== 'refuse') return null;
+    // A server that answers a rival from a later term no longer counts the replies to its own request.
+    const ownTerm = stage === 'pre-vote' ? rank.round - 1 : rank.round;
+    return message.term > ownTerm ? 'lost' : null;
   },
   isStillCandidate({ replica }, { stage, rank }) {
     const { term, mode, preVotes } = replica as RaftReplica;

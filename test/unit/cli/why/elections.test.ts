@@ -47,3 +47,24 @@ it.each(['paxos', 'multipaxos', 'raft', 'zab'])(
 it('a ZAB server that hears of a worse candidate refuses it', async () => {
   expect(await stancesOfN3('zab', [])).toContainEqual(expect.stringMatching(/n3 refused\./));
 });
+
+it.each([
+  ['pre-vote', true, 'n3 said yes'],
+  ['election', false, 'n3 voted for n1'],
+])('a Raft %s ends when the candidate votes for a rival, so later replies are too late', async (_, preVote, grant) => {
+  const scenario = join(folder, 'overtaken.yaml');
+  // n3 supports n1 at once, but n2 enters a later term before the slow reply arrives.
+  const timeouts = [['n1', 0], ['n2', 5], ...(preVote ? [] : [['n2', 6]])];
+  writeFileSync(
+    scenario,
+    `{ synod: 1, title: Overtaken, protocol: raft, nodes: 3, seed: 1, network: { latency: 10 ms }, until: 300 ms,
+       config: { preVote: ${preVote} },
+       links: [{ from: n3, to: n1, settings: { latency: 100 ms } }, { from: n1, to: n2, settings: { latency: 100 ms } }],
+       commands: [${timeouts.map(([node, at]) => `{ at: ${at} ms, type: fire, node: ${node}, timer: election }`).join(', ')}] }`,
+  );
+  let text = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
+  await why(whyCommand.read([scenario, '--elections']));
+  expect(text).toContain(`${grant}, but the reply arrived too late to matter.`);
+  expect(text).toContain('n3 voted for n2.');
+});
