@@ -1,4 +1,5 @@
 /** Grades a handed-in trace. It is played into a run first, so that one judge grades traces and runs. */
+import { playedSteps } from '#simulator/played-steps.ts';
 import { Judge, WORK_MAX } from './judge.ts';
 import { playAnswer, type PlayedAnswer } from './play-answer.ts';
 import { readAnswer, type ChallengeAnswer } from './read-answer.ts';
@@ -18,10 +19,11 @@ interface JudgedAnswer extends PlayedAnswer {
  */
 export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string): Generator<void, Grade> {
   const answer = readAnswer(setup, text, name);
-  const { judge, obstacle, isByHand } = yield* judgedAsMeant(setup, answer);
+  const played = yield* judgedAsMeant(setup, answer);
+  const { judge, obstacle, isByHand } = played;
   const { outcome, reason } = judge.isDecided || obstacle === null ? judge.verdict : obstacle;
   const notes = [
-    reason,
+    (yield* whyStuck(played)) ?? reason,
     outcome === 'solved' && obstacle !== null && `after the goal, ${obstacle.reason}`,
     outcome === 'unfinished' && isByHand && judge.lacksOnlyTime && HOW_TO_RUN,
     ...answer.warnings,
@@ -29,6 +31,14 @@ export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string):
   const moves = outcome === 'solved' ? judge.verdict.moves : null;
   const grade = { outcome, moves, branch: null, reason: notes.filter(Boolean).join('; ') };
   return withWarnings(grade, [...(judge.verdict.warnings ?? []), ...answer.warnings]);
+}
+
+/** If a step that failed midway left the goal unjudged, returns the student's line and all that the step did. */
+function* whyStuck({ judge, stuckLine, run, end }: JudgedAnswer): Generator<void, string | null> {
+  const { outcome, goal } = judge.verdict;
+  if (stuckLine === null || outcome !== 'failed' || !goal.some(({ state }) => state === 'not-evaluated')) return null;
+  const step = (yield* playedSteps(run, end)).steps.find(({ impossible }) => impossible);
+  return step === undefined ? null : `${stuckLine}, is impossible: ${step.outcome.replace(/\.$/, '')}`;
 }
 
 function* judgedAsMeant(setup: ChallengeSetup, answer: ChallengeAnswer): Generator<void, JudgedAnswer> {

@@ -21,6 +21,8 @@ export interface PlayedAnswer {
   readonly run: Run;
   readonly end: RunPlace;
   readonly obstacle: AnswerFailure | null;
+  /** The first line whose step began but could not finish, such as a lost election. */
+  readonly stuckLine: string | null;
   readonly isByHand: boolean;
 }
 
@@ -54,6 +56,7 @@ class Player {
   readonly #workMax: number;
   #cluster: InlineCluster;
   #slices = 0;
+  #stuckLine: string | null = null;
 
   constructor(header: ChallengeHeader, workMax: number) {
     this.#header = header;
@@ -63,7 +66,13 @@ class Player {
 
   result(obstacle: AnswerFailure | null): PlayedAnswer {
     const { now, log, hand } = this.#cluster.scheduler;
-    return { run: this.#cluster.run(), end: { at: now, seq: log.seq }, obstacle, isByHand: hand !== null };
+    return {
+      run: this.#cluster.run(),
+      end: { at: now, seq: log.seq },
+      obstacle,
+      stuckLine: this.#stuckLine,
+      isByHand: hand !== null,
+    };
   }
 
   letRun(): void {
@@ -82,7 +91,9 @@ class Player {
           return { outcome: 'failed', reason: `${where}: there is no later command to wait for` };
       } else if (command.type !== 'step' || !(yield* this.#awaitProposal(command.step))) {
         const obstacle = command.type === 'step' ? yield* this.#takeWhenPossible(command) : this.#give(command);
-        if (obstacle !== null) return placed(obstacle, `${where}, “${lineText({ command }, this.#header)}”`);
+        const line = `${where}, “${lineText({ command }, this.#header)}”`;
+        if (obstacle !== null) return placed(obstacle, line);
+        if (command.type === 'step' && this.#cluster.scheduler.hand?.isStuck) this.#stuckLine ??= line;
       }
     }
     return null;

@@ -171,7 +171,9 @@ describe('with a trace of its own', () => {
     const setup = homework(fields, { goal: ['C leads'], moves: ['deliver', 'fire'] });
     const { outcome, reason } = gradeLines(setup, ['A is elected by B', 'A replicates to B', 'C is elected by B']);
     expect(outcome).toBe('failed');
-    expect(reason).toContain('stopped at step 3, because C is not elected');
+    expect(reason).toMatch(
+      /^line 3, “C is elected by B”, is impossible: C is not elected\. B refuses, because its log/,
+    );
   });
 
   test('the run of a copy fails at its impossible step', () => {
