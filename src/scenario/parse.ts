@@ -22,6 +22,7 @@ import { readJson } from '#engine/cluster/run-file/json.ts';
 import { newerVersionText, type FileFormat } from '#engine/cluster/run-file/versions.ts';
 import type { LineComment } from '#engine/cluster/run-file/written.ts';
 import { Refusal } from '#util/refusal.ts';
+import { commandHint } from './command-hints.ts';
 import { expandShorthands } from './expand.ts';
 import { commentsOfFile } from './hand/comments.ts';
 import { namesIn, pathInFile, withNodeIds } from './names.ts';
@@ -251,7 +252,9 @@ function validated(
     return {
       line: lineOf(document, place, keyAt(result.error.issues[index]), lines),
       field: fieldText(place),
-      message: quoteSourceInError(namingServers(problem.message), document, place, text),
+      message:
+        quoteSourceInError(namingServers(problem.message), document, place, text) +
+        commandHint(problem.path, document.getIn(place)),
     };
   });
   throw new ScenarioError(name, problems.slice(0, PROBLEMS_MAX));

@@ -316,3 +316,9 @@ describe('hostile input is refused', () => {
     expect(problemsOf(text)).toBeInstanceOf(ScenarioError);
   });
 });
+
+test.each(['heal', 'isolate'])('the unknown command %s is answered with one that works', (type) => {
+  const file = (fields: string): string => `${head}nodes: 3\ncommands: [{ at: 1 s, ${fields} }]\n`;
+  const [, hint] = /such as "(.*?)"/.exec(problemsOf(file(`type: ${type}`)).message)!;
+  expect(parseScenario(file(hint!), 'test.yaml').commands).toHaveLength(1);
+});
