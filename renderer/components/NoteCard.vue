@@ -2,6 +2,7 @@
 /** The open note, which its parent lays out. A question also counts the audience's answers, by click or digit key. */
 import { Pencil, Play, X } from '@lucide/vue';
 import { onMounted, onUnmounted, useTemplateRef } from 'vue';
+import { plural } from '#util/plural.ts';
 import { isTakingKeys } from '../actions/keys.ts';
 import type { Notes } from '../stores/notebook.ts';
 import IconButton from './IconButton.vue';
@@ -43,7 +44,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
           @click="notes.vote(i)"
         >
           <kbd v-if="notes.isWaiting" class="kbd" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
-          }}<b v-if="notes.votes[i]! > 0">{{ notes.votes[i] }}</b>
+          }}<b v-if="notes.votes[i]! > 0">{{ plural(notes.votes[i]!, 'vote') }}</b>
         </button>
       </li>
     </ol>
@@ -71,13 +72,24 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
 }
 
 .answers .button {
+  position: relative;
   height: auto;
   min-height: 34px;
   white-space: normal;
 }
 
+/* On the border, so that a vote moves no button. */
 .answers b {
-  min-width: 20px;
+  position: absolute;
+  top: -8px;
+  right: 0;
+  padding: 0 var(--space-1);
+  border-radius: var(--radius-3);
+  background: var(--accent);
+  color: var(--surface);
+  font-size: 12px;
+  line-height: 14px;
+  white-space: nowrap;
   font-variant-numeric: tabular-nums;
 }
 

@@ -2,6 +2,7 @@
 /** The audience's votes on the last question. They stay visible while the run plays out the answer. */
 import { X } from '@lucide/vue';
 import { computed, useTemplateRef } from 'vue';
+import { plural } from '#util/plural.ts';
 import IconButton from '../components/IconButton.vue';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
@@ -31,7 +32,7 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
       class="answer flex-row gap-2 space-between"
       :style="{ '--share': `${(100 * count) / most}%` }"
     >
-      <span>{{ notes.tally.question.answers![i] }}</span> <b>{{ count }}</b>
+      <span>{{ notes.tally.question.answers![i] }}</span> <b>{{ plural(count, 'vote') }}</b>
     </p>
   </section>
 </template>

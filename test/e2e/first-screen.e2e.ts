@@ -86,7 +86,7 @@ test('a question pauses playback even at maximum speed, hides later events, and 
   await app.request('playback:set', { speed: 1 });
   for (const key of ['1', '1', '2', 'Space']) await page.keyboard.press(key);
   await app.advance(5);
-  await expect(tally).toContainText(/Surely 2.*Never 1/);
+  await expect(tally).toContainText(/Surely 2 votes.*Never 1 vote/);
 
   await page.getByRole('button', { name: /^Question at/ }).click();
   await expect(page.locator('.veil')).toBeVisible();
