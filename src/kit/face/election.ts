@@ -32,6 +32,17 @@ export interface VoteContext<Message> {
   lastEntry(): { readonly slot: number; readonly rank: Rank } | null;
 }
 
+/** A message that a candidate received, a timer of its own that fired, or a slot whose value it learned. */
+export interface CandidateInput<Message = unknown> {
+  readonly seq: number;
+  readonly isByHand: boolean;
+  readonly from?: NodeId;
+  readonly message?: Message;
+  readonly replies?: readonly Message[];
+  readonly timer?: string;
+  readonly learned?: number;
+}
+
 export interface ElectionReader<Message = unknown> {
   /** The message kinds that start or end a candidacy. */
   readonly kinds: readonly string[];
@@ -48,6 +59,8 @@ export interface ElectionReader<Message = unknown> {
    * as having won.
    */
   outcome?(message: Message, candidacy: Candidacy): 'won' | 'lost' | null;
+  /** Finds the input at which a candidate stopped counting votes, which it need not have told anyone. */
+  givesUpAt?(inputs: readonly CandidateInput<Message>[], candidacy: Candidacy): CandidateInput<Message> | undefined;
   isStillCandidate(view: NodeView, candidacy: Candidacy): boolean;
   words(candidacy: Candidacy): ElectionWords;
   /** Explains a refusal, in sentences that fit one voter or several. @param isRival the voter is itself the rival */

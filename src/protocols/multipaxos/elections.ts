@@ -1,8 +1,50 @@
-import type { ElectionReader } from '#kit/face/election.ts';
-import { formatBallot } from '../paxos-family/ballot.ts';
+import type { Candidacy, CandidateInput, ElectionReader } from '#kit/face/election.ts';
+import { compareBallots, formatBallot, sameBallot } from '../paxos-family/ballot.ts';
 import { phaseOneWords, promisedHigher } from '../paxos-family/face/phase-one.ts';
 import type { PaxosReplica } from '../paxos-family/view.ts';
 import type { MultiPaxosMessage } from './machine/messages.ts';
+import { ELECTION } from './machine/timers.ts';
+
+type Input = CandidateInput<MultiPaxosMessage>;
+
+/** A higher ballot ends phase 1. A pre-vote also ends at a lower one, if the server follows or promises it. */
+function isPreempted({ message, replies = [] }: Input, { stage, rank }: Candidacy): boolean {
+  const replied = (type: string): boolean => replies.some((reply) => reply.type === type);
+  switch (message?.type) {
+    case 'prepare':
+      return replied('promise');
+    case 'refuse':
+      return stage === 'vote' && sameBallot(message.ballot, rank);
+    case 'accept':
+    case 'heartbeat':
+      return stage === 'vote' ? compareBallots(message.ballot, rank) > 0 : !replied('refuse');
+    case 'decide':
+      // A refusal would show a stale leader, but a decide gets none. A pre-vote is for the round after the latest known.
+      return stage === 'vote' ? compareBallots(message.ballot, rank) > 0 : message.ballot.round >= rank.round - 1;
+    case 'snapshot':
+      return stage === 'vote' && compareBallots(message.ballot, rank) > 0;
+    case 'learned':
+      return stage === 'vote' && message.items.some(({ ballot }) => compareBallots(ballot, rank) > 0);
+    default:
+      return false;
+  }
+}
+
+function givesUpAt(inputs: readonly Input[], candidacy: Candidacy): Input | undefined {
+  const promises = new Set<string>();
+  let atLastTimeout = 0;
+  for (const input of inputs) {
+    const { from, message, timer } = input;
+    if (isPreempted(input, candidacy)) return input;
+    if (message?.type === 'promise' && sameBallot(message.ballot, candidacy.rank))
+      promises.add(`${from}/${message.from}`);
+    if (timer !== ELECTION) continue;
+    // A campaign outlasts a timeout only if a new promise has arrived since the last one.
+    if (promises.size === atLastTimeout) return input;
+    atLastTimeout = promises.size;
+  }
+  return undefined;
+}
 
 export const elections: ElectionReader<MultiPaxosMessage> = {
   kinds: ['prepare', 'prevote'],
@@ -16,6 +58,7 @@ export const elections: ElectionReader<MultiPaxosMessage> = {
     if (message.type === 'prevoted') return message.granted ? 'granted' : { rule: 'has leader' };
     return message.type === 'refuse' ? { rule: 'higher rank', rival: message.promised } : null;
   },
+  givesUpAt,
   isStillCandidate({ replica }, { stage, rank }) {
     const { candidacy, leader, promised } = replica as PaxosReplica;
     if (candidacy !== undefined || leader === rank.node) return true;

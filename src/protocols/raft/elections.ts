@@ -3,6 +3,7 @@ import { nameOf } from '#kit/protocol.ts';
 import type { PreVote, RaftMessage } from './machine/messages.ts';
 import type { RaftReplica } from './machine/view.ts';
 
+const FROM_LEADER = ['append-entries', 'heartbeat', 'install-snapshot'];
 const rules = { voted: 'already voted', log: 'newer log', leader: 'has leader' } as const;
 const laterTerm = (round: number) => ({ rule: 'higher rank', rival: { round, node: 0 } }) as const;
 
@@ -16,7 +17,7 @@ function preVoteRule(voterTerm: number, { request, lastEntry }: VoteContext<Raft
 }
 
 export const elections: ElectionReader<RaftMessage> = {
-  kinds: ['request-vote', 'pre-vote', 'vote', 'refuse'],
+  kinds: ['request-vote', 'pre-vote'],
   binding: ['request-vote', 'vote'],
   request(message, node) {
     if (message.type !== 'request-vote' && message.type !== 'pre-vote') return null;
@@ -30,11 +31,14 @@ export const elections: ElectionReader<RaftMessage> = {
     if (message.granted) return 'granted';
     return message.own > message.term ? laterTerm(message.own) : { rule: preVoteRule(message.own, canvass) };
   },
-  outcome(message, { stage, rank }) {
-    if (message.type !== 'vote' && message.type !== 'refuse') return null;
-    // A server that answers a rival from a later term no longer counts the replies to its own request.
+  givesUpAt(inputs, { stage, rank }) {
     const ownTerm = stage === 'pre-vote' ? rank.round - 1 : rank.round;
-    return message.term > ownTerm ? 'lost' : null;
+    return inputs.find(({ message, replies }) => {
+      if (message === undefined || !('term' in message) || message.type === 'pre-vote') return false;
+      if (replies?.some((reply) => reply.type === 'refuse' && reply.why === 'leader')) return false;
+      const term = message.type === 'pre-voted' ? message.own : message.term;
+      return FROM_LEADER.includes(message.type) ? term >= ownTerm : term > ownTerm;
+    });
   },
   isStillCandidate({ replica }, { stage, rank }) {
     const { term, mode, preVotes } = replica as RaftReplica;

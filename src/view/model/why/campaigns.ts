@@ -9,6 +9,7 @@ import { Reader } from '#util/codec.ts';
 import { faceIn } from '../cluster.ts';
 import { leaderOf } from '../leader.ts';
 import { quorumsOf, votersOf } from '../voters.ts';
+import { candidateInputs } from './candidate-inputs.ts';
 import { isSent, type WhyContext } from './waiting.ts';
 
 export interface Campaign {
@@ -96,8 +97,26 @@ export function campaignsOf(known: WhyContext, slot: number): Campaign[] {
     if (!world.saves.waiting.has(node) && (view == null || !reader.isStillCandidate(view, candidacy)))
       close(node, 'lost', Infinity);
   }
+  for (const campaign of all) endAtDefeat(known, campaign);
   const preludes = new Set(all.map(({ prelude }) => prelude));
   return all.filter((campaign) => !preludes.has(campaign));
+}
+
+/** Moves the end of a failed campaign back to where the candidate gave up, since later votes did not count. */
+function endAtDefeat(known: WhyContext, campaign: Campaign): void {
+  const { world } = known;
+  const { candidacy, start, requests, outcome, end } = campaign;
+  if (outcome === 'won' || outcome === 'open') return;
+  const defeat = faceIn(world).elections!.givesUpAt?.(
+    candidateInputs(known, (flight) => messageOf(known, flight), start.node, start, Math.min(end, world.seq)),
+    candidacy,
+  );
+  if (defeat === undefined) return;
+  // A slow disk can hold requests back until after the defeat.
+  const lastSent = requests.findLast(({ isCopy }) => !isCopy)!.sentSeq;
+  campaign.end = Math.min(end, Math.max(defeat.seq, lastSent + 1));
+  campaign.outcome = 'lost';
+  delete campaign.decidedBy;
 }
 
 /**

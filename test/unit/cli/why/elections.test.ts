@@ -6,6 +6,7 @@ import { runCommand } from '#cli/run/options.ts';
 import { run } from '#cli/run/run.ts';
 import { whyCommand } from '#cli/why/options.ts';
 import { why } from '#cli/why/why.ts';
+import type { ClaimFields } from '#kit/face/claim.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-elections-'));
@@ -67,4 +68,43 @@ it.each([
   await why(whyCommand.read([scenario, '--elections']));
   expect(text).toContain(`${grant}, but the reply arrived too late to matter.`);
   expect(text).toContain('n3 voted for n2.');
+});
+
+it.each([
+  ['raft', '{ preVote: true }'],
+  ['raft', '{ preVote: false }'],
+  ['multipaxos', '{ preVote: true }'],
+  ['multipaxos', '{ preVote: false }'],
+  ['paxos', '{}'],
+  // Not ZAB, where votes do not suffice: a quorum must also follow the candidate and accept its history.
+])('on a lossy network, no loser in %s with %s has a majority of timely votes', SLOW, async (protocol, config) => {
+  const scenario = join(folder, 'lossy.yaml');
+  const commands = [1, 2, 3, 4, 5].flatMap((node) => [
+    ...(protocol === 'paxos' ? [`{ at: 0 s, type: propose, node: n${node}, value: v${node} }`] : []),
+    `{ at: ${8 * node} s, type: crash, node: n${node} }`,
+    `{ at: ${8 * node + 3} s, type: restart, node: n${node} }`,
+  ]);
+  let text = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
+  const wrong: string[] = [];
+  let late = 0;
+  for (let seed = 1; seed <= 8; seed++) {
+    writeFileSync(
+      scenario,
+      `{ synod: 1, title: Lossy, protocol: ${protocol}, nodes: 5, seed: ${seed}, config: ${config}, until: 60 s,
+         network: { latency: { min: 10 ms, max: ${1 + (seed % 4)} s }, loss: 15% }, commands: [${commands.join(', ')}] }`,
+    );
+    text = '';
+    await why(whyCommand.read([scenario, '--elections', '--json']));
+    for (const { candidate, outcome, summary, reasons } of JSON.parse(text).elections) {
+      const stances: ClaimFields['stance'][] = reasons.flatMap(({ claims }: { claims: unknown[] }) => claims);
+      const voters = stances.flatMap(({ state, nodes }) => (state === 'granted' ? nodes : []));
+      // A Paxos proposer asks itself like any other acceptor.
+      if (protocol !== 'paxos') voters.push(candidate);
+      if (outcome !== 'open' && voters.length >= 3 !== (outcome === 'won')) wrong.push(`seed ${seed}: ${summary}`);
+      if (outcome === 'lost' && stances.some(({ state }) => state === 'grant late')) late++;
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(late).toBeGreaterThan(0);
 });
