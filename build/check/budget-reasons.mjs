@@ -5,6 +5,16 @@
  */
 export const REASONS = [
   {
+    file: 'test/component/find.test.ts',
+    title: 'Find runs an action on a typed node',
+    reason: 'it mounts the whole window, because Find searches its actions and views',
+  },
+  {
+    file: 'test/component/lecture.test.ts',
+    title: 'rests on each step, and stops at a question',
+    reason: 'it plays a lecture to its end in the whole window, and rebuilds the past at each step',
+  },
+  {
     file: 'test/component/lesson-panel.test.ts',
     title: 'given logs show their entries but not which are committed',
     reason: 'it is the one quick test that searches the whole window for a verdict while a question is open',

@@ -10,6 +10,7 @@ import type { Belief } from './mutants/belief.ts';
 import type { LogStep, VoteCast } from './log-steps.ts';
 import type { Obstacle, ObstacleContext, ObstacleWords } from './obstacle.ts';
 import type { Rank } from './votes/rank.ts';
+import type { SavedVotes } from './votes/saved-votes.ts';
 import type { Standing } from './standing.ts';
 
 export const TRACE_STEPS_MAX = 1000;
@@ -204,8 +205,8 @@ export interface Answers {
   readonly given: { readonly [node: NodeId]: readonly VoterAnswer[] };
   /** Since the run last entered By hand, oldest first. */
   readonly seen: { readonly [node: NodeId]: AnswerLog };
-  /** The votes saved since then. A mutant can announce a vote without saving it. */
-  readonly saved: Answers['given'];
+  /** The given votes, and those saved since then. A mutant can announce a vote without saving it. */
+  readonly saved: SavedVotes;
   /** Whether no message had arrived before that. */
   readonly isComplete: boolean;
 }

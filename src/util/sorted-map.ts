@@ -95,3 +95,23 @@ export function sortedEntries<K extends Key, V>(map: SortedMap<K, V>, range?: re
 export function sortedValues<K extends Key, V>(map: SortedMap<K, V>, range?: readonly [first: K, last: K]): V[] {
   return sortedEntries(map, range).map(([, value]) => value);
 }
+
+/**
+ * Returns a function that selects a few values from a range of keys. It remembers what each node has yielded, so after a
+ * change it reads only the new nodes.
+ * @param select takes values in key order. Applying it to parts of them first must not change its result.
+ */
+export function sortedSelector<K extends Key, V>(select: (values: readonly V[]) => readonly V[]) {
+  const known = new WeakMap<SortedMap<K, V>, readonly V[]>();
+  const ofWhole = (map: SortedMap<K, V>): readonly V[] => {
+    if (!known.has(map)) known.set(map, select(map.isLeaf ? map.items : map.items.flatMap(ofWhole)));
+    return known.get(map)!;
+  };
+  return function ofRange({ isLeaf, keys, items }: SortedMap<K, V>, range: readonly [first: K, last: K]): readonly V[] {
+    const [low, high] = [indexOf(keys, range[0]), indexOf(keys, range[1])];
+    if (isLeaf) return select(items.slice(keys[low] === range[0] ? low : low + 1, high + 1));
+    const children = items.slice(Math.max(0, low), high + 1);
+    const isAtEdge = (at: number): boolean => at === 0 || at === children.length - 1;
+    return select(children.flatMap((child, at) => (isAtEdge(at) ? ofRange(child, range) : ofWhole(child))));
+  };
+}

@@ -34,7 +34,7 @@ for (const [name, use] of cases)
     const env = { ...process.env, NODE_OPTIONS: '', NODE_DISABLE_COMPILE_CACHE: '1' };
     const { stdout } = await promisify(execFile)(process.execPath, args, { env });
     const [short, long] = JSON.parse(stdout);
-    const isLogTrace = /^(multipaxos|raft|zab) (trace|elections|cuts|backlog)/.test(name);
+    const isLogTrace = /^(multipaxos|raft|zab) (trace|elections|cuts|backlog|drops)/.test(name);
     // Calls alone, without the blocks inside them, would stay below this.
     expect(short).toBeGreaterThan(200);
     expect(long / short).toBeLessThan(isLogTrace ? LOG_TRACE_GROWTH_MAX : GROWTH_MAX);

@@ -111,7 +111,7 @@ export class Connections implements PacketControls {
     this.resumeWith(packet, now);
   }
 
-  private resumeWith(packet: Packet, now: number, queue = this.queueOf(packet)): void {
+  private resumeWith(packet: Packet, now: number, queue = this.movableWith(packet)): void {
     for (const one of queue) {
       if (one === packet && this.network.holding) break;
       if (one === packet || !one.held) continue;
@@ -119,14 +119,12 @@ export class Connections implements PacketControls {
       this.single.resume(one, now, timeLeft(one, now));
       this.moved.push(one);
     }
-    // Two break notices can tie, and digests depend on the order that they have by now.
-    const current = queue.some(isBreakNotice) ? this.queueOf(packet) : queue;
-    if (packet.connection !== undefined) this.restoreOrder(packet.from, packet.to, now, current);
+    if (packet.connection !== undefined) this.restoreOrder(packet.from, packet.to, now);
   }
 
   /** Delivers a packet now, preceded by all earlier packets on its connection. */
   deliver(packet: Packet, now: number): void {
-    const queue = this.queueOf(packet);
+    const queue = this.movableWith(packet);
     const ahead = queue.slice(
       0,
       partitionPoint(0, queue.length, (at) => bySending(queue[at]!, packet) < 0),
@@ -172,17 +170,18 @@ export class Connections implements PacketControls {
   }
 
   /** Reschedules one direction after a manual change, so that packets stay in order and none arrives after a loss. */
-  private restoreOrder(from: NodeId, to: NodeId, now: number, queue = this.inFlight(from, to)): void {
+  private restoreOrder(from: NodeId, to: NodeId, now: number): void {
+    const { traffic } = this.network;
     const connection = this.between(from, to);
     const end = endOf(connection, to);
     let due = 0;
     let fails: number | null = null;
-    for (const packet of queue) {
+    const reschedule = (packet: Packet): void => {
       const isCurrent = packet.connection === connection.breaks;
       const followsLoss = isCurrent && fails !== null && packet.sampledLoss === null;
       if (followsLoss) packet.sampledLoss = { cause: 'broken', at: Math.max(now, fails!) };
       if (!packet.held && (packet.due < due || followsLoss)) {
-        this.network.traffic.take(packet);
+        traffic.take(packet);
         if (isBreakNotice(packet)) this.scheduleNotice(packet, due);
         else {
           const { sampledLoss } = packet;
@@ -194,7 +193,12 @@ export class Connections implements PacketControls {
       due = Math.max(due, packet.due);
       const loss: PacketLoss | null = packet.held ? packet.sampledLoss : packet.loss;
       if (isCurrent && loss !== null) fails ??= loss.at;
-    }
+    };
+    const front = traffic.frontOn(from, to, this.channel);
+    front.forEach(reschedule);
+    // The backlog behind the last moving packet matters only if there is a loss, or a later arrival.
+    if ((fails ?? connection.fails[end]) !== null || traffic.heldDueBy(from, to) > connection.due[end])
+      this.inFlight(from, to).slice(front.length).forEach(reschedule);
     connection.due[end] = Math.max(connection.due[end], due);
     connection.fails[end] = fails;
   }
@@ -222,6 +226,12 @@ export class Connections implements PacketControls {
   /** Returns the packets and break notices in flight in a packet's direction, in order. Empty for a datagram. */
   private queueOf(packet: Packet): Packet[] {
     return packet.connection === undefined ? [] : this.inFlight(packet.from, packet.to);
+  }
+
+  /** Returns the part of a packet's queue that may move with it. In hold mode, the packets behind it stay. */
+  private movableWith(packet: Packet): Packet[] {
+    if (!this.network.holding || packet.connection === undefined) return this.queueOf(packet);
+    return this.network.traffic.frontOn(packet.from, packet.to, this.channel, packet);
   }
 
   between(a: NodeId, b: NodeId): Connection {

@@ -67,7 +67,7 @@ export class SinglePacketControls implements PacketControls {
 
   delay(packet: Packet, by: number, now: number): void {
     const left = timeLeft(packet, now) + by;
-    if (packet.held) retime(packet, now, left);
+    if (packet.held) this.network.traffic.retimeHeld(packet, now, left);
     else {
       this.network.traffic.take(packet);
       this.resume(packet, now, left);

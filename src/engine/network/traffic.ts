@@ -1,4 +1,5 @@
 import { keyWithActor, type NodeId } from '#kit/actors.ts';
+import { HeldQueue } from './held-queue.ts';
 import { copyPacket, earlier, progressAt, bySending, type PacketLoss, type Packet } from './packet.ts';
 import { MinQueue } from './queue.ts';
 import type { Direction } from './topology.ts';
@@ -24,7 +25,7 @@ export class Traffic {
   heldWatcher: { add(packet: Packet): void; delete(packet: Packet): void } | null = null;
   private moving = new MinQueue<Packet>(earlier);
   private readonly held = new Map<number, Packet>();
-  private readonly heldByLink = new Map<number, Set<Packet>>();
+  private readonly heldByLink = new Map<number, HeldQueue>();
   private timers = new MinQueue(firesFirst);
 
   static restore(state: TrafficState): Traffic {
@@ -113,9 +114,20 @@ export class Traffic {
     return true;
   }
 
-  private heldOn(from: NodeId, to: NodeId): Set<Packet> {
+  /** Gives a held packet `left` µs to fly once it is released. */
+  retimeHeld(packet: Packet, now: number, left: number): void {
+    retime(packet, now, left);
+    this.heldOn(packet.from, packet.to).noteDue(packet);
+  }
+
+  /** Returns a time (µs) by which all packets that are held in one direction are due. */
+  heldDueBy(from: NodeId, to: NodeId): number {
+    return this.heldOn(from, to).dueMax;
+  }
+
+  private heldOn(from: NodeId, to: NodeId): HeldQueue {
     const key = keyWithActor(from, to);
-    if (!this.heldByLink.has(key)) this.heldByLink.set(key, new Set());
+    if (!this.heldByLink.has(key)) this.heldByLink.set(key, new HeldQueue());
     return this.heldByLink.get(key)!;
   }
 
@@ -126,12 +138,21 @@ export class Traffic {
   /** Returns the packets in flight from one node to another, in sending order. */
   on(from: NodeId, to: NodeId, channel: number): Packet[] {
     const isThere = (packet: Packet): boolean => travels(packet, from, to, channel);
-    return [...this.moving.save(), ...this.heldOn(from, to)].filter(isThere).sort(bySending);
+    return [...this.moving.save(), ...this.heldOn(from, to).packets].filter(isThere).sort(bySending);
+  }
+
+  /** Like `on`, but leaves out the held packets behind `last` and behind all moving ones. */
+  frontOn(from: NodeId, to: NodeId, channel: number, last?: Packet): Packet[] {
+    const isThere = (packet: Packet): boolean => travels(packet, from, to, channel);
+    const moving = this.moving.save().filter(isThere);
+    const held = this.heldOn(from, to);
+    const count = moving.reduce((most, one) => Math.max(most, held.countUpTo(one)), last ? held.countUpTo(last) : 0);
+    return [...moving, ...held.packets.slice(0, count).filter(isThere)].sort(bySending);
   }
 
   holds(from: NodeId, to: NodeId, channel: number): boolean {
     if (this.held.size === 0) return false;
-    for (const packet of this.heldOn(from, to)) if (travels(packet, from, to, channel)) return true;
+    for (const packet of this.heldOn(from, to).packets) if (travels(packet, from, to, channel)) return true;
     return false;
   }
 
@@ -156,7 +177,7 @@ export class Traffic {
   takeOn(directions: readonly Direction[], wanted: (packet: Packet) => boolean): Packet[] {
     const keys = new Set(directions.map(({ from, to }) => keyWithActor(from, to)));
     const moving = this.moving.extract((one) => keys.has(keyWithActor(one.from, one.to)) && wanted(one));
-    const held = directions.flatMap(({ from, to }) => [...this.heldOn(from, to)]).filter(wanted);
+    const held = directions.flatMap(({ from, to }) => this.heldOn(from, to).packets).filter(wanted);
     for (const packet of held) this.deleteHeld(packet);
     return [...moving, ...held].sort(bySending);
   }

@@ -113,6 +113,10 @@ function kindsOf(protocol: string): Record<string, Fields> {
       const { trace } = traceOf(length, (round) => roundOf(protocol, round, servers));
       return { trace: [`${servers.at(-1)} is cut off`, ...trace.slice(0, -3), 'heal', 'all talk'] };
     },
+    drops: (length, servers) => {
+      const { trace } = traceOf(length, (round) => roundOf(protocol, round, servers));
+      return { trace: [...trace.slice(0, -3), `${servers.at(-1)} crashes`, `${servers.at(-1)} restarts`, 'drop all'] };
+    },
     ...(protocol === 'paxos' && {
       prepares: (length) => traceOf(length, (round) => [`${rivalOf(round)} prepares ${round} with n3`]),
       lecture: (length) => ({ ...traceOf(length, statedRoundOf), ...remarksOf(length) }),

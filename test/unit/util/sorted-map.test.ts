@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { EMPTY_SORTED, findLastSorted, getSorted, sortedEntries, withoutSorted, withSorted } from '#util/sorted-map.ts';
-import type { SortedMap } from '#util/sorted-map.ts';
+import { sortedSelector, sortedValues, type SortedMap } from '#util/sorted-map.ts';
 
 const KEYS = 2000;
 
@@ -31,4 +31,25 @@ test.each(['ascending', 'descending', 'random'])('every version agrees with a Ma
     const found = Array.from({ length: KEYS + 1 }, (_, key) => [key, getSorted(version, key)]);
     expect(found.filter(([, value]) => value !== undefined)).toEqual(entries);
   }
+});
+
+test('a selector agrees with a scan of its range, and after a change reads only a small part of the map', () => {
+  const random = createRandom(2);
+  const anyKey = () => nextInteger(random, 0, 2 * KEYS);
+  const highest = (values: readonly number[]) => values.toSorted((a, b) => b - a).slice(0, 2);
+  let reads = 0;
+  const select = sortedSelector<number, number>((values) => {
+    reads += values.length;
+    return highest(values);
+  });
+  let map: SortedMap<number, number> = EMPTY_SORTED;
+  for (let at = 0; at < 2 * KEYS; at++) {
+    map = at % 5 === 0 ? withoutSorted(map, anyKey()) : withSorted(map, anyKey(), anyKey());
+    const range = [anyKey(), anyKey()] as const;
+    if (at % 20 === 0) expect(select(map, range)).toEqual(highest(sortedValues(map, range)));
+  }
+  select(map, [0, Infinity]);
+  reads = 0;
+  expect(select(withSorted(map, KEYS, Infinity), [0, Infinity])[0]).toBe(Infinity);
+  expect(reads).toBeLessThan(sortedValues(map).length / 5);
 });

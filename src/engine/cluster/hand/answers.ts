@@ -1,10 +1,10 @@
 /** What the voters have answered By hand, against which a stated outcome is checked. The scheduler and the world fold it alike. */
 import type { AnyProtocol, NodeId, Saved } from '#kit/protocol.ts';
 import type { VoterAnswer, Answers, WaitingMessage } from '#kit/trace.ts';
-import { sameRank } from '#kit/votes/rank.ts';
+import { NO_SAVED_VOTES, withSavedVote, type SavedVotes } from '#kit/votes/saved-votes.ts';
 import { kitNamed } from '#protocols/kits.ts';
 
-export const NO_ANSWERS: Answers = { given: {}, seen: {}, saved: {}, isComplete: true };
+export const NO_ANSWERS: Answers = { given: {}, seen: {}, saved: NO_SAVED_VOTES, isComplete: true };
 
 function answersIn({ name, votes }: AnyProtocol, records: readonly Saved[]): VoterAnswer[] {
   if (votes === undefined || kitNamed(name).hand?.phases === undefined) return [];
@@ -19,19 +19,28 @@ function answersIn({ name, votes }: AnyProtocol, records: readonly Saved[]): Vot
   });
 }
 
+function withVotes(before: SavedVotes, node: NodeId, answers: readonly VoterAnswer[]): SavedVotes {
+  return answers.reduce(
+    (saved, { slot, rank, value }) => (value === null ? saved : withSavedVote(saved, node, { slot, rank, value })),
+    before,
+  );
+}
+
 /** Adds the votes that a node's disk starts with. */
 export function withGiven(protocol: AnyProtocol, answers: Answers, node: NodeId, records: readonly Saved[]): Answers {
-  return { ...answers, given: { ...answers.given, [node]: answersIn(protocol, records) } };
+  const own = answersIn(protocol, records);
+  return { ...answers, given: { ...answers.given, [node]: own }, saved: withVotes(answers.saved, node, own) };
+}
+
+/** Keeps only what the disks started with. */
+export function onlyGiven({ given }: Answers, isComplete: boolean): Answers {
+  const saved = Object.entries(given).reduce((all, [node, own]) => withVotes(all, Number(node), own), NO_SAVED_VOTES);
+  return { given, seen: {}, saved, isComplete };
 }
 
 export function withSave(protocol: AnyProtocol, answers: Answers, node: NodeId, records: readonly Saved[]): Answers {
-  const last = answers.saved[node]?.at(-1);
-  // A promise saves the latest vote again.
-  const isRepeat = ({ slot, rank, value }: VoterAnswer) =>
-    last?.slot === slot && last.value === value && sameRank(last.rank, rank);
-  const votes = answersIn(protocol, records).filter((one) => one.value !== null && !isRepeat(one));
-  if (votes.length === 0) return answers;
-  return { ...answers, saved: { ...answers.saved, [node]: [...(answers.saved[node] ?? []), ...votes] } };
+  const saved = withVotes(answers.saved, node, answersIn(protocol, records));
+  return saved === answers.saved ? answers : { ...answers, saved };
 }
 
 /** Takes note of a message that has reached `message.to`, or that `message.from` has sent. */

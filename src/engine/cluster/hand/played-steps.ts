@@ -9,7 +9,7 @@ import { namedText } from '#kit/named-text.ts';
 import { DEPARTURES_ENTRY, type Departure } from '#kit/mutants/departure.ts';
 import type { RunEvent } from '../events/events.ts';
 import { operationKey, type OpenStep, type PlayedStep, type World } from '../world/world-types.ts';
-import { NO_ANSWERS, withGiven, withMessage, withSave } from './answers.ts';
+import { onlyGiven, withGiven, withMessage, withSave } from './answers.ts';
 import { canJoin, joinedStep, withoutJoin } from './join.ts';
 import { logOutcome } from './log-outcome/log-outcome.ts';
 import { staleReadSentence } from './log-outcome/stale-read.ts';
@@ -37,7 +37,7 @@ export function followSteps(world: World, event: RunEvent): void {
         : world.handSpans.map((span) => ({ ...span, end: span.end ?? event.seq }));
       world.standings = {};
       world.closedStep = null;
-      world.answers = { ...NO_ANSWERS, given: world.answers.given, isComplete: world.counters.delivered === 0 };
+      world.answers = onlyGiven(world.answers, world.counters.delivered === 0);
       return;
     case 'standing':
       if (event.key === DEPARTURES_ENTRY) break;
@@ -73,11 +73,16 @@ export function followSteps(world: World, event: RunEvent): void {
   world.openStep &&= withEvent(world, world.openStep, event);
 }
 
+/** A step can move thousands of messages, so its lists of them grow in place. */
+export function forkOpenStep(open: OpenStep | null): OpenStep | null {
+  return open && { ...open, reactions: [...open.reactions], lost: [...open.lost] };
+}
+
 function begin(world: World, step: TraceStep, seq: number): void {
   if (step.joins && canJoin(world, step, seq)) {
     const last = world.steps.at(-1)!;
     world.steps = [...world.steps.slice(0, -1), { ...last, step: joinedStep(last.step, step)!, end: null }];
-    world.openStep = world.closedStep;
+    world.openStep = forkOpenStep(world.closedStep);
     return;
   }
   add(world, withoutJoin(step), { seq, end: null, outcome: '', impossible: false });
@@ -175,26 +180,22 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
       const input = event.type === 'deliver' ? messageIn(event.packet) : null;
       const slot = input && placeOf(machine, input).slot;
       const promised = slot ? voterStates(world, slot).find(({ node }) => node === event.node)?.promised : null;
-      const fired = event.type === 'timer' && { fired: event.name };
-      return {
-        ...open,
-        ...fired,
-        reactions: [
-          ...open.reactions,
-          { node: event.node, input, promised, sent: [], standing: standingOf(world.standings, event.node).held },
-        ],
-      };
+      const standing = standingOf(world.standings, event.node).held;
+      open.reactions.push({ node: event.node, input, promised, sent: [], standing });
+      return event.type === 'timer' ? { ...open, fired: event.name } : open;
     }
     case 'send': {
       const at = reactionOf(event.node);
       const reaction = open.reactions[at];
       if (reaction === undefined) return open;
       const sent = [...reaction.sent, decodeWaiting(machine, { from: event.node, ...event })];
-      return { ...open, reactions: open.reactions.with(at, { ...reaction, sent }) };
+      open.reactions[at] = { ...reaction, sent };
+      return open;
     }
     case 'lost': {
       const message = messageIn(event.packet);
-      return message === null ? open : { ...open, lost: [...open.lost, { message, cause: event.cause }] };
+      if (message !== null) open.lost.push({ message, cause: event.cause });
+      return open;
     }
     case 'lead': {
       const leads = `${nameOf(event.node)} leads ${inRank(face, event.rank)}.`;

@@ -5,7 +5,8 @@
 import type { PhasePromise, PhaseRequest, ReportedVote } from '#kit/face/phases.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Phase } from '#kit/votes/quorum.ts';
-import { compareRanks, type Rank } from '#kit/votes/rank.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { partitionPoint } from '#util/bisect.ts';
 import type { LossCause } from '../events/events.ts';
 
 export const ATTEMPT_SLOTS_MAX = 128;
@@ -87,14 +88,18 @@ export interface SlotAttempts {
   readonly attempts: readonly Attempt[];
   /** The number of attempts evicted. */
   readonly evicted: number;
+  /** The number of attempts at which to evict next. */
+  readonly evictsAt: number;
   /** The values that were wanted or proposed, in the order of their appearance, which settles their colours. */
   readonly values: readonly string[];
 }
 
+/** What finds an attempt in its slot. */
+type AttemptKey = Pick<Attempt, 'id' | 'rank'>;
+
 /** Where an exchange is kept. */
-export interface ExchangePlace {
+export interface ExchangePlace extends AttemptKey {
   readonly slot: number;
-  readonly id: number;
   readonly phase: Phase;
   readonly voter: NodeId;
 }
@@ -122,21 +127,49 @@ export function attemptsAt(log: AttemptLog, slot: number): readonly Attempt[] {
   return log.slots.get(slot)?.attempts ?? [];
 }
 
-export function exchangeAt(log: AttemptLog, { slot, id, phase, voter }: ExchangePlace): Exchange | undefined {
-  return attemptsAt(log, slot).findLast((one) => one.id === id)?.phases[phase - 1]![voter];
+/** Returns the index of the last attempt whose rank is at most `rank`, or -1. */
+function lastUpTo(attempts: readonly Attempt[], rank: Rank): number {
+  return partitionPoint(0, attempts.length, (at) => compareRanks(attempts[at]!.rank, rank) <= 0) - 1;
+}
+
+function indexOf(attempts: readonly Attempt[], { id, rank }: AttemptKey): number {
+  for (let at = lastUpTo(attempts, rank); at >= 0 && sameRank(attempts[at]!.rank, rank); at--)
+    if (attempts[at]!.id === id) return at;
+  return -1;
+}
+
+export function findAttempt(log: AttemptLog, slot: number, key: AttemptKey): Attempt | undefined {
+  const attempts = attemptsAt(log, slot);
+  return attempts[indexOf(attempts, key)];
+}
+
+/** Returns the latest use of a ballot in a slot. */
+export function latestAttempt(log: AttemptLog, slot: number, rank: Rank): Attempt | undefined {
+  const attempts = attemptsAt(log, slot);
+  const last = attempts[lastUpTo(attempts, rank)];
+  return last && sameRank(last.rank, rank) ? last : undefined;
+}
+
+export function exchangeAt(log: AttemptLog, place: ExchangePlace): Exchange | undefined {
+  return findAttempt(log, place.slot, place)?.phases[place.phase - 1]![place.voter];
 }
 
 /** Adds an attempt, unless its slot was evicted. @param chosen the rank that chose the slot's value, which is kept */
 export function addAttempt(log: AttemptLog, slot: number, attempt: Attempt, chosen: Rank | null): void {
   const known = log.slots.get(slot);
   if (known === undefined && slot !== SHARED && slot <= log.forgottenUpTo) return;
-  let { attempts, evicted } = known ?? { attempts: [], evicted: 0 };
-  for (let old; attempts.length >= ATTEMPTS_MAX && (old = evictable(attempts, chosen)) >= 0; evicted++)
-    attempts = attempts.toSpliced(old, 1);
-  const after = attempts.findLastIndex(({ rank }) => compareRanks(rank, attempt.rank) <= 0);
+  let { attempts, evicted, evictsAt } = known ?? { attempts: [], evicted: 0, evictsAt: ATTEMPTS_MAX };
+  if (attempts.length >= evictsAt) {
+    const gone = new Set(evictable(attempts, chosen).slice(0, attempts.length + 1 - ATTEMPTS_MAX));
+    attempts = attempts.filter((one) => !gone.has(one));
+    evicted += gone.size;
+    // By hand, attempts with waiting messages pile up. The more there are, the more rarely we look through them.
+    evictsAt = attempts.length + Math.ceil(attempts.length / ATTEMPTS_MAX);
+  }
   log.slots.set(slot, {
-    attempts: attempts.toSpliced(after + 1, 0, attempt),
+    attempts: attempts.toSpliced(lastUpTo(attempts, attempt.rank) + 1, 0, attempt),
     evicted,
+    evictsAt,
     values: withValuesOf(attempt, known?.values ?? []),
   });
   if (known !== undefined || log.slots.size <= ATTEMPT_SLOTS_MAX) return;
@@ -146,11 +179,12 @@ export function addAttempt(log: AttemptLog, slot: number, attempt: Attempt, chos
 }
 
 /**
- * Returns the index of the attempt that matters least, or -1. An attempt stays while something can still happen in it,
- * and while it explains the present: it chose the value, or holds a voter's latest vote.
+ * Returns the attempts that may go, beginning with the one that matters least. An attempt stays while something can still
+ * happen in it, and while it explains the present: it chose the value, or holds a voter's latest vote.
  */
-function evictable(attempts: readonly Attempt[], chosen: Rank | null): number {
-  let [proposers, voters, found, isFoundProposed] = [0, 0, -1, true];
+function evictable(attempts: readonly Attempt[], chosen: Rank | null): Attempt[] {
+  let [proposers, voters] = [0, 0];
+  const [first, later]: [Attempt[], Attempt[]] = [[], []];
   for (let i = attempts.length - 1; i >= 0; i--) {
     const { rank, phases, proposal } = attempts[i]!;
     const { own, isBusy } = summaryOf(phases);
@@ -159,13 +193,12 @@ function evictable(attempts: readonly Attempt[], chosen: Rank | null): number {
     voters |= own;
     if (isLatest || isBusy || (chosen !== null && compareRanks(rank, chosen) === 0)) continue;
     // Attempts that proposed nothing go first, but only among the older half, so that recent ones have no gaps.
-    const isProposed = proposal !== null || i >= attempts.length / 2;
-    if (!isProposed || isFoundProposed) [found, isFoundProposed] = [i, isProposed];
+    (proposal === null && i < attempts.length / 2 ? first : later).push(attempts[i]!);
   }
-  return found;
+  return [...later, ...first].reverse();
 }
 
-/** By hand, attempts with waiting messages pile up, and each new one looks at them all. */
+/** In a duel, each new attempt looks at all that are kept. */
 const summaries = new WeakMap<Attempt['phases'], { readonly own: number; readonly isBusy: boolean }>();
 
 /** Returns a bit for each voter, and whether a message is in flight. */
@@ -178,14 +211,20 @@ function summaryOf(phases: Attempt['phases']) {
   return summaries.get(phases)!;
 }
 
-export function changeAttempt(log: AttemptLog, slot: number, id: number, change: (attempt: Attempt) => Attempt): void {
+export function changeAttempt(
+  log: AttemptLog,
+  slot: number,
+  key: AttemptKey,
+  change: (attempt: Attempt) => Attempt,
+): void {
   const known = log.slots.get(slot);
-  const at = known?.attempts.findLastIndex((one) => one.id === id) ?? -1;
+  const at = indexOf(known?.attempts ?? [], key);
   if (known === undefined || at < 0) return;
   const changed = change(known.attempts[at]!);
   log.slots.set(slot, {
     attempts: known.attempts.with(at, changed),
     evicted: known.evicted,
+    evictsAt: known.evictsAt,
     values: withValuesOf(changed, known.values),
   });
 }
@@ -200,10 +239,11 @@ function withValue(values: readonly string[], value: string | null | undefined):
 
 export function changeExchange(
   log: AttemptLog,
-  { slot, id, phase, voter }: ExchangePlace,
+  place: ExchangePlace,
   change: (exchange: Exchange) => Partial<Exchange>,
 ): void {
-  changeAttempt(log, slot, id, (attempt) => {
+  const { slot, phase, voter } = place;
+  changeAttempt(log, slot, place, (attempt) => {
     const [first, second] = attempt.phases;
     const all = (phase === 1 ? first : second).slice();
     const before = all[voter] ?? NO_EXCHANGE;

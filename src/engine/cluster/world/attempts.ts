@@ -8,10 +8,11 @@ import { BELIEFS_ENTRY, type Belief } from '#kit/mutants/belief.ts';
 import { isStep, type LossCause, type RunEvent } from '../events/events.ts';
 import {
   addAttempt,
-  attemptsAt,
   changeAttempt,
   changeExchange,
   exchangeAt,
+  findAttempt,
+  latestAttempt,
   SHARED,
   type Attempt,
   type AttemptLog,
@@ -136,10 +137,6 @@ function withPage(
   return { reports, until: next, edge: Math.max(edge, before.cursor === 0 ? slot - 1 : before.edge) };
 }
 
-function latestAttempt(log: AttemptLog, slot: number, rank: Rank): Attempt | undefined {
-  return attemptsAt(log, slot).findLast((one) => sameRank(one.rank, rank));
-}
-
 /** Returns the place of a request that its proposer makes now, and begins the attempt or its phase 2 if need be. */
 function placeOf(world: World, log: AttemptLog, request: PhaseRequest, voter: NodeId, seq: number): ExchangePlace {
   const { phase, rank, slot } = request;
@@ -149,20 +146,24 @@ function placeOf(world: World, log: AttemptLog, request: PhaseRequest, voter: No
   const latest = latestAttempt(log, home, rank);
   const id = latest?.incarnation === incarnation ? latest.id : seq;
   const begin = (at: number): void => {
-    if (attemptsAt(log, at).findLast((one) => one.id === id)) return;
+    if (findAttempt(log, at, { id, rank })) return;
     const wanted = wantedBy(world, rank.node, slot);
     const attempt: Attempt = { id, rank, incarnation, first: slot, wanted, proposal: null, phases: [[], []] };
     addAttempt(log, at, attempt, world.chosen.get(at)?.rank ?? null);
   };
   begin(home);
-  if (phase === 1) return { slot: home, id, phase, voter };
+  if (phase === 1) return { slot: home, id, rank, phase, voter };
   if (isShared) begin(slot);
   const proposal = { value: request.value, seq };
   for (const at of new Set([home, slot])) {
-    if (attemptsAt(log, at).findLast((one) => one.id === id)?.proposal !== null) continue;
-    changeAttempt(log, at, id, (one) => ({ ...one, proposal, wanted: one.wanted ?? wantedBy(world, rank.node, slot) }));
+    if (findAttempt(log, at, { id, rank })?.proposal !== null) continue;
+    changeAttempt(log, at, { id, rank }, (one) => ({
+      ...one,
+      proposal,
+      wanted: one.wanted ?? wantedBy(world, rank.node, slot),
+    }));
   }
-  return { slot, id, phase, voter };
+  return { slot, id, rank, phase, voter };
 }
 
 function wantedBy(world: World, proposer: NodeId, slot: number): string | null {
@@ -181,7 +182,7 @@ function requested(world: World, log: AttemptLog, { node, body }: EventOfType<'r
   if (asked?.round === undefined) return;
   const attempt = latestAttempt(log, asked.slot, { round: asked.round, node });
   if (attempt?.proposal === null && attempt.incarnation === world.nodes.get(node)!.incarnation)
-    changeAttempt(log, asked.slot, attempt.id, (one) => ({ ...one, wanted: asked.value }));
+    changeAttempt(log, asked.slot, attempt, (one) => ({ ...one, wanted: asked.value }));
 }
 
 /** Takes the records that a disk has reported as saved. Call before the world's copy of the disk takes them. */
@@ -229,7 +230,7 @@ function savedLate(log: AttemptLog, slot: number, rank: Rank, voter: NodeId, val
   const attempt = latestAttempt(log, slot, rank);
   const vote = attempt?.phases[1][voter];
   if (vote?.value === value && !vote.isSaved)
-    changeExchange(log, { slot, id: attempt!.id, phase: 2, voter }, () => ({ isSaved: true }));
+    changeExchange(log, { slot, id: attempt!.id, rank, phase: 2, voter }, () => ({ isSaved: true }));
 }
 
 /** Returns the place of a promise, or of a vote for `value`, that was on a disk before the run began. */
@@ -238,9 +239,9 @@ function givenPlace(world: World, log: AttemptLog, slot: number, rank: Rank, vot
   const id = -keyWithActor(rank.round, rank.node);
   if (latestAttempt(log, slot, rank) === undefined)
     addAttempt(log, slot, { id, rank, incarnation: 0, first: 1, wanted: null, proposal: null, phases: [[], []] }, null);
-  if (value === null) return { slot, id, phase: 1, voter } as const;
-  changeAttempt(log, slot, id, (one) => ({ ...one, proposal: one.proposal ?? { value, seq: world.seq } }));
-  return { slot, id, phase: 2, voter } as const;
+  if (value === null) return { slot, id, rank, phase: 1, voter } as const;
+  changeAttempt(log, slot, { id, rank }, (one) => ({ ...one, proposal: one.proposal ?? { value, seq: world.seq } }));
+  return { slot, id, rank, phase: 2, voter } as const;
 }
 
 /** The votes that a candidate reports to itself. */
@@ -290,7 +291,7 @@ function restarted(world: World, log: AttemptLog, { node, disk }: EventOfType<'s
       for (const { id, rank, phases } of attempts) {
         const covers = (held?: Rank | null): boolean => held != null && compareRanks(held, rank) >= 0;
         if (phases[phase - 1]![node]?.isSaved && (disk === 'erased' || (covers(had) && !covers(has))))
-          changeExchange(log, { slot, id, phase, voter: node }, () => ({ isForgotten: true }));
+          changeExchange(log, { slot, id, rank, phase, voter: node }, () => ({ isForgotten: true }));
       }
     }
   }
@@ -308,7 +309,7 @@ function believed(log: AttemptLog, { node, value }: EventOfType<'standing'>): vo
       if (slot !== SHARED && slot <= (commit?.slot ?? 0)) continue;
       for (const { id, rank, phases } of attempts)
         if (phases[phase - 1]![node]?.outcome === 'granted' && (held === undefined || compareRanks(held, rank) < 0))
-          changeExchange(log, { slot, id, phase, voter: node }, () => ({ isForgotten: true }));
+          changeExchange(log, { slot, id, rank, phase, voter: node }, () => ({ isForgotten: true }));
     }
   }
 }

@@ -3,15 +3,24 @@ import type { SlotPacket } from '#kit/face/face.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { World } from './world-types.ts';
+import type { SlotPackets, World } from './world-types.ts';
 
 const tracked = new Map(protocols.filter((one) => faceOf(one).whyDecided !== undefined).map((one) => [one.name, one]));
 
-export function createSlotPackets(protocol: string): World['slotPackets'] {
-  return tracked.has(protocol) ? new Map() : null;
+export function createSlotPackets(protocol: string): SlotPackets | null {
+  return tracked.has(protocol) ? { packets: new Map(), latest: new Map(), crashes: new Map() } : null;
 }
 
-export function trackSlotPackets(world: World, packets: Map<number, SlotPacket>, event: RunEvent): void {
+export function forkSlotPackets({ packets, latest, crashes }: SlotPackets): SlotPackets {
+  return { packets: new Map(packets), latest: new Map(latest), crashes: new Map(crashes) };
+}
+
+function add({ packets, latest }: SlotPackets, number: number, packet: SlotPacket, seq: number): void {
+  packets.set(number, { packet, seq, previous: latest.get(packet.slot) });
+  latest.set(packet.slot, number);
+}
+
+export function trackSlotPackets(world: World, all: SlotPackets, event: RunEvent): void {
   if (event.type === 'send') {
     const protocol = tracked.get(world.protocol)!;
     const { name: kind, family } = protocol.messages[event.kind]!;
@@ -19,20 +28,27 @@ export function trackSlotPackets(world: World, packets: Map<number, SlotPacket>,
     if (family === 'other') return;
     const { slot } = protocol.decode(event.kind, new Reader(event.body)) as { readonly slot: number };
     if (slot > world.forgottenUpTo && !world.chosen.has(slot))
-      packets.set(event.packet, { slot, from: event.node, to: event.to, kind, fate: 'flying' });
+      add(all, event.packet, { slot, from: event.node, to: event.to, kind, fate: 'flying' }, event.seq);
   } else if (event.type === 'duplicate') {
-    if (packets.has(event.of)) packets.set(event.packet, packets.get(event.of)!);
+    const original = all.packets.get(event.of);
+    if (original) add(all, event.packet, original.packet, event.seq);
   } else if (event.type === 'deliver' || event.type === 'lost') {
-    const packet = packets.get(event.packet);
-    if (packet) packets.set(event.packet, { ...packet, fate: event.type === 'lost' ? 'lost' : 'arrived' });
-  } else if (event.type === 'crash') {
-    for (const [id, packet] of packets)
-      if (packet.to === event.node && packet.fate === 'arrived') packets.set(id, { ...packet, fate: 'forgotten' });
-  }
+    const known = all.packets.get(event.packet);
+    const fate = event.type === 'lost' ? 'lost' : 'arrived';
+    if (known) all.packets.set(event.packet, { ...known, packet: { ...known.packet, fate }, seq: event.seq });
+  } else if (event.type === 'crash') all.crashes.set(event.node, event.seq);
 }
 
-export function takeSlotPackets(packets: Map<number, SlotPacket>, slot: number): SlotPacket[] {
-  const taken = [...packets].filter(([, packet]) => packet.slot === slot);
-  for (const [id] of taken) packets.delete(id);
-  return taken.map(([, packet]) => packet);
+/** Removes a slot's packets, and returns them in sending order. */
+export function takeSlotPackets({ packets, latest, crashes }: SlotPackets, slot: number): SlotPacket[] {
+  const taken: SlotPacket[] = [];
+  for (let number = latest.get(slot); number !== undefined;) {
+    const { packet, seq, previous } = packets.get(number)!;
+    const isForgotten = packet.fate === 'arrived' && seq < (crashes.get(packet.to) ?? 0);
+    taken.push(isForgotten ? { ...packet, fate: 'forgotten' } : packet);
+    packets.delete(number);
+    number = previous;
+  }
+  latest.delete(slot);
+  return taken.reverse();
 }

@@ -208,8 +208,8 @@ export interface StepMessage {
 
 /** What has happened so far in the step that is running. Immutable. */
 export interface OpenStep {
-  readonly reactions: readonly Reaction[];
-  readonly lost: readonly { readonly message: WaitingMessage; readonly cause: LossCause }[];
+  readonly reactions: Reaction[];
+  readonly lost: { readonly message: WaitingMessage; readonly cause: LossCause }[];
   /** Sentences about leaders, crashes and refused requests. */
   readonly facts: readonly string[];
   /** Such sentences about what a server did because it applied an entry. They are told after the commit. */
@@ -290,7 +290,7 @@ export interface World {
    */
   readonly votes: VoteCounts | null;
   /** The packets of undecided slots, by packet number; `null` unless the protocol's display needs them. */
-  readonly slotPackets: Map<number, SlotPacket> | null;
+  readonly slotPackets: SlotPackets | null;
   /** The history of each rank in the recent slots; `null` unless the protocol has two phases, and it is shown. */
   readonly attempts: AttemptLog | null;
   readonly saves: PendingSaves;
@@ -344,4 +344,16 @@ export function operationKey({
   sequence,
 }: Pick<OperationWorld, 'client' | 'session' | 'sequence'>): string {
   return `${client}.${session}.${sequence}`;
+}
+
+export interface SlotPackets {
+  /** By packet number. `seq` is the packet's latest event, and `previous` the packet before it in the same slot. */
+  readonly packets: Map<
+    number,
+    { readonly packet: SlotPacket; readonly seq: number; readonly previous: number | undefined }
+  >;
+  /** Each slot's latest packet. */
+  readonly latest: Map<number, number>;
+  /** The `seq` of each node's latest crash. */
+  readonly crashes: Map<NodeId, number>;
 }

@@ -15,7 +15,7 @@ import { actorsOf, type RunHeader } from '../run.ts';
 import { createNodeDisk, forkNodeDisk, durableRecordsOf, restartNodeDisk, writeNodeDisk } from './node-disk.ts';
 import { forkAttemptLog } from './attempt-log.ts';
 import { createAttemptLog, trackAttempts, trackSavedAttempts } from './attempts.ts';
-import { createSlotPackets, trackSlotPackets } from './slot-packets.ts';
+import { createSlotPackets, forkSlotPackets, trackSlotPackets } from './slot-packets.ts';
 import { trackUserRequest } from './user-request.ts';
 import { viewOfDisk } from './disk-view.ts';
 import { createSaves, forkSaves, savedBy } from '../scheduler/saves.ts';
@@ -41,7 +41,7 @@ import {
 import { foundersOf } from '../deployment.ts';
 import { withNodeIn } from '../../network/regions.ts';
 import { NO_ANSWERS } from '../hand/answers.ts';
-import { followSteps } from '../hand/played-steps.ts';
+import { followSteps, forkOpenStep } from '../hand/played-steps.ts';
 import { createExposure, exposedTo } from './exposure.ts';
 
 export * from './world-types.ts';
@@ -437,7 +437,8 @@ export function forkWorld(world: World): World {
     links: new Map(world.links),
     cuts: new Set(world.cuts),
     votes: world.votes && forkVotes(world.votes),
-    slotPackets: world.slotPackets && new Map(world.slotPackets),
+    slotPackets: world.slotPackets && forkSlotPackets(world.slotPackets),
+    openStep: forkOpenStep(world.openStep),
     attempts: world.attempts && forkAttemptLog(world.attempts),
     saves: forkSaves(world.saves),
     chosen: new Map(world.chosen),

@@ -5,7 +5,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { stepValueText, type HandView, type WaitingMessage } from '#kit/trace.ts';
 import { describePhase, isQuorum, majorityOf, type Phase } from '#kit/votes/quorum.ts';
 import { entryIn, rangeBelow, type Standing } from '#kit/standing.ts';
-import { findLastSorted, sortedValues, type SortedMap } from '#util/sorted-map.ts';
+import { findLastSorted, sortedSelector, sortedValues, type SortedMap } from '#util/sorted-map.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import {
   ballotEntry,
@@ -17,6 +17,7 @@ import {
 } from '../machine/standing.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
+import { NO_VALUE } from '../machine/proposer.ts';
 import { votes } from '../machine/stored-votes.ts';
 
 export type PaxosView = HandView<PaxosConfig>;
@@ -33,10 +34,20 @@ export function ballotIn(standing: Standing, instance: number, round: number): H
   return entryIn(standing, ballotEntry(instance, round));
 }
 
-/** Returns a proposer's highest ballot in an instance, or the highest that fits. */
-export function latestBallot(standing: Standing, instance: number, fits?: (held: HeldBallot) => boolean) {
-  const ballots = standing as unknown as SortedMap<string, HeldBallot>;
-  return findLastSorted(ballots, fits, rangeBelow(ballotEntry(instance, '')));
+const ballotsIn = (standing: Standing) => standing as unknown as SortedMap<string, HeldBallot>;
+
+/** Returns a proposer's highest ballot in an instance. */
+export function latestBallot(standing: Standing, instance: number): HeldBallot | undefined {
+  return findLastSorted(ballotsIn(standing), undefined, rangeBelow(ballotEntry(instance, '')));
+}
+
+const latestWithValue = sortedSelector<string, HeldBallot>((ballots) =>
+  ballots.filter(({ wanted }) => wanted !== NO_VALUE).slice(-1),
+);
+
+/** Returns the value that a proposer wants in its highest ballot that names one. */
+export function latestWanted(standing: Standing, instance: number): string | undefined {
+  return latestWithValue(ballotsIn(standing), rangeBelow(ballotEntry(instance, '')))[0]?.wanted;
 }
 
 export const holds = (standing: Standing, instance: number, round: number): boolean =>

@@ -23,7 +23,8 @@ import {
   voteText,
 } from './ballots.ts';
 import { answerText } from './obstacles.ts';
-import { answerMeant, reportsTo, talliesOf } from './stated.ts';
+import { answerMeant, reportsTo } from './stated.ts';
+import { choicesOf } from './tallies.ts';
 
 type View = OutcomeView<PaxosConfig>;
 
@@ -114,9 +115,7 @@ const requestText = ({ type, ballot }: Prepare | Accept): string => `${type} ${f
 /** Confirms a stated outcome with what it rests on. */
 function statedText(view: View, step: TraceStep, instance: number): string {
   if (step.type === 'chosen') {
-    const tally = talliesOf(view, instance, step.rank).find(
-      ({ value, voters }) => value === step.value && isEnough(view, 2, voters),
-    );
+    const tally = choicesOf(view, instance, step.rank).find(({ value }) => value === step.value);
     if (tally === undefined) return `True: no ${step.rank ? 'such ' : ''}ballot has a quorum of votes.`;
     return `True: ${namesText(view, tally.voters)} accepted ${voteText(tally.value, tally.ballot)}.`;
   }

@@ -4,14 +4,13 @@ import type { Obstacle } from '#kit/obstacle.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { STEP_SLOT_DEFAULT, type MessageFilter, type WaitingMessage } from '#kit/trace.ts';
 import type { AcceptStep, HandAction, LearnStep, MessageStep, PhaseStep, PrepareStep, StepPlan } from '#kit/trace.ts';
-import type { Standing } from '#kit/standing.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import type { HeldBallot } from '../machine/standing.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { NO_VALUE } from '../machine/proposer.ts';
-import { ballotIn, latestBallot, defaultValue, isEnough, lastRound, learningIn } from './ballots.ts';
+import { ballotIn, defaultValue, isEnough, lastRound, latestBallot, latestWanted, learningIn } from './ballots.ts';
 import { ofType, phaseQuorumsOf, type PaxosView, type Waiting } from './ballots.ts';
 import { impossible } from './obstacles.ts';
 import { planChosen, planReplied } from './stated.ts';
@@ -79,8 +78,7 @@ function copyOf<Type extends 'prepare' | 'accept'>(view: PaxosView, type: Type, 
 
 /** Returns the value that a proposer last wanted. After a crash, its client asks again. */
 function wantedBefore(view: PaxosView, node: NodeId, instance: number): string {
-  const named = (standing: Standing) => latestBallot(standing, instance, ({ wanted }) => wanted !== NO_VALUE);
-  return (named(view.standing(node)) ?? named(view.forgotten(node)))?.wanted ?? NO_VALUE;
+  return latestWanted(view.standing(node), instance) ?? latestWanted(view.forgotten(node), instance) ?? NO_VALUE;
 }
 
 function planPrepare(view: PaxosView, { node, round, value, to }: PrepareStep, instance: number): StepPlan {

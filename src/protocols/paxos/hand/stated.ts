@@ -1,13 +1,13 @@
 /** Checks the outcomes that a trace states, such as `A accepts red`, against what the acceptors have answered. */
 import type { NodeId } from '#kit/protocol.ts';
 import { namesRank } from '#kit/trace.ts';
-import type { VoterAnswer, ChosenStep, HandAction, RepliedStep, StepPlan, StepRank } from '#kit/trace.ts';
-import { rankKey } from '#kit/votes/rank.ts';
+import type { VoterAnswer, ChosenStep, HandAction, RepliedStep, StepPlan } from '#kit/trace.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { answersOf, isReplyOf } from './answer-log.ts';
-import { acceptorsOf, isEnough, phaseQuorumsOf, type PaxosView } from './ballots.ts';
+import { phaseQuorumsOf, type PaxosView } from './ballots.ts';
 import { impossible } from './obstacles.ts';
+import { choicesOf, mostVotes } from './tallies.ts';
 
 /** Returns the answer that a step speaks of: that to the latest request which fits its words. */
 export function answerMeant(
@@ -78,28 +78,13 @@ export function reportsTo(view: PaxosView, ballot: Ballot, voters: readonly Node
   });
 }
 
-/** Returns who has saved a vote for each value, in every ballot or in the named one, in the order of the acceptors. */
-export function talliesOf(view: PaxosView, instance: number, named?: StepRank) {
-  const tallies = new Map<string, { readonly ballot: Ballot; readonly value: string; readonly voters: NodeId[] }>();
-  const { given, saved } = view.answers;
-  for (const node of acceptorsOf(view))
-    for (const { slot, rank: ballot, value } of [...(given[node] ?? []), ...(saved[node] ?? [])]) {
-      if (slot !== instance || value === null || !namesRank(named, ballot)) continue;
-      const key = `${rankKey(ballot)} ${value}`;
-      const tally = tallies.get(key);
-      if (tally === undefined) tallies.set(key, { ballot, value, voters: [node] });
-      else if (!tally.voters.includes(node)) tally.voters.push(node);
-    }
-  return [...tallies.values()];
-}
-
 export function planChosen(view: PaxosView, { value, rank }: ChosenStep, instance: number): StepPlan {
-  const tallies = talliesOf(view, instance, rank);
-  if (tallies.some((one) => one.value === value && isEnough(view, 2, one.voters))) return [];
-  const other = tallies.find(({ voters }) => isEnough(view, 2, voters));
+  const choices = choicesOf(view, instance, rank);
+  if (choices.some((one) => one.value === value)) return [];
+  const [other] = choices;
   if (other !== undefined) return impossible('chosen-otherwise', other);
   if (!view.answers.isComplete) return impossible('unseen', {});
   if (value === null) return [];
-  const count = Math.max(0, ...tallies.map((one) => (one.value === value ? one.voters.length : 0)));
+  const count = mostVotes(view, instance, value, rank);
   return impossible(rank ? 'not-chosen-there' : 'not-chosen', { value, count, quorums: phaseQuorumsOf(view) });
 }

@@ -139,7 +139,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const { columns, blocks } = columnsOf(source, request, notes, { end, left, right, controls });
   const unfolded = blocks.map(({ block, x }): UnfoldedSlot => {
     const { slot, wording, brief } = block;
-    const placed = block.columns(x).columns;
+    const placed = block.columns(x);
     const worded = placed.filter(hasWords).map(({ attempts }) => attempts[0]!);
     const unsent = unsentPhases(world, slot, block.attempts, worded);
     const own = columns.find(({ from }) => from === slot)!;
@@ -245,7 +245,7 @@ function columnsOf(
   });
   const unfolded = blocks.map(({ slot }) => slot);
   const at = (slot: number) => measure(slot, unfolded.includes(slot));
-  const room = whole - blocks.reduce((sum, block) => sum + block.columns().right, 0);
+  const room = whole - blocks.reduce((sum, block) => sum + block.width, 0);
   const mayFit = end === newest.length && end * at(end).least <= room;
   // By hand, a folded entry cannot be clicked.
   const squeezes = unfolds || (controls !== null && end * ENTRY.clickable <= room);
@@ -279,7 +279,7 @@ function columnsOf(
     const block = blocks.find(({ slot }) => slot === from);
     if (block !== undefined) {
       placed.push({ block, x });
-      x = block.columns(x).right;
+      x += block.width;
     }
     const { verdict, hue, valueHue, values, cells } = from === to ? at(from) : foldContents(source, from, to);
     const column = { from, to, x, width: width + extra, verdict, hue, valueHue, values, cells };

@@ -77,7 +77,7 @@ describe('synod export', () => {
     expect(() => readArguments(['export', 'a.synod', '--format', 'pdf'])).toThrow('handout, page, not "pdf"');
   });
 
-  it('synod export writes the same events as replay --json', async () => {
+  it('synod export writes the same events as replay --json', SLOW, async () => {
     const lines = (await printed(() => replay(replayCommand.read([file, '--json'])))).split('\n');
     expect(await exported('--format', 'jsonl')).toBe(`${lines.slice(1, -2).join('\n')}\n`);
   });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { isBreakNotice } from '#engine/network/connection.ts';
 import { OrderedTransport } from '#engine/network/ordered-transport.ts';
 import type { Packet } from '#engine/network/packet.ts';
@@ -138,6 +138,23 @@ describe('a packet on a connection', () => {
     late.delay(1, 5000, 100);
     expect(movedIn(late)).toEqual([2, 3]);
     expect(drainAsLines(late)).toEqual(['6000 n2 gets 1', '6000 n2 gets 2', '6000 n2 gets 3']);
+  });
+
+  it('delivering the first of many held packets does not read the last', () => {
+    const net = network();
+    net.setHolding(true, 0);
+    const last = Array.from({ length: 100 }, () => send(net, 1, 2)).at(-1)!;
+    const read = vi.spyOn(last, 'from', 'get');
+    net.deliver(1, 100);
+    expect(drainAsLines(net)).toEqual(['100 n2 gets 1']);
+    expect(read).not.toHaveBeenCalled();
+  });
+
+  it('a new packet is due no sooner than a held one that was delayed', () => {
+    const net = three();
+    net.setHolding(true, 20);
+    net.delay(3, 5000, 20);
+    expect(send(net, 1, 2, 20).due).toBe(6020);
   });
 
   it('a packet on a connection breaks the connection when it is dropped, and cannot be duplicated', () => {

@@ -43,7 +43,8 @@ export class AttemptBlock {
   readonly wording: Wording;
   /** Shortens a value for the line above rings and dots. */
   readonly brief: Wording['shown'];
-  readonly details: Detail[];
+  /** By index. An attempt that has no entry is hidden, as all but a few of a long trace are. */
+  readonly #details = new Map<number, Detail>();
   readonly #widths = new Map<string, readonly [number, number]>();
 
   constructor(world: World, slot: number, withholds: boolean) {
@@ -51,7 +52,6 @@ export class AttemptBlock {
     this.slot = slot;
     this.attempts = attemptsIn(world, slot, withholds);
     this.evicted = world.attempts?.slots.get(slot)?.evicted ?? 0;
-    this.details = this.attempts.map(() => 'hidden');
     const values = [...new Set(this.attempts.flatMap(valuesOf))];
     const label = (value: string): string => (face.phases!.isShared ? labelOf(face, value, values) : value);
     const abridge = abridger(values.map(label));
@@ -89,21 +89,42 @@ export class AttemptBlock {
     return [...new Set(order)].filter((i) => i >= 0);
   }
 
-  /** Lays the columns out from `left`. The last is followed by a gap. */
-  columns(left = 0): { readonly columns: AttemptColumn[]; readonly right: number } {
-    const columns: AttemptColumn[] = [];
-    let x = left;
-    for (let from = 0, to = 1; from < this.attempts.length; from = to++) {
-      while (this.details[from] === 'hidden' && this.details[to] === 'hidden') to++;
+  detailOf(index: number): Detail {
+    return this.#details.get(index) ?? 'hidden';
+  }
+
+  setDetail(index: number, detail: Detail): void {
+    if (detail === 'hidden') this.#details.delete(index);
+    else this.#details.set(index, detail);
+  }
+
+  /** The width of all columns, with the gap after the last. */
+  get width(): number {
+    return this.#layOut(0).right;
+  }
+
+  columns(left: number): AttemptColumn[] {
+    return this.#layOut(left).spans.map(({ from, to, ...rest }) => ({
+      attempts: this.attempts.slice(from, to),
+      ...rest,
+    }));
+  }
+
+  #layOut(left: number) {
+    const edges = [0, this.attempts.length, ...[...this.#details.keys()].flatMap((index) => [index, index + 1])];
+    const bounds = [...new Set(edges)].sort((a, b) => a - b);
+    let next = left;
+    const spans = bounds.slice(1).map((to, at) => {
+      const from = bounds[at]!;
       // Hiding a single attempt would save no room.
-      const detail = this.details[from] === 'hidden' && to === from + 1 ? 'signs' : this.details[from]!;
+      const detail = this.#details.get(from) ?? (to === from + 1 ? 'signs' : 'hidden');
       const [split, width] =
         detail === 'hidden' ? [0, cellTextWidth(`+${to - from}`) + 10] : this.#widthsOf(from, detail);
-      if (from === 0 ? this.slot > 1 : hasWords({ detail })) x += THREAD_GAP - GAP;
-      columns.push({ attempts: this.attempts.slice(from, to), detail, x, width, split });
-      x += width + GAP;
-    }
-    return { columns, right: x + GAP };
+      const x = next + ((from === 0 ? this.slot > 1 : hasWords({ detail })) ? THREAD_GAP - GAP : 0);
+      next = x + width + GAP;
+      return { from, to, detail, x, width, split };
+    });
+    return { spans, right: next + GAP };
   }
 
   #widthsOf(index: number, detail: Detail): readonly [split: number, width: number] {

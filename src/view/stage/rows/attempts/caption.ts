@@ -53,13 +53,12 @@ function statesOf(world: World, rows: readonly ServerRow[], { slot, attempts, wo
   if (world.chosen.has(slot)) return [];
   // A quorum that holds one value looks like a decision, and is the most common mistake about the protocol.
   const holders = new Map<string, number[]>();
+  const latestVoteOf = (node: number) => attempts.findLast(({ cells }) => cells[1][node]?.state === 'voted');
   for (const { node, slots } of rows.toSorted((a, b) => a.node - b.node)) {
     const value = slots.has(slot) ? face.held(slots.get(slot)!)?.value : undefined;
-    const hasVoted = attempts.some(({ cells }) => cells[1][node]?.state === 'voted');
-    if (value !== undefined && hasVoted) holders.set(value, [...(holders.get(value) ?? []), node]);
+    if (value !== undefined && latestVoteOf(node)) holders.set(value, [...(holders.get(value) ?? []), node]);
   }
-  const isSpread = (nodes: readonly number[]): boolean =>
-    new Set(nodes.map((node) => attempts.findLast(({ cells }) => cells[1][node]?.state === 'voted'))).size > 1;
+  const isSpread = (nodes: readonly number[]): boolean => new Set(nodes.map(latestVoteOf)).size > 1;
   const [value, nodes] =
     [...holders].find(([, some]) => isSpread(some) && isQuorum(quorumsOf(world), 2, votersOf(world), some)) ?? [];
   const open = `nothing is ${chosen}`;

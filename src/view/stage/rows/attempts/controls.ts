@@ -7,6 +7,8 @@ import { kitNamed } from '#protocols/kits.ts';
 import { attemptsIn, type AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { votersOf } from '#view/model/voters.ts';
+import { countUpTo } from '#util/bisect.ts';
+import { rankKey, sameRank } from '#kit/votes/rank.ts';
 import type { CellSubject } from './words.ts';
 
 export interface CellOffer {
@@ -61,7 +63,8 @@ export function unsentPhases(
 
 /** Whether the proposer has used the same ballot again, so that a step that names it means the later use. */
 function isSuperseded(attempts: readonly AttemptFacts[], { id, rank }: AttemptFacts): boolean {
-  return attempts.some((one) => one.id > id && one.rank.round === rank.round && one.rank.node === rank.node);
+  const last = attempts[countUpTo(attempts, rankKey(rank), (one) => rankKey(one.rank)) - 1];
+  return last !== undefined && last.id > id && sameRank(last.rank, rank);
 }
 
 export function cellOffers(world: World, slot: number, subject: CellSubject): CellOffers {

@@ -36,7 +36,7 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   const blocks: AttemptBlock[] = [];
   const orders = new Map<AttemptBlock, number[]>();
   let room = 0;
-  const used = (): number => blocks.reduce((sum, block) => sum + block.columns().right, 0);
+  const used = (): number => blocks.reduce((sum, block) => sum + block.width, 0);
 
   /** Adds a slot, with its most important attempt and its newest, or with all, if that fits. */
   function admit(slot: number, detail: Detail, isWhole: boolean): boolean {
@@ -44,10 +44,10 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
     const block = new AttemptBlock(world, slot, withholds);
     if (block.attempts.length === 0) return true;
     const order = block.byImportance(pinned?.slot === slot ? pinned.id : undefined);
-    for (const i of isWhole ? order : [order[0]!, order.length - 1]) block.details[i] = detail;
+    for (const i of isWhole ? order : [order[0]!, order.length - 1]) block.setDetail(i, detail);
     const slots = [...blocks.map((one) => one.slot), slot];
     const left = roomWith(slots, isWhole ? [slot - 1, slot - 2] : []);
-    if (blocks.length > 0 && used() + block.columns().right > left) return false;
+    if (blocks.length > 0 && used() + block.width > left) return false;
     blocks.push(block);
     orders.set(block, order);
     room = left;
@@ -57,11 +57,11 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   /** Gives a block's most important attempts more detail, until one does not fit. */
   function raise(block: AttemptBlock, detail: Detail, count = Infinity): void {
     for (const i of orders.get(block)!.slice(0, count)) {
-      const before = block.details[i]!;
+      const before = block.detailOf(i);
       if (DETAILS.indexOf(before) >= DETAILS.indexOf(detail)) continue;
-      block.details[i] = detail;
+      block.setDetail(i, detail);
       if (used() <= room) continue;
-      block.details[i] = before;
+      block.setDetail(i, before);
       return;
     }
   }
