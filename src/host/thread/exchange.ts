@@ -1,15 +1,11 @@
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import type { Writer } from '#util/codec.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import { Bell } from './bell.ts';
 import type { NodeLink } from './node-link.ts';
 
 /** How long the router blocks for outputs before it returns to its event loop. */
 const BLOCKING_WAIT_MS = 8;
-/**
- * How long the router spins before sleeping: most batches finish sooner than a wake-up takes. Nodes never spin, because
- * threads outnumber processors.
- */
-const SPIN_MS = 0.03;
 
 interface NodeBatch {
   readonly node: NodeId;
@@ -17,9 +13,7 @@ interface NodeBatch {
 }
 
 export class BatchExchange {
-  /** A counter shared with all nodes, incremented whenever an awaited output arrives. */
-  readonly bell = new SharedArrayBuffer(4);
-  private readonly rung = new Int32Array(this.bell);
+  readonly bell = new Bell();
   private readonly clock: () => number;
 
   /** @param clock monotonic wall time, ms */
@@ -48,7 +42,7 @@ export class BatchExchange {
     const polled = working.every((link) => link.polled);
     const until = this.clock() + BLOCKING_WAIT_MS;
     for (;;) {
-      const seen = Atomics.load(this.rung, 0);
+      const seen = this.bell.rings;
       working = working.filter((link) => {
         const output = link.poll();
         if (output) outputs.push(output);
@@ -57,8 +51,7 @@ export class BatchExchange {
       if (working.length === 0) return outputs;
       const rest = until - this.clock();
       if (!polled || rest <= 0) break;
-      for (const end = this.clock() + SPIN_MS; Atomics.load(this.rung, 0) === seen && this.clock() < end;);
-      Atomics.wait(this.rung, 0, seen, rest);
+      this.bell.wait(seen, working.length, rest, this.clock);
     }
     for (const output of await Promise.all(working.map(late))) if (output !== null) outputs.push(output);
     return outputs;

@@ -12,6 +12,7 @@
  */
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import { Bell } from './bell.ts';
 
 const BATCH = 0;
 const OUTPUT = 1;
@@ -36,7 +37,7 @@ const POSTED = 3;
 
 export interface MailboxData {
   readonly memory: SharedArrayBuffer;
-  /** A counter of awaited outputs, shared by all of a router's nodes. */
+  /** The memory of the router's `Bell`. */
   readonly bell: SharedArrayBuffer;
 }
 
@@ -44,13 +45,13 @@ class Mailbox {
   protected readonly cells: Int32Array;
   protected readonly times: Float64Array;
   protected readonly body: Uint8Array;
-  protected readonly bell: Int32Array;
+  protected readonly bell: Bell;
 
   constructor({ memory, bell }: MailboxData) {
     this.cells = new Int32Array(memory, 0, HEAD_BYTES / 4);
     this.times = new Float64Array(memory, 0, HEAD_BYTES / 8);
     this.body = new Uint8Array(memory, HEAD_BYTES);
-    this.bell = new Int32Array(bell);
+    this.bell = new Bell(bell);
   }
 
   protected compareAndSwap(cell: number, before: number, after: number): boolean {
@@ -151,8 +152,7 @@ export class NodeMailbox extends Mailbox {
 
   private ring(state: number): boolean {
     if (!this.compareAndSwap(OUTPUT, AWAITED, state)) return false;
-    Atomics.add(this.bell, 0, 1);
-    Atomics.notify(this.bell, 0);
+    this.bell.ring();
     return true;
   }
 }

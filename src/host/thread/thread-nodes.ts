@@ -42,7 +42,7 @@ export class ThreadNodes implements NodeHost {
   onMessage(message: ToNodes): void {
     switch (message.type) {
       case 'spawned': {
-        const link = new NodeLink(message.node, message.incarnation, message.port, this.exchange.bell);
+        const link = new NodeLink(message.node, message.incarnation, message.port, this.exchange.bell.memory);
         link.onEnded = () => {
           this.died.push(link);
           this.router.wake();

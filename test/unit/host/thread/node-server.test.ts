@@ -15,6 +15,7 @@ import { NodeWatchdog } from '#host/thread/watchdog.ts';
 import { puppet } from '#test/support/puppet.ts';
 import { batch } from '#test/support/runner.ts';
 import { setupOf } from '#test/support/setup.ts';
+import { Bell } from '#host/thread/bell.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -63,7 +64,7 @@ it('a commit resolves only after LevelDB has synced it', async () => {
 });
 
 function mailboxes() {
-  const router = new RouterMailbox(new SharedArrayBuffer(4));
+  const router = new RouterMailbox(new Bell().memory);
   return { router, node: new NodeMailbox(router.data) };
 }
 
