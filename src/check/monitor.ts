@@ -342,7 +342,7 @@ class RunMonitor implements Monitor {
     if (isFull || this.reported.has(name)) return;
     this.reported.add(name);
     this.failed.add(violation.check);
-    const { ofEngine3, ofEngine4, ofEngine7, ...told } = violation;
+    const { ofEngine3, ofEngine4, ofEngine7, upToEngine8, ...told } = violation;
     const released =
       this.engine < 4
         ? ofEngine3
@@ -351,6 +351,7 @@ class RunMonitor implements Monitor {
           : this.engine < ENGINE_ALL_VIOLATIONS
             ? ofEngine7
             : undefined;
-    this.newViolations.push({ ...told, text: released ?? told.text });
+    const earlier = this.engine <= 8 ? upToEngine8 : undefined;
+    this.newViolations.push({ ...told, text: released ?? earlier ?? told.text });
   }
 }

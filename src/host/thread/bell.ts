@@ -31,7 +31,7 @@ export class Bell {
   wait(seen: number, count: number, ms: number, clock: () => number): void {
     Atomics.store(this.cells, WAKE_AT, seen + count);
     // While several nodes work, one of them needs the router's processor.
-    if (count === 1) for (const end = clock() + SPIN_MS; this.rings === seen && clock() < end; );
+    if (count === 1) for (const end = clock() + SPIN_MS; this.rings === seen && clock() < end;);
     Atomics.wait(this.cells, RINGS, seen, ms);
   }
 }

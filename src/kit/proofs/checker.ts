@@ -23,6 +23,8 @@ export interface Violation {
   readonly ofEngine4?: string;
   /** The violation's text in simulator versions 5 to 7, if it differs from the current text. */
   readonly ofEngine7?: string;
+  /** The violation's text in all versions up to 8, unless one of the above applies. */
+  readonly upToEngine8?: string;
   /** Further violations by the same fact. The monitor reports each on its own. */
   readonly also?: readonly Violation[];
 }

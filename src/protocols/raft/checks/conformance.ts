@@ -118,12 +118,10 @@ function onLead(all: RaftConformance, seq: number, node: NodeId, term: number, o
   if (isMajority(configs.at(-1)!, has)) return null;
   const voters = [...termState.votes].flatMap(([voter, { candidate }]) => (candidate === name ? [voter] : []));
   const seqs = voters.map((voter) => termState.votes.get(voter)!.seq);
-  return notStep(
-    'BecomeLeader',
-    `${nameOf(node)} leads in term ${term}`,
-    voters.length === 0 ? 'nobody had voted for it' : `only ${voters.join(', ')} had voted for it`,
-    [...seqs, seq],
-  );
+  const who = voters.length === 0 ? 'nobody' : `only ${voters.join(', ')}`;
+  const saying = (why: string) => notStep('BecomeLeader', `${nameOf(node)} leads in term ${term}`, why, [...seqs, seq]);
+  // A faulty voter may have sent a vote that it has not saved.
+  return { ...saying(`${who} had saved a vote for it`), upToEngine8: saying(`${who} had voted for it`).text };
 }
 
 /** Stutter: a restart must find the disk unchanged. A server with a new disk counts as a new server. */

@@ -175,19 +175,19 @@ describe('the Raft conformance checker flags', () => {
       'a leader that nobody has voted for',
       newFacts().lead(3, 1),
       'BecomeLeader',
-      'n3 leads in term 1, which is not a BecomeLeader step: nobody had voted for it',
+      'n3 leads in term 1, which is not a BecomeLeader step: nobody had saved a vote for it',
     ],
     [
       'a leader with its own vote only',
       newFacts().vote(3, 1, 3).lead(3, 1),
       'BecomeLeader',
-      'only n3 had voted for it',
+      'only n3 had saved a vote for it',
     ],
     [
       'a leader elected by a disk that is lost',
       newFacts().vote(3, 1, 3).start(2).save(2, diskRecord(2, false)).vote(2, 1, 3).lead(3, 1),
       'BecomeLeader',
-      'only n3, n2@2 had voted for it',
+      'only n3, n2@2 had saved a vote for it',
     ],
     [
       'a leader that overwrites its log',
