@@ -9,6 +9,7 @@ export const ENGINE_5 = join(root, 'test', 'released', 'engine-5');
 export const ENGINE_6 = join(root, 'test', 'released', 'engine-6');
 export const ENGINE_7 = join(root, 'test', 'released', 'engine-7');
 export const ENGINE_8 = join(root, 'test', 'released', 'engine-8');
+export const ENGINE_9 = join(root, 'test', 'released', 'engine-9');
 export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Returns the names of the files with this suffix, without the suffix. */

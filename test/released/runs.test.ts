@@ -12,6 +12,7 @@ import {
   ENGINE_6,
   ENGINE_7,
   ENGINE_8,
+  ENGINE_9,
   FILES,
   jsonLines,
   readJson,
@@ -31,14 +32,14 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8].flatMap((folder) =>
+const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ENGINE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => !/-restored$|^comparison-|^solution$/.test(name))
     .map((name) => [name, folder]),
 );
 
 it('there are runs of every released engine', () => {
-  expect(runs.length).toBeGreaterThanOrEqual(66);
+  expect(runs.length).toBeGreaterThanOrEqual(77);
 });
 
 /** A sample that covers every protocol and engine. */
@@ -52,6 +53,7 @@ const SOME = [
   'tcp-cut',
   'given-paxos',
   'trace-impossible',
+  'trace-truncated',
 ];
 const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
@@ -69,7 +71,7 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   expect({ errors, ...summary }, name).toMatchObject({ errors: '', digest, events, at, exact: true });
   // Nothing else since engine 5 has been corrected, so those summaries must match in full.
   if (folder !== FILES && folder !== ENGINE_4)
-    expect(summary).toMatchObject(folder === ENGINE_8 ? withoutWording(saved) : saved);
+    expect(summary).toMatchObject([ENGINE_8, ENGINE_9].includes(folder) ? withoutWording(saved) : saved);
   expect(folder === FINDING || name === 'raft-violation' ? [6] : [0, 5, 6, 7], name).toContain(code);
 }
 
