@@ -78,6 +78,13 @@ useCardBounds(
     overflow-y: auto;
     transform: none;
   }
+
+  .note.presenting:not(.docked) {
+    bottom: 4px;
+    gap: var(--space-2);
+    max-height: calc(100% - 40px);
+    padding: var(--space-2) var(--space-3);
+  }
 }
 
 /* The labels of a step's arrows need the stage's whole height. */
