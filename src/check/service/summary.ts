@@ -22,7 +22,7 @@ export interface Service {
   readonly unfinished: number;
   /** Answered operations that took at least the client's timeout, and so were sent again. */
   readonly timedOut: number;
-  /** Aborted transactions; absent if there are none. They are not answers, have no latency, and end no outage. */
+  /** Operations that ended in an abort; absent if none did. They are not answers, have no latency, and end no outage. */
   readonly aborted?: number;
   /** The latency of answered writes; `null` if there are none. */
   readonly latency: {
@@ -47,6 +47,8 @@ export function serviceOf(records: readonly ServiceRecord[], now: number): Servi
 export class ServiceTally {
   decisions = 0;
   aborts = 0;
+  /** Fewer than `aborts` if a coordinator crashed first, which has left its operation unfinished. */
+  #rejected = 0;
   readonly #latencies = new Latencies();
   readonly #counts = { answered: 0, unfinished: 0, timedOut: 0 };
   readonly #waiting = { reads: new Set<ServiceRequest>(), writes: new Set<ServiceRequest>() };
@@ -80,7 +82,7 @@ export class ServiceTally {
     const wait = spanOf(this.#waitFrom, now, true);
     return {
       ...this.#counts,
-      ...(this.aborts > 0 && { aborted: this.aborts }),
+      ...(this.#rejected > 0 && { aborted: this.#rejected }),
       latency:
         samples === 0
           ? null
@@ -139,6 +141,7 @@ export class ServiceTally {
     }
     waiting.delete(request);
     if (type === 'rejected') {
+      this.#rejected++;
       this.#counts.unfinished--;
       // A cluster that can abort has started, so this wait counts even if no write was answered before it.
       this.#startUpEnd = Math.min(this.#startUpEnd, request.at);

@@ -55,7 +55,7 @@ export class ServiceAudit {
   check(printed?: Service, now = this.#scene.world.at): void {
     const scene = this.#scene;
     const { world, ledger, protocol } = scene;
-    const { service: shown, leaderless, median, decisions } = this.#measures.measured(now, []);
+    const { service: shown, leaderless, median, decisions, aborts = 0 } = this.#measures.measured(now, []);
     const service = printed ?? shown;
     // Without leaders, the headline repeats the island captions, which are checked separately.
     if (!protocol.leaders) {
@@ -65,7 +65,7 @@ export class ServiceAudit {
         protocol.votes === undefined
           ? ['commit ', 'abort '].map((word) => count(learned.filter(({ value }) => value.startsWith(word))))
           : [count(ledger.decided.map(({ entry }) => entry)), 0];
-      if (scene.isSound) scene.equal('service: decisions', [decisions, service.aborted ?? 0], counts, null);
+      if (scene.isSound) scene.equal('service: decisions', [decisions, aborts], counts, null);
       return;
     }
     const { answered, unfinished, latency, outage, failover } = service;

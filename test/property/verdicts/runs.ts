@@ -21,6 +21,7 @@ export interface JudgedRun {
 const TELLING_STORIES = [
   'amnesia',
   'lying-disk',
+  'coordinator-gone',
   'broken-low-promise',
   'behind-a-snapshot',
   'lost-disk',
