@@ -178,7 +178,7 @@ export const window: RuleTable = {
     },
     {
       rule: 'the stage is drawn before the replayer starts',
-      edit: ['...(!soon && { after: parts.settled })', ''],
+      edit: ['...(!soon && { after: parts.settled }),', ''],
       test: ['unit/app/run/late-start.test.ts', 'the replayer starts only after the window has settled'],
     },
   ],
