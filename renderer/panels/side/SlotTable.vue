@@ -62,7 +62,7 @@ function isChosen({ rank, text }: Pick<LabelledValue, 'rank' | 'text'>): boolean
   if (chosen === null || !isDecided(chosen)) return false;
   return own.value === null
     ? text === chosen.value
-    : rank?.order === own.value.order && text.endsWith(readable(run.face, chosen.value));
+    : rank?.order === own.value.order && readable(run.face, text).endsWith(readable(run.face, chosen.value));
 }
 
 function valueStyle(value: string) {

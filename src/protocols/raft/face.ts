@@ -42,7 +42,7 @@ const at = (view: FaceServer['view'], slot: number): RaftSlot | undefined =>
 const { rankOf, fact } = numberedRanks('Term', 'leads or is a candidate');
 
 const cellOf = (entry: EntryView | null | undefined): Pick<LabelledValue, 'rank' | 'text'> =>
-  fact('', entry?.rank ?? null, entry ? commandOfClient(entry.value) : undefined);
+  fact('', entry?.rank ?? null, entry?.value);
 
 /** Returns the term, with the leader's colour or else that of the candidate that this server voted for. */
 function termOf({ term, leader, vote }: RaftReplica): Rank {

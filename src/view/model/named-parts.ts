@@ -1,11 +1,11 @@
 import { nodeCalled, type NodeId } from '#kit/protocol.ts';
 
 /**
- * A quoted or assigned value is one token, and so is a rank. So is an article with the word after it, since `A` is the most common
- * name of all.
+ * A quoted, assigned or proposed value is one token, and so is a rank. So is an article with the word after it, since `A`
+ * is the most common name of all.
  */
 const TOKEN =
-  /("[^"]*"|= [^\s,;)]+|\bA (?:(?:copy|quorum|majority|rule|value|vote|server|node|client|leader|follower|candidate|proposer|promise|message|new|later|higher|lower|commit|read|log|crash|partition)\b)|(?:\d+\.)?[\p{L}\p{N}\p{M}_′-]+(?:'(?!s\b))*)/u;
+  /("[^"]*"|(?:=|\bproposes|\bprepares \S+ for) [^\s,;)"]+|\bA (?:(?:copy|quorum|majority|rule|value|vote|server|node|client|leader|follower|candidate|proposer|promise|message|new|later|higher|lower|commit|read|log|crash|partition)\b)|(?:\d+\.)?[\p{L}\p{N}\p{M}_′-]+(?:'(?!s\b))*)/u;
 
 /** Splits a text at the nodes that it names. */
 export function namedParts(text: string): { text: string; node: NodeId | null }[] {

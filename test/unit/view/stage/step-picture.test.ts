@@ -89,6 +89,13 @@ it('a name is coloured, but no article, part of a word or quoted value', () => {
   expect(parts.flatMap(({ node }) => node ?? [])).toEqual([16, 1]);
 });
 
+it.each(['A proposes B', 'A proposes "x B"', 'A prepares 1 for B'])(
+  'in “%s”, the value is not taken for a node',
+  (text) => {
+    expect(withNames(['A', 'B'], () => namedParts(text)).flatMap(({ node }) => node ?? [])).toEqual([1]);
+  },
+);
+
 it('on connections, a step counts every message, and tells each node’s answers in their order', () => {
   const played = Played.byHand({ names: ['A', 'B', 'C', 'P', 'Q'], acceptors: ['A', 'B', 'C'], transport: 'tcp' });
   played.type('P prepares 1 for red with A, B', 'P sends accept to A', 'Q prepares 2 for blue with B, C');
