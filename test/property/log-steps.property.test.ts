@@ -9,6 +9,7 @@ import { mutantsOf } from '#protocols/kits.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { createRandom, nextFloat, nextItem } from '#util/random.ts';
+import { getPaged } from '#util/paged.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { drawGivenHeader } from '../support/given.ts';
@@ -117,7 +118,10 @@ function audit(protocol: string, seed: number, fields = {}): Set<string> {
       const disk = after.get(node);
       const learned = entries.flatMap(({ slot, isSaved }) => (isSaved ? [] : slot));
       const shown = entries.filter(({ isSaved }) => isSaved).map((cell) => [cell.slot, cell.rank.round, cell.value]);
-      const saved = [...disk.entries.values()].filter(({ slot }) => !learned.includes(slot));
+      // This mutant leaves its votes on the disk, but never reads them again.
+      const isForgotten = (slot) =>
+        header.mutant === 'votes-lost-at-restart' && disk.memory && !getPaged(disk.memory.votes, slot);
+      const saved = [...disk.entries.values()].filter(({ slot }) => !learned.includes(slot) && !isForgotten(slot));
       expect([role === 'leader', role === 'down', snapshot, shown], where).toEqual([
         disk.leads,
         disk.memory === null,
