@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import stringWidth from 'string-width';
+import { parse as parseYaml } from 'yaml';
 import { nameOf } from '#kit/protocol.ts';
 import { breadth } from '../support/breadth.ts';
 import { printed, stories, synod, test, xmlTexts } from './exports/readers.ts';
@@ -39,7 +40,10 @@ const everyFifth = folders.flatMap((folder) =>
 for (const story of breadth(['joint-consensus'], everyFifth)) {
   test(`every export format of ${story} parses completely @slow`, async ({ reader, folder }) => {
     const { as, events, seconds } = saved(folder, stories.get(story)!);
-    const names = [...new Set(events.filter((event) => 'node' in event).map(({ node }) => nameOf(node)))].sort();
+    const given = parseYaml(readFileSync(stories.get(story)!, 'utf8')).names ?? [];
+    const nodes = [...new Set(events.filter((event) => 'node' in event).map(({ node }) => node))];
+    const names = nodes.map((node) => given[node - 1] ?? nameOf(node));
+    const participants = nodes.map((node) => [nameOf(node), ...given.slice(node - 1, node)].join(' as '));
     const arrows = events.filter(({ type }) => type === 'deliver' || type === 'lost').length;
 
     expect(JSON.stringify(jsonLines(printed(...as('jsonl'))))).toBe(JSON.stringify(events));
@@ -57,12 +61,12 @@ for (const story of breadth(['joint-consensus'], everyFifth)) {
     expect(mermaid.stderr).toMatch(mermaid.stdout.length > 50_000 ? /Mermaid.*--from and --until/ : /^$/);
     const parsed = await reader.mermaid.evaluate((text) => window.mermaid.parse(text), mermaid.stdout);
     expect(parsed.diagramType).toBe('sequence');
-    expect(mermaid.stdout.match(/(?<=^ {2}participant ).*/gm)!.sort()).toEqual(names);
+    expect(mermaid.stdout.match(/(?<=^ {2}participant ).*/gm)!.sort()).toEqual(participants.sort());
     expect(mermaid.stdout.match(/^ {2}\w+-(>>|x)/gm)).toHaveLength(arrows);
 
     const plantuml = synod(...as('plantuml')).stdout;
     expect(plantuml.match(/^\w+ ->x? /gm)).toHaveLength(arrows);
-    expect(plantuml.replace(/^(participant \w+|(\w+ ->x?|note over)( \w+,?)+ : .+)\n/gm, '')).toBe(
+    expect(plantuml.replace(/^(participant ("\w+" as )?\w+|(\w+ ->x?|note over)( \w+,?)+ : .+)\n/gm, '')).toBe(
       '@startuml\n@enduml\n',
     );
 
