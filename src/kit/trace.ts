@@ -169,6 +169,8 @@ export interface WaitingMessage {
 export interface MessageFilter {
   readonly label?: string;
   readonly round?: number | undefined;
+  /** Without `round`: keeps the messages of this round and of higher ones. */
+  readonly roundMin?: number;
   readonly slot?: number | undefined;
   /** Keeps the packets with a higher number. */
   readonly after?: number;

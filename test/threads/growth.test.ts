@@ -16,6 +16,7 @@ const LOG_TRACE_GROWTH_MAX = 1.3;
 const SAMPLE = [
   ['paxos duel plain', 'played'],
   ['paxos trace plain', 'played'],
+  ['paxos prepares tcp', 'played'],
   ['paxos trace tcp', 'opened'],
   ['multipaxos trace plain', 'opened'],
   ['raft trace plain', 'svg'],

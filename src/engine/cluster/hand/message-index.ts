@@ -10,8 +10,8 @@ export interface LinkQueue {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly label: string;
-  /** No message here has ever had a higher round. */
-  roundMax: number;
+  /** The rounds that messages here have ever had, ascending. */
+  readonly rounds: number[];
   readonly all: WaitingMessage[];
   readonly byRound: Map<number | undefined, WaitingMessage[]>;
   readonly bySlot: Map<number | undefined, WaitingMessage[]>;
@@ -41,16 +41,16 @@ export class MessageIndex {
   }
 
   /** Returns the matching messages, oldest first. `null` stands for any node. */
-  select(from: NodeId | null, to: NodeId | null, { label, round, slot, after = 0 }: MessageFilter = {}) {
+  select(from: NodeId | null, to: NodeId | null, { label, round, roundMin, slot, after = 0 }: MessageFilter = {}) {
     const lanes = from === null || to === null ? this.lanes : (this.links.get(keyWithActor(from, to)) ?? []);
     const parts: WaitingMessage[][] = [];
     for (const lane of lanes) {
       if ((label ?? lane.label) !== lane.label || !goesBetween(lane, from, to)) continue;
       let list = slot === undefined ? lane.all : lane.bySlot.get(slot);
-      if (round !== undefined)
-        list = lane.byRound
-          .get(round)
-          ?.filter((one) => slot === undefined || placeOf(this.protocol, one).slot === slot);
+      if ((round ?? roundMin) !== undefined)
+        list = (round === undefined ? fromRound(lane, roundMin!) : lane.byRound.get(round))?.filter(
+          (one) => slot === undefined || placeOf(this.protocol, one).slot === slot,
+        );
       if (list?.length) parts.push(list.slice(countUpTo(list, after, numberOf)));
     }
     return parts.length === 1 ? parts[0]! : parts.flat().sort((a, b) => a.packet - b.packet);
@@ -73,8 +73,8 @@ export class MessageIndex {
   /** Returns the highest round of a slot's messages, or `least` if that is higher. */
   highestRound(slot: number, least: number): number {
     let highest = least;
-    for (const { roundMax, bySlot } of this.lanes)
-      for (const one of roundMax > highest ? (bySlot.get(slot) ?? []) : [])
+    for (const { rounds, bySlot } of this.lanes)
+      for (const one of (rounds.at(-1) ?? 0) > highest ? (bySlot.get(slot) ?? []) : [])
         highest = Math.max(highest, placeOf(this.protocol, one).rank?.round ?? 0);
     return highest;
   }
@@ -93,14 +93,19 @@ export class MessageIndex {
     const link = listAt(this.links, keyWithActor(from, to));
     let lane = link.find((one) => one.label === label);
     if (lane === undefined) {
-      lane = { from, to, label, roundMax: 0, all: [], byRound: new Map(), bySlot: new Map() };
+      lane = { from, to, label, rounds: [], all: [], byRound: new Map(), bySlot: new Map() };
       link.push(lane);
       this.lanes.push(lane);
     }
     const { rank, slot = slotOfMessage(this.protocol, message) } = placeOf(this.protocol, message);
-    lane.roundMax = Math.max(lane.roundMax, rank?.round ?? 0);
+    if (rank && !lane.byRound.has(rank.round)) lane.rounds.splice(countBelow(lane.rounds, rank.round), 0, rank.round);
     return [lane.all, listAt(lane.byRound, rank?.round), listAt(lane.bySlot, slot)];
   }
+}
+
+function fromRound({ rounds, byRound }: LinkQueue, roundMin: number): WaitingMessage[] {
+  const messages = rounds.slice(countBelow(rounds, roundMin)).flatMap((round) => byRound.get(round)!);
+  return messages.sort((a, b) => a.packet - b.packet);
 }
 
 function listAt<K, T>(lists: Map<K, T[]>, key: K): T[] {

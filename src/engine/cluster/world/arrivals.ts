@@ -9,6 +9,8 @@ import { messagesIn } from '../hand/world-messages.ts';
 import { isLinkOpen } from './open-links.ts';
 import type { PacketWorld, World } from './world-types.ts';
 
+type RoundFilter = Pick<MessageFilter, 'round' | 'roundMin'>;
+
 /** Whether a node is up and not frozen. */
 export function isResponsive({ nodes, at }: World, node: NodeId): boolean {
   const own = nodes.get(node);
@@ -47,8 +49,12 @@ function canArrive(world: World, { from, to, isDoomed, held, waits, due }: Packe
 }
 
 /** Returns the undamaged messages in flight that their receivers can take. */
-export function arrivalsOf(world: World, fits: (packet: PacketWorld) => boolean, round?: number): WaitingMessage[] {
-  return messagesInFlight(world, (one) => fits(one) && isResponsive(world, one.to) && canArrive(world, one), round);
+export function arrivalsOf(
+  world: World,
+  fits: (packet: PacketWorld) => boolean,
+  rounds?: RoundFilter,
+): WaitingMessage[] {
+  return messagesInFlight(world, (one) => fits(one) && isResponsive(world, one.to) && canArrive(world, one), rounds);
 }
 
 /** Returns the messages about one slot that can arrive over a link. */
@@ -60,16 +66,16 @@ export function arrivalsAbout(world: World, from: NodeId, to: NodeId, slot: numb
     .filter((message) => slotOfMessage(machine, message) === slot);
 }
 
-/** @param round lets the search leave out the messages of other rounds, which pile up in a duel By hand */
+/** @param rounds lets the search leave out the messages of other rounds, which pile up in a duel By hand */
 export function messagesInFlight(
   world: World,
   fits: (packet: PacketWorld) => boolean,
-  round?: number,
+  rounds?: RoundFilter,
 ): WaitingMessage[] {
   const { machine, hand } = kitNamed(world.protocol);
   const packets =
-    hand?.phases !== undefined && round !== undefined
-      ? candidates(world, null, null, { round })
+    hand?.phases !== undefined && rounds !== undefined
+      ? candidates(world, null, null, rounds)
       : [...world.packets.values()];
   const all = packets.filter(fits).map((packet) => decoded(machine, packet));
   return all.filter(({ message }) => message !== null);

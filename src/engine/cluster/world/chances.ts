@@ -74,7 +74,7 @@ function voteSupport(world: World, bid: Bid): (node: NodeId) => Support {
   const requests = arrivalsOf(
     world,
     ({ from, kind }) => from === rank.node && machine.messages[kind]!.family === 'phase2',
-    rank.round,
+    { round: rank.round },
   );
   const asks = (one: WaitingMessage): boolean =>
     isAbout(world, one, bid) && (face.asks?.(one.message, slot) ?? one.label === face.phases?.requests[1]);
@@ -122,6 +122,7 @@ function isOvertakenFirst(world: World, bid: Bid): boolean {
   for (const { from, message } of arrivalsOf(
     world,
     (one) => one.to === rank.node && one.from !== one.to && isOfPhase(machine.messages[one.kind]),
+    { roundMin: rank.round },
   )) {
     const read = isClear.has(from) ? null : phases.read(message);
     if (read?.type === 'promise' && sameRank(read.rank, rank)) isClear.set(from, true);
@@ -179,9 +180,9 @@ function electionSupport(world: World, bid: Bid): (node: NodeId) => Support {
   const bidder = bid.rank.node;
   const [request, grant] = face.elections!.binding!;
   const among = (find: typeof arrivalsOf, name: string, end: 'from' | 'to'): WaitingMessage[] =>
-    find(world, (one) => one[end] === bidder && machine.messages[one.kind]!.name === name, bid.rank.round).filter(
-      (one) => isAbout(world, one, bid),
-    );
+    find(world, (one) => one[end] === bidder && machine.messages[one.kind]!.name === name, {
+      round: bid.rank.round,
+    }).filter((one) => isAbout(world, one, bid));
   const [asked, arriving] = [among(arrivalsOf, request, 'from'), among(arrivalsOf, grant, 'to')];
   const granted = among(messagesInFlight, grant, 'to');
   return (node) => {
