@@ -69,4 +69,9 @@ export const REASONS = [
     title: 'the types have every option of the command line',
     reason: 'only the TypeScript compiler can check the published declarations',
   },
+  {
+    file: 'test/unit/teaching/challenge/grade.test.ts',
+    title: 'the grader does not trust a submitted file to state the digests',
+    reason: 'it guards a rule of test/rules, which only a quick test can',
+  },
 ];

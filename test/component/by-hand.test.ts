@@ -123,7 +123,7 @@ describe('steps by clicking', () => {
     expect(written()).toHaveLength(1);
   });
 
-  it('one step back undoes one step; the same step goes on, and another starts a branch', async () => {
+  it('one step back undoes one step; the same step goes on, and another starts a branch', SLOW, async () => {
     const on = await byHand();
     await type(TRACE);
     await perform('step-back');

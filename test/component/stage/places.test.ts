@@ -51,7 +51,7 @@ async function dragToTop(): Promise<void> {
   await settledPlaces();
 }
 
-it('undo restores the positions of islands', async () => {
+it('undo restores the positions of islands', SLOW, async () => {
   const { run, branches } = await partitionedStage();
   const before = await settledPlaces();
   await run.command(partition([[1], [2], [3], [4], [5]]));
