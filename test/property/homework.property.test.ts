@@ -90,6 +90,12 @@ test('one attempt gets one grade as a run, a scenario, clicks and lines', () => 
   expect(grades[0]).not.toMatch(/^damaged/);
 });
 
+test('dropping a message from a server of a log to itself costs no move, since there is none', SLOW, () => {
+  const { grades, clicks } = attempt('raft', 37);
+  expect(clicks).toContain('drop pre-vote from n1 to n1');
+  expect(new Set(grades)).toEqual(new Set(['solved in 14']));
+});
+
 for (const protocol of ['paxos', 'raft', 'multipaxos', 'zab'])
   test(`${protocol}: run, scenario, clicks and lines get one grade`, SLOW, () => {
     const outcomes = new Set<string>();

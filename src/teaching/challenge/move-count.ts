@@ -8,7 +8,7 @@ import { planStep } from '#engine/cluster/hand/plan-step.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import { ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isObstacle } from '#kit/obstacle.ts';
-import type { TraceStep } from '#kit/trace.ts';
+import type { MessageStep, TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 
 export class MoveCount {
@@ -47,7 +47,7 @@ export class MoveCount {
     const joined = this.#line && (continuesLogStep(this.#line, step) ? step : joinedStep(this.#line, step));
     this.#line = joined ?? step;
     if (step.type === 'crash' || step.type === 'restart') return step.nodes.length;
-    if (step.type === 'drop' || step.type === 'duplicate') return step.from.length * step.to.length;
+    if (step.type === 'drop' || step.type === 'duplicate') return messagesNamed(cluster, step);
     if (step.type === 'drop-all') return heldPackets(cluster).length;
     return joined === null ? 1 : 0;
   }
@@ -61,6 +61,12 @@ export class MoveCount {
     }
     return links;
   }
+}
+
+/** A server of a replicated log sends itself nothing, although a step may name it as a receiver. */
+function messagesNamed({ protocol }: Cluster, { from, to }: MessageStep): number {
+  const isLog = kitNamed(protocol.name).hand?.log !== undefined;
+  return from.length * to.length - (isLog ? from.filter((node) => to.includes(node)).length : 0);
 }
 
 /** One line can stand for a click on each voter, or on each entry of each follower. */
