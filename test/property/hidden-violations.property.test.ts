@@ -21,14 +21,26 @@ function play(header: RunHeader, until: number, eventsMax = Infinity): InlineClu
   return cluster;
 }
 
+/** Ends a trace before the first step that only today's engine can play. */
+function withOldSteps(header: RunHeader): RunHeader {
+  const old = new InlineCluster({ ...header, engine: ENGINE_ALL_VIOLATIONS - 1 });
+  old.runUntil(1);
+  const { journal, log } = old.scheduler;
+  const refusal = [...eventsOf(log)].find((one) => one.type === 'handRefused' && one.why.includes('Synod 1.1'));
+  const end = refusal && journal.find(({ refused, command }) => refused && command.type === 'step')!.scripted;
+  if (end === undefined) return header;
+  return { ...header, script: header.script!.filter(({ command }, at) => at < end || command.type !== 'step') };
+}
+
 const told = (violations: readonly (Violation & { at: number })[]) =>
   violations.map(({ at, check, slot }) => `${at} ${check} ${slot}`);
 
 describe('a run of the last released engine gets the verdicts of the same run today', () => {
   // Conditions in a script keep their old meaning, so such runs can take another course.
   const timed = judgedRuns.filter(({ header }) => header.script?.every((one) => 'at' in one) ?? true);
-  for (const { name, header, until: planned } of timed)
+  for (const { name, header: whole, until: planned } of timed)
     it(`in ${name}`, slowUnless(QUICK_RUNS.includes(name)), () => {
+      const header = withOldSteps(whole);
       const until = Math.min(planned, play(header, planned, EVENTS_MAX).now);
       const released = { ...header, engine: ENGINE_ALL_VIOLATIONS - 1 };
       const [today, then] = [header, released].map((one) => play(one, until).scheduler);
