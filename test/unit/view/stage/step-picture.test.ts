@@ -89,7 +89,7 @@ it('a name is coloured, but no article, part of a word or quoted value', () => {
   expect(parts.flatMap(({ node }) => node ?? [])).toEqual([16, 1]);
 });
 
-it.each(['A proposes B', 'A proposes "x B"', 'A prepares 1 for B'])(
+it.each(['A proposes B', 'A accepts B', 'A proposes "x B"', 'A prepares 1 for B'])(
   'in “%s”, the value is not taken for a node',
   (text) => {
     expect(withNames(['A', 'B'], () => namedParts(text)).flatMap(({ node }) => node ?? [])).toEqual([1]);
