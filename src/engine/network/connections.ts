@@ -196,7 +196,8 @@ export class Connections implements PacketControls {
     };
     const front = traffic.frontOn(from, to, this.channel);
     front.forEach(reschedule);
-    // The backlog behind the last moving packet matters only if there is a loss, or a later arrival.
+    // By hand, many held packets wait behind the last one that moves. Read them only if the connection is about to
+    // fail, or if one of them is due later than the connection's last arrival.
     if ((fails ?? connection.fails[end]) !== null || traffic.heldDueBy(from, to) > connection.due[end])
       this.inFlight(from, to).slice(front.length).forEach(reschedule);
     connection.due[end] = Math.max(connection.due[end], due);

@@ -19,7 +19,8 @@ function isPreempted({ message, replies = [] }: Input, { stage, rank }: Candidac
     case 'heartbeat':
       return stage === 'vote' ? compareBallots(message.ballot, rank) > 0 : !replied('refuse');
     case 'decide':
-      // A refusal would show a stale leader, but a decide gets none. A pre-vote is for the round after the latest known.
+      // A decide gets no reply that would show whether the server took its sender for the leader, so compare rounds.
+      // A pre-vote asks for the round after the latest that the server knows.
       return stage === 'vote' ? compareBallots(message.ballot, rank) > 0 : message.ballot.round >= rank.round - 1;
     case 'snapshot':
       return stage === 'vote' && compareBallots(message.ballot, rank) > 0;
