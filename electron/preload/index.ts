@@ -21,6 +21,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'challenge:status': true,
   'node:inspect': true,
   'timeline:seek': true,
+  'timeline:events': true,
   'timeline:overview': true,
   'timeline:service': true,
   'timeline:inspect': true,

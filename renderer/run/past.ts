@@ -4,6 +4,7 @@ import type { TimelineMoment } from '#engine/cluster/timeline.ts';
 import { applyView, forkWorld, type World } from '#engine/cluster/world/world.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { foldRows, type RecentArrival, type RecentLoss } from './feed.ts';
+import type { PastWorlds } from './past-worlds.ts';
 import { retainAll, type RetainedList } from './retained-list.ts';
 
 export interface PastMoment {
@@ -23,15 +24,21 @@ export interface PastMoment {
  * Folds a moment's events into its world, in place.
  * @param wall the wall time at which loss and arrival animations start, ms
  * @param before the moment shown so far; if it has the same `seq`, its animations do not restart
+ * @param worlds is offered the worlds on the way
  * @throws Error if events are missing, CodecError if they cannot be decoded
  */
 export function pastOf(
   { seq, at, world, events, ahead, views }: TimelineMoment,
   wall: number,
   before: PastMoment | null,
+  worlds?: PastWorlds,
 ): PastMoment {
   const rows: LogRow[] = [];
-  foldRows(world, events, (row) => rows.push(row));
+  worlds?.offer(world);
+  foldRows(world, events, (row) => {
+    rows.push(row);
+    worlds?.offer(world);
+  });
   const traces = tracesOf(rows, wall);
   for (const { node, view } of views) applyView(world, node, view);
   if (ahead.count > 0) foldRows(forkWorld(world), ahead, (row) => rows.push(row));

@@ -2,10 +2,9 @@
 import { ref, type Ref } from 'vue';
 import type { SynodBridge } from '#contract/index.ts';
 import { eventsUpTo, pastOf, withArrivals, type PastMoment } from '../run/past.ts';
+import { AROUND, type PastWorlds } from '../run/past-worlds.ts';
 import type { useRun } from './run.ts';
 
-/** The events fetched around a moment: enough to know when the next one is due. */
-const AROUND = { before: 300, after: 120 } as const;
 /** The replay speed used for `max`. */
 const FASTEST = 64;
 const US_PER_MS = 1000;
@@ -25,6 +24,7 @@ export interface Replaying {
 export function createReplaying(
   run: ReturnType<typeof useRun>,
   bridge: SynodBridge,
+  worlds: PastWorlds,
   total: () => number,
   stops: () => readonly number[],
   caughtUp: () => void,
@@ -73,15 +73,12 @@ export function createReplaying(
   async function fetchMoment(seq: number): Promise<void> {
     const session = run.session!;
     asking = true;
-    const answer = await run.withErrorToast(
-      'Play',
-      bridge.request('timeline:seek', { run: session.run, seq, ...AROUND }),
-    );
+    const answer = await run.withErrorToast('Play', worlds.fetch(bridge, session.run, seq, AROUND));
     asking = false;
     if (!replaying.value || run.session?.run !== session.run) return;
     if (!answer.ok) return halt();
     const now = performance.now();
-    run.showPast(movedTo(withArrivals(pastOf(answer.value, now, run.past), run.past?.seq ?? seq, now), at));
+    run.showPast(movedTo(withArrivals(pastOf(answer.value, now, run.past, worlds), run.past?.seq ?? seq, now), at));
   }
 
   return { replaying, replay, halt };

@@ -14,6 +14,7 @@ import { hostHas } from '../lib/host.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { eventsUpTo, pastOf } from '../run/past.ts';
+import { AROUND, AROUND_SETTLED, PastWorlds } from '../run/past-worlds.ts';
 import { TimeScale } from '../run/time-scale.ts';
 import { createReplaying } from './replaying.ts';
 import { usePlaces } from './places.ts';
@@ -21,9 +22,6 @@ import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useFuture } from './future.ts';
 
-/** The rows to fetch around a moment: enough to fill the log while scrubbing, and more once it has settled. */
-const AROUND = { before: 300, after: 120 } as const;
-const AROUND_SETTLED = { before: 3000, after: 1000 } as const;
 /** Scrubbing has settled after this long without a seek, wall ms. */
 const SETTLED_MS = 160;
 
@@ -61,6 +59,7 @@ export const useTimeline = defineStore('timeline', () => {
   const seekTarget = shallowRef<number | null>(null);
   /** Timeline updates that arrived before their run's session. */
   let early: TimelineUpdate[] = [];
+  const worlds = new PastWorlds();
   let asking = false;
   /** Incremented for each run, so that a late or missing reply for an old run cannot block requests for the new one. */
   let generation = 0;
@@ -95,6 +94,7 @@ export const useTimeline = defineStore('timeline', () => {
       // Keep the toasts when the first run opens, because its problems can arrive before its session does.
       if (before !== undefined) ui.dismissVerdicts();
       generation++;
+      worlds.clear();
       asking = false;
       knownSeq.value = 0;
       marks = [];
@@ -211,6 +211,7 @@ export const useTimeline = defineStore('timeline', () => {
   const { replaying, replay, halt } = createReplaying(
     run,
     bridge,
+    worlds,
     () => total.value,
     () => stops.value,
     () => goLive(),
@@ -254,21 +255,21 @@ export const useTimeline = defineStore('timeline', () => {
     seek(seq);
   }
 
-  async function fetchMoment(around: { readonly before: number; readonly after: number }): Promise<void> {
+  async function fetchMoment(around: typeof AROUND): Promise<void> {
     if (asking || run.session === null) return;
     const seq = seekTarget.value ?? run.past?.seq;
     if (seq === undefined) return;
     asking = true;
     const begun = seekGeneration;
     const mine = generation;
-    const request = bridge.request('timeline:seek', { run: run.session.run, seq, ...around });
+    const request = worlds.fetch(bridge, run.session.run, seq, around);
     await Promise.allSettled([request]);
     if (mine !== generation) return;
     asking = false;
     const answer =
       begun === seekGeneration ? await run.withErrorToast('Show that moment', request) : { ok: false as const };
     if (begun === seekGeneration) {
-      if (answer.ok) run.showPast(pastOf(answer.value, performance.now(), run.past));
+      if (answer.ok) run.showPast(pastOf(answer.value, performance.now(), run.past, worlds));
       if (!answer.ok || seekTarget.value === seq) seekTarget.value = null;
     }
     if (seekTarget.value !== null) return fetchMoment(AROUND);

@@ -94,6 +94,7 @@ export function requestHandlers({
     'node:inspect': ({ cluster, node }) =>
       cluster === undefined ? service.inspect(node) : comparisons.thread.ask('inspect', { cluster, node }),
     'timeline:seek': (moment) => service.seek(moment),
+    'timeline:events': (moment) => service.eventsAround(moment),
     'timeline:service': (place) => service.serviceUpTo(place),
     'timeline:overview': ({ run }) => service.overview(run),
     'timeline:inspect': (moment) => service.inspectPast(moment),

@@ -21,11 +21,12 @@ import { SPEED_MAX, SPEED_MIN, type Frame, type SessionInfo } from '#engine/clus
 import type {
   Branch,
   Comparison,
-  UndoLabels,
-  TimelineMoment,
+  MomentEvents,
   RecentRun,
   TaskProgress,
+  TimelineMoment,
   TimelineUpdate,
+  UndoLabels,
 } from '#engine/cluster/timeline.ts';
 import { stepsRequests, type StepsResults } from './steps.ts';
 import { experimentRequests, type ExperimentResults } from './experiments.ts';
@@ -86,6 +87,12 @@ const SEARCH_STATES_MAX = 10_000_000;
 const FILE_NAME_MAX = 100_000;
 const DROPPED_MAX = 10_000;
 const place = { run: z.int().min(0), seq: z.int().min(0) };
+const seekQuery = z.strictObject({
+  ...place,
+  before: z.int().min(0).max(4000),
+  after: z.int().min(0).max(4000),
+  pause: z.literal(false).optional(),
+});
 
 export interface LibraryListing {
   readonly name: string;
@@ -138,12 +145,9 @@ export const windowRequests = {
    * Returns the run's state after `seq` events, with up to `before` earlier and `after` later events. Pauses the run
    * unless `pause` is false, which keeps a background read from racing with Play.
    */
-  'timeline:seek': z.strictObject({
-    ...place,
-    before: z.int().min(0).max(4000),
-    after: z.int().min(0).max(4000),
-    pause: z.literal(false).optional(),
-  }),
+  'timeline:seek': seekQuery,
+  /** As `timeline:seek`, for a window that has the world before the first event. */
+  'timeline:events': seekQuery,
   /** Returns event counts over the whole run, without pausing it. */
   'timeline:overview': z.strictObject({ run: z.int().min(0) }),
   'timeline:service': z.strictObject({ run: z.int().min(0), seq: z.int().min(0), at: z.int().min(0) }),
@@ -277,6 +281,7 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'challenge:status': ChallengeStatus | null;
   'node:inspect': NodeInspection;
   'timeline:seek': TimelineMoment;
+  'timeline:events': MomentEvents;
   'timeline:overview': Overview;
   'timeline:service': ServiceSeries;
   'timeline:inspect': NodeInspection;

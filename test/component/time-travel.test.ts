@@ -5,6 +5,7 @@ import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
+import { pastOf } from '#renderer/run/past.ts';
 import { eventually } from '../support/eventually.ts';
 import {
   clear,
@@ -34,7 +35,7 @@ function worldAt({ bridge }: TestScene, seq: number): World {
 
 function seekRequests({ bridge }: TestScene): number[] {
   return bridge.requests
-    .filter(({ channel }) => channel === 'timeline:seek')
+    .filter(({ channel }) => channel === 'timeline:seek' || channel === 'timeline:events')
     .map(({ argument }) => (argument as { seq: number }).seq);
 }
 
@@ -166,6 +167,33 @@ describe('a past moment', () => {
 });
 
 describe('seeking', () => {
+  it('nearby moments are built from a kept world, and equal those that come with their own', SLOW, async () => {
+    await play(on, 60 * SECOND);
+    const fetchedWorlds = () => on.bridge.requests.filter(({ channel }) => channel === 'timeline:seek').length;
+    const last = Math.min(2000, on.timeline.total - 1);
+    expect(last).toBeGreaterThan(900);
+    on.timeline.seek(last);
+    await advanceClock(250);
+    for (let seq = last - 1; seq > 0; seq -= 83) {
+      const before = fetchedWorlds();
+      on.timeline.seek(seq);
+      await settled();
+      expect(fetchedWorlds()).toBe(before);
+      const whole = await on.bridge.request('timeline:seek', { run: on.run.session.run, seq, before: 0, after: 0 });
+      expect(on.run.world).toEqual(pastOf(whole.value, 0, null).world);
+    }
+  });
+
+  it('a new run does not use the kept worlds of the last', async () => {
+    on.timeline.seek(100);
+    await settled();
+    await on.run.newRun({ nodes: 3, seed: 9 });
+    await play(on, SECOND);
+    on.timeline.seek(10);
+    await settled();
+    expect(on.run.past.world.founders).toEqual([1, 2, 3]);
+  });
+
   it('seeking sends one request at a time, and skips to the latest target', async () => {
     let release = (): void => {};
     on.bridge.delays.set('timeline:seek', new Promise((done) => (release = done)));

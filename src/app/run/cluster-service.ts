@@ -7,7 +7,7 @@ import type { Linearization } from '#check/linearizability/linearization.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
 import type { NodeInspection, RunHeader } from '#engine/cluster/run.ts';
-import type { Comparison, TimelineMoment } from '#engine/cluster/timeline.ts';
+import type { Comparison, MomentEvents, TimelineMoment } from '#engine/cluster/timeline.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Expected } from '#scenario/expect.ts';
@@ -16,7 +16,7 @@ import { programOf } from '#protocols/program/config.ts';
 import { DialogHold } from '../files/dialog-hold.ts';
 import type { DocumentFile, DocumentState } from '../files/document.ts';
 import type { Recording } from './recording.ts';
-import type { Engine, RunSoFar } from './handles.ts';
+import type { Engine, ReplayerHandle, RunSoFar } from './handles.ts';
 import { RunDocument, type RunHost, type RunOrigin } from './run-document.ts';
 import type { RunToLoad, RunExtras, RunStart, RunContents } from './run-start.ts';
 import type { RunTree } from './run-tree.ts';
@@ -246,10 +246,20 @@ export class ClusterService {
   }
 
   /** Returns a past moment, and pauses the run unless `pause` is false. */
-  async seek({ run, seq, before, after, pause }: WindowArgument<'timeline:seek'>): Promise<TimelineMoment> {
+  seek(query: WindowArgument<'timeline:seek'>): Promise<TimelineMoment> {
+    return this.#readPast(query, (replayer) => replayer.seek(query.seq, query.before, query.after));
+  }
+
+  eventsAround(query: WindowArgument<'timeline:events'>): Promise<MomentEvents> {
+    return this.#readPast(query, (replayer) => replayer.eventsAround(query.seq, query.before, query.after));
+  }
+
+  async #readPast<T>(
+    { run, seq, pause }: WindowArgument<'timeline:seek'>,
+    ask: (replayer: ReplayerHandle) => Promise<T>,
+  ): Promise<T> {
     const session = await this.#current(run);
-    const read = (): Promise<TimelineMoment> =>
-      session.queryReplayer(seq, (replayer) => replayer.seek(seq, before, after));
+    const read = (): Promise<T> => session.queryReplayer(seq, ask);
     if (pause === false) return read();
     const { playback } = session;
     await session.pause();

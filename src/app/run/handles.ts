@@ -5,7 +5,7 @@ import type { DigestMark } from '#engine/cluster/events/digest.ts';
 import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
 import type { Overview } from '#engine/cluster/events/overview.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
-import type { Comparison, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { Comparison, MomentEvents, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
 import type { LinearizeQuery } from '#host/replayer/clients.ts';
 import type { BranchRun, LoadResult, Resumption } from '#host/replayer/messages.ts';
 import type { AllowedLaunch, RunMark, RunStatus } from '#host/thread/messages.ts';
@@ -59,6 +59,7 @@ export interface ReplayerHandle {
   port(): Port;
   flush(): void;
   seek(seq: number, before: number, after: number): Promise<TimelineMoment>;
+  eventsAround(seq: number, before: number, after: number): Promise<MomentEvents>;
   inspect(seq: number, node: NodeId): Promise<NodeInspection>;
   checkpointAt(seq: number): Promise<Resumption>;
   overview(): Promise<Overview>;

@@ -111,6 +111,9 @@ export interface TimelineMoment {
   readonly views: readonly { readonly node: NodeId; readonly view: NodeView }[];
 }
 
+/** A moment, for someone who has the world before its events already. */
+export type MomentEvents = Omit<TimelineMoment, 'world'>;
+
 export interface Branch {
   readonly id: number;
   readonly name: string;

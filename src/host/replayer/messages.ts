@@ -5,7 +5,7 @@ import type { PackedEvents } from '#engine/cluster/events/event-log.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { Overview } from '#engine/cluster/events/overview.ts';
 import type { NodeInspection, RunPlace, Run } from '#engine/cluster/run.ts';
-import type { Comparison, Exactness, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { Comparison, Exactness, MomentEvents, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { ClusterCheckpoint } from '#simulator/inline.ts';
@@ -81,6 +81,7 @@ export type ReplayerRequest =
       readonly number: number;
       readonly expectations: unknown;
     }
+  | { readonly type: 'eventsAround'; readonly seq: number; readonly before: number; readonly after: number }
   | { readonly type: 'seek'; readonly seq: number; readonly before: number; readonly after: number }
   | { readonly type: 'inspect'; readonly seq: number; readonly node: NodeId }
   | { readonly type: 'checkpoint'; readonly seq: number }
@@ -92,6 +93,7 @@ export type ReplayerRequest =
 export interface ReplayerAnswers {
   load: LoadResult;
   seek: TimelineMoment;
+  eventsAround: MomentEvents;
   inspect: NodeInspection;
   checkpoint: Resumption;
   overview: Overview;

@@ -2,7 +2,7 @@
 import type { Linearization } from '#check/linearizability/linearization.ts';
 import type { Overview } from '#engine/cluster/events/overview.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
-import type { Comparison, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { Comparison, MomentEvents, TimelineMoment, TimelineUpdate } from '#engine/cluster/timeline.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { PendingRequests } from '../pending-requests.ts';
@@ -104,6 +104,10 @@ export class ReplayerClient {
    */
   seek(seq: number, before: number, after: number): Promise<TimelineMoment> {
     return this.ask({ type: 'seek', seq, before, after });
+  }
+
+  eventsAround(seq: number, before: number, after: number): Promise<MomentEvents> {
+    return this.ask({ type: 'eventsAround', seq, before, after });
   }
 
   /** Returns a node's memory and disk after the step that contains event `seq - 1`. @throws ReplayerRequestError */

@@ -99,6 +99,8 @@ class ReplayerServer {
           this.postUpdate();
         }
       }
+      case 'eventsAround':
+        return replayer.eventsAround(request.seq, request.before, request.after);
       case 'seek':
         return replayer.seek(request.seq, request.before, request.after);
       case 'inspect':

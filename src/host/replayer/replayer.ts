@@ -9,7 +9,7 @@ import { OverviewBuilder, type Overview } from '#engine/cluster/events/overview.
 import { firstDifference } from '#engine/cluster/events/packed-events.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '#engine/cluster/run.ts';
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
-import type { DatedExpectation, TimelineMark, TimelineMoment } from '#engine/cluster/timeline.ts';
+import type { DatedExpectation, MomentEvents, TimelineMark, TimelineMoment } from '#engine/cluster/timeline.ts';
 import { applyEvent, applyView, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -144,20 +144,27 @@ export class Replayer {
 
   /** Returns the moment after `seq` events, with up to `before` earlier and `after` later events. */
   seek(seq: number, before: number, after: number): TimelineMoment {
+    const world = forkWorld(checkpointBefore(this.requireSeq(seq), Math.max(0, seq - before)).world);
+    return { ...this.eventsAround(seq, before, after, (event) => applyEvent(world, event)), world };
+  }
+
+  /** As `seek`, without the world. @param skip receives the events between the last checkpoint and the first returned */
+  eventsAround(seq: number, before: number, after: number, skip: (event: RunEvent) => void = () => {}): MomentEvents {
     const held = this.requireSeq(seq);
     const from = Math.max(0, seq - before);
     const until = Math.min(seq + after, this.seq);
-    const { cluster, world, mark } = this.resumeBefore(held, from);
+    const cluster = this.resume(held, checkpointBefore(held, from).cluster);
+    const mark = cluster.scheduler.log.mark();
     const shown = this.nodesAt(held, cluster, seq);
     shown.refreshViews();
     const views = [...shown.views].map(([node, view]) => ({ node, view }));
     this.lastMoment = { seq, checkpoint: shown.checkpoint() };
     this.advance(held, cluster, until);
     const all = cluster.scheduler.log.since(mark)!;
-    const rest = splitEvents(all, from - mark.seq, (event) => applyEvent(world, event));
+    const rest = splitEvents(all, from - mark.seq, skip);
     const [events, more] = splitPackedEvents(rest, seq - from);
     const [ahead] = splitPackedEvents(more, until - seq);
-    return { run: held.number, seq, at: more.baseAt, world, events, ahead, views };
+    return { run: held.number, seq, at: more.baseAt, events, ahead, views };
   }
 
   inspect(seq: number, node: NodeId): NodeInspection {
@@ -349,7 +356,7 @@ export class Replayer {
     held: LoadedRun,
     seq: number,
   ): { readonly cluster: InlineCluster; readonly world: World; readonly mark: LogMark } {
-    const point = held.past.last((one) => one.seq <= seq)!;
+    const point = checkpointBefore(held, seq);
     const cluster = this.resume(held, point.cluster);
     return { cluster, world: forkWorld(point.world), mark: cluster.scheduler.log.mark() };
   }
@@ -402,6 +409,8 @@ export class Replayer {
     return held;
   }
 }
+
+const checkpointBefore = ({ past }: LoadedRun, seq: number): PastCheckpoint => past.last((one) => one.seq <= seq)!;
 
 function sameHeader(a: RunHeader, b: RunHeader): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);

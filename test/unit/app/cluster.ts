@@ -216,6 +216,8 @@ export class TestReplayer implements ReplayerHandle {
   }
 
   seek: ReplayerHandle['seek'] = async (...moment) => withReplayerErrors(() => this.#replayer.seek(...moment));
+  eventsAround: ReplayerHandle['eventsAround'] = async (...moment) =>
+    withReplayerErrors(() => this.#replayer.eventsAround(...moment));
   inspect: ReplayerHandle['inspect'] = async (...moment) => withReplayerErrors(() => this.#replayer.inspect(...moment));
   checkpointAt: ReplayerHandle['checkpointAt'] = async (seq) =>
     withReplayerErrors(() => this.#replayer.checkpointAt(seq));
