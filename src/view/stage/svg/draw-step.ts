@@ -1,6 +1,6 @@
 /** A step By hand as SVG: its arrows, the counts of waiting messages, and a slide's heading. */
-import { type Slide } from '../../model/slide.ts';
-import { widthBound } from '#picture/shapes.ts';
+import type { Slide } from '../../model/slide.ts';
+import { fitted, widthBound } from '#picture/shapes.ts';
 import { namedParts } from '../../model/named-parts.ts';
 import { clamp, middleOf, type Point, type Rect } from '../layout/geometry.ts';
 import { wrapped } from '../nodes/fit-text.ts';
@@ -13,6 +13,7 @@ const DASHES = { arrived: undefined, lost: '6 5', waits: '1 6' };
 const MARGIN = 28;
 /** The width that the heading leaves for `Step 5 of 6`, px. */
 const PROGRESS_WIDTH = 170;
+const OUTCOME_SIZE_MIN = 7;
 
 const xy = ({ x, y }: Point): string => `${Math.round(x)} ${Math.round(y)}`;
 const inkOf = ({ fate, ink }: PlacedArrow): string => (fate === 'lost' ? '--text-2' : ink);
@@ -73,8 +74,10 @@ function pill(box: Rect, look: Attributes, lines: readonly string[], size: numbe
   );
 }
 
-export function drawSlide({ title, outcome, isImpossible }: Slide, width: number): string {
+export function drawSlide({ title, outcome: whole, isImpossible }: Slide, width: number): string {
   const room = width - 2 * MARGIN;
+  // One step can deliver thousands of messages. What three lines of the smallest type cannot hold is left out.
+  const outcome = fitted(whole, OUTCOME_SIZE_MIN, 3 * room, widthBound);
   const coloured = (text: string): string =>
     namedParts(text)
       .map((part) => span(part.text, part.node === null ? undefined : { ...BOLD, fill: `--node-${part.node}` }))
