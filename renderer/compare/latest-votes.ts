@@ -6,12 +6,13 @@ import type { World } from '#engine/cluster/world/world.ts';
 import type { Face } from '#kit/face/face.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { smallestQuorum } from '#kit/votes/quorum.ts';
-import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { compareRanks, type Rank } from '#kit/votes/rank.ts';
 import { clusterOf, faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import { valueInk } from '#picture/inks.ts';
 import { highestTally } from '#engine/cluster/world/votes.ts';
+import { latestAttempt } from '#engine/cluster/world/attempt-log.ts';
 
 export interface LatestVotes {
   readonly voters: readonly NodeId[];
@@ -47,7 +48,7 @@ export function latestVotes(world: World, withholds = false): LatestVotes | null
   const given = voters.filter((node) => (votes.mask & (1 << node)) !== 0);
   const stage = votes.decided && !withholds ? 'chosen' : 'accepted';
   const { slot, rank } = votes;
-  const value = world.attempts?.slots.get(slot)?.attempts.findLast((one) => sameRank(one.rank, rank))?.proposal?.value;
+  const value = (world.attempts && latestAttempt(world.attempts, slot, rank))?.proposal?.value;
   return {
     voters,
     given,

@@ -23,3 +23,5 @@ export function rangeBelow(path: string): readonly [string, string] {
   const key = keyOf(path);
   return [key, `${key}~`];
 }
+
+export const rangeBetween = (first: string, last: string): readonly [string, string] => [keyOf(first), keyOf(last)];

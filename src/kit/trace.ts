@@ -353,7 +353,7 @@ export interface PhaseRules<Config> {
   /** Returns the highest round that the node has used. */
   lastRound(standing: Standing): number;
   /** Returns the ranks that the node can be told to continue. */
-  bids(standing: Standing, node: NodeId): readonly Bid[];
+  bids(standing: Standing, node: NodeId, roundMin: (slot: number) => number): readonly Bid[];
   /** Whether a round is among those. */
   holds(standing: Standing, slot: number, round: number): boolean;
 }
@@ -374,6 +374,8 @@ export interface LogRules {
   passes(view: HandView, selection: Selection, message: WaitingMessage): boolean;
   /** The kinds of message that never pass, and so pile up. Steps do not look at them. */
   readonly bypassed?: readonly string[];
+  /** The kinds of message that pass only in the step's own round, so that those of old leaders need not be read. */
+  readonly roundBound?: readonly string[];
   /** Whether these voters can be asked one at a time, with the same result as together. @default true */
   isOrderFree?(view: Pick<HandView, 'standing'>, candidate: NodeId, voters: readonly NodeId[]): boolean;
   votesCast(record: StepRecord): readonly VoteCast[];

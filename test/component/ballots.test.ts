@@ -4,6 +4,7 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { emsOf } from '#view/stage/rows/labels.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
+import { attemptsIn } from '#test/support/attempts.ts';
 import { breadth } from '../support/breadth.ts';
 import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 
@@ -74,7 +75,7 @@ it('a forced ballot names the vote that forced it, and the ballot that chose sta
 it('the table of a past moment shows only what had happened by then', async () => {
   const on = await adoption();
   show(ServerRows);
-  on.timeline.seek(on.run.world!.attempts!.slots.get(1)!.attempts[1]!.id);
+  on.timeline.seek(attemptsIn(on.run.world!, 1)[1]!.id);
   await flushThrottled();
   await flushThrottled();
   expect([all('data-attempt'), all('data-outcome')]).toEqual([['1:1.1'], []]);

@@ -7,12 +7,15 @@ import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { attemptsIn } from '#view/model/attempts.ts';
+import { attemptsIn } from '#test/support/attempts.ts';
 import { cellOffers } from '#view/stage/rows/attempts/controls.ts';
+import { drawSteps } from '#test/support/random-trace.ts';
+import { chanceOf, heldBids } from '#engine/cluster/world/chances.ts';
+import { lowestOpenRound } from '#engine/cluster/world/open-rounds.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { libraryRun, runOf } from '../support/scenarios.ts';
-import { headerWith } from '../support/trace.ts';
+import { headerWith, Played } from '../support/trace.ts';
 import { checkAttempts } from './claims/attempts.ts';
 import { AuditScene } from './claims/scene.ts';
 import { SLOW } from '../support/tiers.ts';
@@ -125,6 +128,30 @@ it.each(seeds(breadth(6, 100)))('By hand, every cell stays true while its own st
   }
   expect([...scene.refuted.values()]).toEqual([]);
   expect(scene.checked).toContain('cell: promised');
+});
+
+it('By hand, no ballot that can still win is ruled out by its round, but many others are', SLOW, () => {
+  const counts = { open: 0, ruledOut: 0 };
+  for (const seed of seeds(breadth(6, 40))) {
+    const header = headerWith({ seed, nodes: 3 + (seed % 3), ...(seed % 4 === 0 && { transport: 'tcp' }) });
+    const played = new Played(header).command({ type: 'by-hand', on: true });
+    for (const step of drawSteps(header, 80)) {
+      const { world } = played.command({ type: 'step', step });
+      const held = header.nodes.flatMap((node) => heldBids(world, node, () => 0));
+      const bids = [...held, ...attemptsIn(world, 1).map(({ rank }) => ({ rank, slot: 1 }))];
+      for (const bid of bids.filter(({ slot }) => !world.chosen.has(slot))) {
+        const { state, nodes } = chanceOf(world, bid);
+        for (const island of world.groups) {
+          const isOpen = state === 'open' && nodes.some((node) => island.includes(node));
+          const isRuledOut = bid.rank.round < lowestOpenRound(world, island, bid.rank.node, bid.slot);
+          expect(isOpen && isRuledOut, `seed ${seed}, step ${world.steps.length}`).toBe(false);
+          counts.open += Number(isOpen);
+          counts.ruledOut += Number(isRuledOut);
+        }
+      }
+    }
+  }
+  expect(Math.min(counts.open, counts.ruledOut)).toBeGreaterThan(100);
 });
 
 function worldAfter(header, until: number) {

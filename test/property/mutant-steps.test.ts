@@ -4,7 +4,7 @@ import { flawCode } from '#kit/mutants/hidden-flaw.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
-import { attemptsIn } from '#view/model/attempts.ts';
+import { attemptsIn } from '#test/support/attempts.ts';
 import { whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import { createRandom } from '#util/random.ts';
 import { breadth } from '../support/breadth.ts';

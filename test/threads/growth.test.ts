@@ -17,6 +17,7 @@ const SAMPLE = [
   ['paxos duel plain', 'played'],
   ['paxos trace plain', 'played'],
   ['paxos prepares tcp', 'played'],
+  ['paxos backlog plain', 'handout'],
   ['paxos trace tcp', 'opened'],
   ['multipaxos trace plain', 'opened'],
   ['raft trace plain', 'svg'],

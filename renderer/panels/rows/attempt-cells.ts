@@ -11,10 +11,10 @@ import { controlAt } from './control-cells.ts';
 import type { RowsPosition } from './place.ts';
 
 export function attemptUnder({ unfolded }: RowsTable, at: number): Omit<RowsPosition, 'row'> | null {
-  for (const { slot, columns } of unfolded) {
+  for (const { slot, attempts, columns } of unfolded) {
     const column = columns.find(({ x, width }) => x <= at && at < x + width);
     if (column !== undefined)
-      return { slot, attempt: { id: column.attempts.at(-1)!.id, phase: at < column.x + column.split ? 1 : 2 } };
+      return { slot, attempt: { id: attempts.at(column.to - 1)!.id, phase: at < column.x + column.split ? 1 : 2 } };
   }
   return null;
 }
@@ -23,11 +23,12 @@ export function attemptAtPlace(
   table: RowsTable,
   place: RowsPosition | null,
 ): { column: AttemptColumn; facts: AttemptFacts } | null {
-  for (const column of table.unfolded.find(({ slot }) => slot === place?.slot)?.columns ?? []) {
-    const facts = column.attempts.find(({ id }) => id === place!.attempt?.id);
-    if (facts !== undefined) return { column, facts };
-  }
-  return null;
+  const unfolded = table.unfolded.find(({ slot }) => slot === place?.slot);
+  if (unfolded === undefined || place?.attempt === undefined) return null;
+  const index = unfolded.attempts.indexOf(place.attempt.id);
+  return index < 0
+    ? null
+    : { column: unfolded.columns.find(({ to }) => index < to)!, facts: unfolded.attempts.at(index)! };
 }
 
 /** Returns the place one cell to the left (-1) or right (1). Hidden attempts count, so that every cell is reached. */
@@ -36,29 +37,30 @@ export function placeBeside(
   { row, slot, attempt }: RowsPosition,
   step: number,
 ): RowsPosition {
-  const stopsIn = (one: number): RowsPosition['attempt'][] => [
-    ...(unfolded.find((other) => other.slot === one)?.columns ?? [])
-      .flatMap(({ attempts }) => attempts)
-      .flatMap(({ id }) => ([1, 2] as const).map((phase) => ({ id, phase }))),
-    undefined,
-  ];
-  const stops = stopsIn(slot);
-  const next = stops.findIndex((stop) => stop?.id === attempt?.id && stop?.phase === attempt?.phase) + step;
-  if (next >= 0 && next < stops.length) return { row, slot, attempt: stops[next] };
+  const attemptsIn = (one: number) => unfolded.find((other) => other.slot === one)?.attempts;
+  // A slot has two stops for each attempt, and a last one for its own column.
+  const stopAt = (one: number, stop: number): RowsPosition['attempt'] => {
+    const facts = attemptsIn(one)?.at(stop >> 1);
+    return facts && { id: facts.id, phase: stop % 2 === 0 ? 1 : 2 };
+  };
+  const last = 2 * (attemptsIn(slot)?.length ?? 0);
+  const stop = attempt ? 2 * (attemptsIn(slot)?.indexOf(attempt.id) ?? -1) + attempt.phase - 1 : last;
+  const next = Math.max(-1, stop) + step;
+  if (next >= 0 && next <= last) return { row, slot, attempt: stopAt(slot, next) };
   if (slot + step < 1 || slot + step > end) return { row, slot, attempt };
-  return { row, slot: slot + step, attempt: step > 0 ? stopsIn(slot + 1)[0] : undefined };
+  return { row, slot: slot + step, attempt: step > 0 ? stopAt(slot + 1, 0) : undefined };
 }
 
 /** Returns the sentences about the attempt at a place, and about the cell; `null` if there is no attempt. */
 export function attemptText(table: RowsTable, place: RowsPosition, slotName: string): string[] | null {
   const found = attemptAtPlace(table, place);
   if (found === null) return null;
-  const { wording } = table.unfolded.find(({ slot }) => slot === place.slot)!;
+  const { attempts, wording } = table.unfolded.find(({ slot }) => slot === place.slot)!;
   const { face } = wording;
-  const { attempts, detail } = found.column;
-  if (detail === 'hidden' && attempts.length > 1) {
-    const [first, last] = [attempts[0]!, attempts.at(-1)!].map(({ rank }) => face.rank(rank).text);
-    return [`${attempts.length} ${pluralOf(face.words.rank)}, from ${first} to ${last}. Click to see them.`];
+  const { from, to, detail } = found.column;
+  if (detail === 'hidden' && to - from > 1) {
+    const [first, last] = [from, to - 1].map((index) => face.rank(attempts.at(index)!.rank).text);
+    return [`${to - from} ${pluralOf(face.words.rank)}, from ${first} to ${last}. Click to see them.`];
   }
   const whole = { ...wording, shown: (value: string) => `"${table.isLog ? readable(face, value) : value}"` };
   const voter = table.rows[place.row]?.node;

@@ -9,8 +9,8 @@ import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { sameRank, type Rank } from '#kit/votes/rank.ts';
 import { Reader } from '#util/codec.ts';
 import { pluralOf } from '#util/plural.ts';
-import { attemptsIn } from '#view/model/attempts.ts';
 import { forcingOf, mustPropose, reportedItsVote, slotSuffix, valueInSentence } from '#view/model/phases.ts';
+import { AttemptList } from '#view/model/attempt-list.ts';
 import type { StoryEntry } from './entries.ts';
 
 /** A duel keeps an entry for this many of its first ranks and of its latest. Those between fold into one. */
@@ -100,7 +100,8 @@ export class RankTeller {
 
   /** Says whose vote forced the value of a request of phase 2; `null` if the proposer wanted that value anyway. */
   forced(world: World, { rank, slot }: PhaseRequest): Pick<StoryEntry, 'title' | 'detail' | 'claims'> | null {
-    const attempt = attemptsIn(world, slot).findLast((one) => sameRank(one.rank, rank));
+    const attempts = new AttemptList(world, slot);
+    const attempt = attempts.at(attempts.inRank(rank)[0] ?? -1);
     const forcing = attempt && attempt.value !== attempt.wanted ? forcingOf(slot, attempt) : null;
     const own = this.told.get(`${rank.node} 2 ${this.phases.isShared ? 0 : slot}`)!;
     if (forcing === null || ++own.forced > FORCED_PER_RANK_MAX) return null;

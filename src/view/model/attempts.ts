@@ -2,15 +2,14 @@
  * What each ballot (attempt) did in a slot, acceptor by acceptor: the facts that the *Ballots* table shows.
  * test/property/claims/attempts.ts checks every field.
  */
-import { attemptsAt, SHARED, type Attempt, type Exchange } from '#engine/cluster/world/attempt-log.ts';
+import { findAttempt, SHARED, type Attempt, type Exchange } from '#engine/cluster/world/attempt-log.ts';
 import { isDecided } from '#engine/cluster/world/credits.ts';
 import type { LossCause } from '#engine/cluster/events/events.ts';
-import { decidedRanks } from '#engine/cluster/world/votes.ts';
+import { decidedValues } from '#engine/cluster/world/votes.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Phase } from '#kit/votes/quorum.ts';
-import { compareRanks, rankKey, sameRank, type Rank } from '#kit/votes/rank.ts';
-import { countBelow, countUpTo } from '#util/bisect.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { faceIn } from './cluster.ts';
 
 export interface CastVote {
@@ -62,78 +61,64 @@ export interface AttemptFacts {
 
 type AttemptParts = Pick<AttemptFacts, 'bound' | 'cells'> & { readonly first: Attempt['phases'][0] };
 
-/** Every frame asks for all attempts, of which few have changed. */
+/** Every frame asks for the same attempts, of which few have changed. */
 const drawn = new WeakMap<Attempt, AttemptParts>();
 
-/** Returns a slot's attempts, ascending by rank. @param withholds whether to leave out `bound` and `verdict` */
-export function attemptsIn(world: World, slot: number, withholds = false): AttemptFacts[] {
-  const log = world.attempts;
-  if (log === null || slot <= log.forgottenUpTo) return [];
-  const own = attemptsAt(log, slot);
-  const shared = attemptsAt(log, SHARED);
-  const covering = shared.filter(({ first }) => first <= slot);
-  // An election concerns the slot if it began there, or if it could still overtake a proposal there.
-  const lowest = own[0]?.rank ?? covering.at(-1)?.rank;
-  const ownIds = new Set(own.map(({ id }) => id));
-  const sharedById = new Map(shared.map((one) => [one.id, one]));
-  const { isShared } = faceIn(world).phases!;
-  const rivals = covering.filter(
-    ({ id, first, rank }) => (first === slot || compareRanks(rank, lowest!) >= 0) && !ownIds.has(id),
-  );
-  const verdicts = withholds ? [] : verdictsIn(world, slot);
-  const all = [...own, ...rivals].sort((a, b) => compareRanks(a.rank, b.rank) || a.id - b.id);
-  return all.map((attempt) => {
-    const { id, rank, wanted } = attempt;
-    const isOwn = ownIds.has(id);
-    const proposal = isOwn ? attempt.proposal : null;
-    const first = (isShared ? sharedById.get(id) : attempt)?.phases[0] ?? [];
-    const second = isOwn ? attempt.phases[1] : [];
-    const cellsOf = (exchanges: Attempt['phases'][0], phase: Phase) =>
-      exchanges.map((one, voter) => one && cellOf(world, { attempt, proposal, slot, phase, voter }, one));
-    const decisions = verdicts
-      .slice(countBelow(verdicts, rankKey(rank), keyOf), countUpTo(verdicts, rankKey(rank), keyOf))
-      .filter((one) => second.some((to) => to?.value === one.value));
-    // A faulty proposer can have two values chosen in one rank.
-    const decision = decisions.find(({ verdict }) => verdict === 'conflict') ?? decisions[0];
-    const known = drawn.get(attempt);
-    // While a disk syncs, a cell depends on more than the attempt.
-    const isSettled = isOwn && world.saves.waiting.size === 0;
-    const parts: AttemptParts =
-      isSettled && known?.first === first
-        ? known
-        : {
-            first,
-            bound: proposal && boundBy(first, slot, proposal.seq),
-            cells: [cellsOf(first, 1), cellsOf(second, 2)],
-          };
-    if (isSettled && parts !== known) drawn.set(attempt, parts);
-    return {
-      id,
-      rank,
-      isGiven: attempt.incarnation === 0,
-      wanted,
-      value: proposal?.value ?? null,
-      bound: withholds ? null : parts.bound,
-      verdict: decision?.verdict ?? null,
-      cells: parts.cells,
-    };
-  });
+/** @param withholds whether to leave out `bound` and `verdict` */
+export function factsOf(world: World, slot: number, attempt: Attempt, withholds: boolean): AttemptFacts {
+  const { id, rank, wanted } = attempt;
+  const election = faceIn(world).phases!.isShared ? findAttempt(world.attempts!, SHARED, attempt) : attempt;
+  const isOwn = findAttempt(world.attempts!, slot, attempt) !== undefined;
+  const proposal = isOwn ? attempt.proposal : null;
+  const first = election?.phases[0] ?? [];
+  const second = isOwn ? attempt.phases[1] : [];
+  const cellsOf = (exchanges: Attempt['phases'][0], phase: Phase) =>
+    exchanges.map((one, voter) => one && cellOf(world, { attempt, proposal, slot, phase, voter }, one));
+  const known = drawn.get(attempt);
+  // While a disk syncs, a cell depends on more than the attempt.
+  const isSettled = isOwn && world.saves.waiting.size === 0;
+  const parts: AttemptParts =
+    isSettled && known?.first === first
+      ? known
+      : {
+          first,
+          bound: proposal && boundBy(first, slot, proposal.seq),
+          cells: [cellsOf(first, 1), cellsOf(second, 2)],
+        };
+  if (isSettled && parts !== known) drawn.set(attempt, parts);
+  return {
+    id,
+    rank,
+    isGiven: attempt.incarnation === 0,
+    wanted,
+    value: proposal?.value ?? null,
+    bound: withholds ? null : parts.bound,
+    verdict: withholds ? null : verdictOf(world, slot, rank, second),
+    cells: parts.cells,
+  };
 }
 
-const keyOf = ({ rank }: CastVote): number => rankKey(rank);
+/** Returns at least the ranks whose verdict is `chosen` or `conflict`. */
+export function decidingRanks({ chosen, votes }: World, slot: number): Rank[] {
+  const choice = chosen.get(slot);
+  if (choice === undefined || votes === null) return [];
+  return [choice, ...decidedValues(votes, slot)].flatMap(({ rank }) => rank ?? []);
+}
 
-/** Ascending by rank. */
-function verdictsIn(world: World, slot: number): (CastVote & Pick<AttemptFacts, 'verdict'>)[] {
+function verdictOf(world: World, slot: number, rank: Rank, accepts: Attempt['phases'][1]): AttemptFacts['verdict'] {
+  const { votes } = world;
   const chosen = world.chosen.get(slot);
-  if (chosen === undefined || world.votes === null) return [];
-  const decided = decidedRanks(world.votes, slot).sort((a, b) => compareRanks(a.rank, b.rank));
-  return decided.map((vote) => {
-    const isChosen = isDecided(chosen) && vote.value === chosen.value;
-    const first = isChosen ? chosen.rank! : decided.find(({ value }) => value === vote.value)!.rank;
+  if (chosen === undefined || votes === null) return null;
+  const decided = decidedValues(votes, slot, rank).filter(({ value }) => accepts.some((one) => one?.value === value));
+  const verdicts = decided.map(({ value }) => {
+    const isChosen = isDecided(chosen) && value === chosen.value;
+    const first = isChosen ? chosen.rank! : decidedValues(votes, slot).find((one) => one.value === value)!.rank;
     // A learner may believe in a value that no quorum chose. The value that one did choose is then no second value.
-    const isSecond = !isChosen && (isDecided(chosen) || vote.value !== chosen.alsoChosen?.[0]);
-    return { ...vote, verdict: !sameRank(first, vote.rank) ? 'again' : isSecond ? 'conflict' : 'chosen' };
+    const isSecond = !isChosen && (isDecided(chosen) || value !== chosen.alsoChosen?.[0]);
+    return !sameRank(first, rank) ? 'again' : isSecond ? 'conflict' : 'chosen';
   });
+  // A faulty proposer can have two values chosen in one rank.
+  return verdicts.includes('conflict') ? 'conflict' : (verdicts[0] ?? null);
 }
 
 /** Of equally high votes, returns the one that the proposer heard of first. */

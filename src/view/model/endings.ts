@@ -5,11 +5,10 @@ import { connected } from '#engine/network/topology.ts';
 import { phrase, say, type Statement } from '#kit/face/claim.ts';
 import { inRank, type Face } from '#kit/face/face.ts';
 import { haveStatus, shortList } from '#kit/face/phrases.ts';
-import { compareRanks } from '#kit/votes/rank.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { namedText } from '#kit/named-text.ts';
-import { attemptsIn } from './attempts.ts';
+import { AttemptList } from './attempt-list.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { canStill, finishingOn } from './finishing.ts';
@@ -119,9 +118,9 @@ function whyLost(world: World, own: UserRequest, chosen: ChosenWorld | null): St
   if (chosen === null || chosen.seq < seq) return cameLate({ slot, node, before: seq }, face);
   const { rank, value } = chosen;
   if (rank === null || !isDecided(chosen)) return undefined;
-  const attempt = attemptsIn(world, slot).findLast(
-    (one) =>
-      one.rank.node === node && one.wanted === wanted && one.value === value && compareRanks(one.rank, rank) <= 0,
+  const attempt = new AttemptList(world, slot).lastProposal(
+    (one) => one.rank.node === node && one.wanted === wanted && one.value === value,
+    rank,
   );
   const forcing = attempt && forcingOf(slot, attempt);
   return forcing

@@ -1,5 +1,5 @@
 /** Finds what an island without a quorum can still decide, because enough votes or promises were given earlier. */
-import { arrivalsOf } from '#engine/cluster/world/arrivals.ts';
+import { arrivalsOf, isArriving, isResponsive } from '#engine/cluster/world/arrivals.ts';
 import { chanceOf, heldBids, mayStillVote, unsyncedVotes } from '#engine/cluster/world/chances.ts';
 import { latestTallies, talliesAt } from '#engine/cluster/world/votes.ts';
 import type { World } from '#engine/cluster/world/world.ts';
@@ -8,6 +8,8 @@ import { phrase, type Finishing } from '#kit/face/claim.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { messagesIn } from '#engine/cluster/hand/world-messages.ts';
+import { lowestOpenRound } from '#engine/cluster/world/open-rounds.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { slotWord } from './words.ts';
 
@@ -22,7 +24,7 @@ export function finishingOn(world: World, island: readonly NodeId[], only?: numb
   const tried = new Map<string, Set<number>>();
   // In a log, whoever has voted for an entry has voted for the earlier ones of its rank.
   const most = world.votes.log === null ? SLOTS_PER_RANK_MAX : 2;
-  for (const bid of undecidedBids(world)) {
+  for (const bid of undecidedBids(world, island)) {
     const { rank, slot } = bid;
     const key = `${rank.round} ${rank.node}`;
     const slots = tried.get(key) ?? new Set<number>();
@@ -35,16 +37,26 @@ export function finishingOn(world: World, island: readonly NodeId[], only?: numb
   return undefined;
 }
 
-function undecidedBids(world: World): Bid[] {
+function undecidedBids(world: World, island: readonly NodeId[]): Bid[] {
   const { phases, bids } = faceIn(world);
   const { slots, log } = world.votes!;
   const isOpen = (slot: number): boolean => slot === 0 || (slot > world.forgottenUpTo && !world.chosen.has(slot));
-  const all = [...world.nodes.keys()].flatMap((node) => [...heldBids(world, node), ...unsyncedVotes(world, node)]);
+  const roundMin = (proposer: NodeId, slot: number): number =>
+    isOpen(slot) ? lowestOpenRound(world, island, proposer, slot) : Infinity;
+  const all = [...world.nodes.keys()].flatMap((node) => [
+    ...heldBids(world, node, (slot) => roundMin(node, slot)),
+    ...unsyncedVotes(world, node),
+  ]);
   if (phases !== undefined) {
     all.push(...bids!(clusterOf(world)));
-    const { messages } = protocolNamed(world.protocol);
-    for (const { message } of arrivalsOf(world, ({ kind }) => messages[kind]!.name === phases.requests[1]))
-      all.push(phases.read(message) as Bid);
+    const machine = protocolNamed(world.protocol);
+    const name = phases.requests[1];
+    const accepts = world.byHand
+      ? messagesIn(world)
+          .aboutOpenSlots(name, isOpen, roundMin)
+          .filter(({ to, packet }) => isResponsive(world, to) && isArriving(world, packet))
+      : arrivalsOf(world, ({ kind }) => machine.messages[kind]!.name === name);
+    for (const { message } of accepts) all.push(phases.read(message) as Bid);
   }
   const led = world.terms.flatMap(({ rank, until }) => (until === null ? rank : []));
   for (const slot of [...slots.keys()].filter(isOpen)) {

@@ -8,7 +8,8 @@ import { sameRank } from '#kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
-import { attemptsIn, type AttemptFacts } from './attempts.ts';
+import { AttemptList } from './attempt-list.ts';
+import type { AttemptFacts } from './attempts.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { leaderOf } from './leader.ts';
@@ -130,7 +131,11 @@ export function phaseProgress(world: World, isPhaseTooShort = false): Statement 
 
 /** Returns `, although n1 wanted kiwi` if the winning proposer had to give up its own value. */
 export function althoughWanted(world: World, { slot, value }: ChosenWorld): Statement | null {
-  const winner = attemptsIn(world, slot).find(({ verdict }) => verdict === 'chosen');
+  const attempts = new AttemptList(world, slot);
+  const winner = attempts
+    .deciding()
+    .map((index) => attempts.at(index)!)
+    .findLast(({ verdict }) => verdict === 'chosen');
   if (winner?.wanted == null || winner.wanted === value || !isBrief(winner.wanted)) return null;
   const { node } = winner.rank;
   return say`, although ${nameOf(node)} wanted ${wantedValue({ node, value: winner.wanted })}`;

@@ -1,7 +1,9 @@
 /** Holds every heading and cell of an unfolded slot against the packets and disks, searched naively by ballot. */
 import { formatRank, compareRanks, sameRank } from '#kit/votes/rank.ts';
 import { textOf } from '#service/command.ts';
-import { attemptsIn } from '#view/model/attempts.ts';
+import { attemptsIn } from '#test/support/attempts.ts';
+import { itemsOf } from '#util/shared-list.ts';
+import { attemptsAt } from '#engine/cluster/world/attempt-log.ts';
 import type { AuditScene } from './scene.ts';
 
 const REQUESTS = ['prepare', 'accept'];
@@ -37,7 +39,7 @@ export function checkAttempts(scene: AuditScene, slots: readonly number[]): void
     for (const facts of shown) {
       const own = about.filter(({ message }) => sameRank(message.ballot, facts.rank));
       // A ballot that is used twice has two columns, which share its packets. Each may claim only what some use did.
-      const uses = [slot, 0].flatMap((key) => scene.world.attempts.slots.get(key)?.attempts ?? []);
+      const uses = [slot, 0].flatMap((key) => itemsOf(attemptsAt(scene.world.attempts, key)));
       const isSole = new Set(uses.filter(({ rank }) => sameRank(rank, facts.rank)).map(({ id }) => id)).size === 1;
       const column = { scene, slot, facts, own, isSole };
       checkHeading(column);

@@ -3,7 +3,6 @@ import { clusterOf } from '#view/model/cluster.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import { attemptsIn } from '#view/model/attempts.ts';
 import { captionsOf } from '#view/stage/rows/attempts/caption.ts';
 import { checkAttempts } from './attempts.ts';
 import { checkBeaten, keepsVerdict } from './futures.ts';
@@ -28,6 +27,7 @@ import { checkViolations } from './violations.ts';
 import { checkElections, checkLosses, checkWhy, checkWhyStuck } from './why.ts';
 import { checkPromises } from './elections.ts';
 import { regionStatuses } from '#view/model/regions.ts';
+import { AttemptList } from '#view/model/attempt-list.ts';
 
 export interface Audit {
   readonly checked: readonly string[];
@@ -112,7 +112,12 @@ function checkStepAndCaption(scene: AuditScene, slot: number): void {
   if (step?.end === world.seq && !step.outcome.includes('In instance'))
     checkBeaten(scene, 'step', step.outcome, step.slot);
   if (face.phases === undefined || slot === 0 || world.chosen.has(slot)) return;
-  const [caption] = captionsOf(world, [], { slot, attempts: attemptsIn(world, slot), evicted: 0 }, false);
+  const [caption] = captionsOf(
+    world,
+    [],
+    { slot, attempts: new AttemptList(world, slot, { withElections: true }), evicted: 0 },
+    false,
+  );
   checkBeaten(scene, 'rows', caption!, slot);
 }
 

@@ -4,7 +4,7 @@
  */
 import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
 import { stepForPacket } from '#engine/cluster/hand/world-view.ts';
-import { decidedRanks } from '#engine/cluster/world/votes.ts';
+import { decidedValues } from '#engine/cluster/world/votes.ts';
 import { applyEvent, forkWorld, type World } from '#engine/cluster/world/world.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { exactOutcomes } from '#explore/exact/analysis.ts';
@@ -147,7 +147,7 @@ function favoured(scene: AuditScene, { rank, slot }: Finishing, isRepaired: bool
 
 function hasWon({ terms, votes, chosen }: World, { rank, slot }: Pick<Chance, 'rank' | 'slot'>): boolean {
   if (slot === 0) return terms.some((term) => sameRank(term.rank, rank));
-  const decided = votes!.log === null ? decidedRanks(votes!, slot) : [chosen.get(slot) ?? []].flat();
+  const decided = votes!.log === null ? decidedValues(votes!, slot, rank) : [chosen.get(slot) ?? []].flat();
   return decided.some((one) => sameRank(one.rank!, rank));
 }
 

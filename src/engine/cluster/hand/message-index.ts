@@ -15,6 +15,8 @@ export interface LinkQueue {
   readonly all: WaitingMessage[];
   readonly byRound: Map<number | undefined, WaitingMessage[]>;
   readonly bySlot: Map<number | undefined, WaitingMessage[]>;
+  /** The slots of its messages, except those that were found to be decided. */
+  readonly openSlots: Set<number>;
 }
 
 const numberOf = ({ packet }: WaitingMessage): number => packet;
@@ -56,12 +58,32 @@ export class MessageIndex {
     return parts.length === 1 ? parts[0]! : parts.flat().sort((a, b) => a.packet - b.packet);
   }
 
-  /** Returns the oldest message after packet number `after` that fits, on a lane that is wanted. */
-  oldest(after: number, isWanted: (lane: LinkQueue) => boolean, fits: (message: WaitingMessage) => boolean) {
+  /**
+   * Returns at least the messages of a kind that are about open slots and reach `roundMin`, oldest first.
+   * @param isOpen once false for a slot, it must stay so
+   */
+  aboutOpenSlots(label: string, isOpen: (slot: number) => boolean, roundMin: (from: NodeId, slot: number) => number) {
+    const messagesOn = (lane: LinkQueue): WaitingMessage[] => {
+      const { from, openSlots, bySlot } = lane;
+      for (const slot of openSlots) if (!isOpen(slot) || bySlot.get(slot)!.length === 0) openSlots.delete(slot);
+      const round = Math.min(...[...openSlots].map((slot) => roundMin(from, slot)));
+      return round > 0 ? fromRound(lane, round) : [...openSlots].flatMap((slot) => bySlot.get(slot)!);
+    };
+    return this.lanes
+      .flatMap((lane) => (lane.label === label ? messagesOn(lane) : []))
+      .sort((a, b) => a.packet - b.packet);
+  }
+
+  /** Returns the oldest message after packet number `after` that fits. @param among picks a lane's candidates, oldest first */
+  oldest(
+    after: number,
+    among: (lane: LinkQueue) => readonly WaitingMessage[],
+    fits: (message: WaitingMessage) => boolean,
+  ) {
     let oldest: WaitingMessage | undefined;
     for (const lane of this.lanes) {
-      const { all } = lane;
-      if (all.length === 0 || all[all.length - 1]!.packet <= after || !isWanted(lane)) continue;
+      if ((lane.all.at(-1)?.packet ?? 0) <= after) continue;
+      const all = among(lane);
       for (let at = countUpTo(all, after, numberOf); at < all.length; at++) {
         if (oldest !== undefined && all[at]!.packet > oldest.packet) break;
         if (fits(all[at]!)) oldest = all[at];
@@ -93,12 +115,13 @@ export class MessageIndex {
     const link = listAt(this.links, keyWithActor(from, to));
     let lane = link.find((one) => one.label === label);
     if (lane === undefined) {
-      lane = { from, to, label, rounds: [], all: [], byRound: new Map(), bySlot: new Map() };
+      lane = { from, to, label, rounds: [], all: [], byRound: new Map(), bySlot: new Map(), openSlots: new Set() };
       link.push(lane);
       this.lanes.push(lane);
     }
     const { rank, slot = slotOfMessage(this.protocol, message) } = placeOf(this.protocol, message);
     if (rank && !lane.byRound.has(rank.round)) lane.rounds.splice(countBelow(lane.rounds, rank.round), 0, rank.round);
+    if (slot !== undefined) lane.openSlots.add(slot);
     return [lane.all, listAt(lane.byRound, rank?.round), listAt(lane.bySlot, slot)];
   }
 }

@@ -45,10 +45,15 @@ export function nextInExchange(
     if ('among' in selection) return true;
     return view.actors.includes(one.to) && !view.isFrozen(one.to) && rules!.passes(view, selection, one);
   };
-  const packet = held.oldest(after, isWanted, isSelected)?.packet;
+  const candidatesOn = (lane: LinkQueue): readonly WaitingMessage[] => {
+    if (!isWanted(lane)) return [];
+    const isBound = selection !== 'answers' && 'round' in selection && rules!.roundBound?.includes(lane.label);
+    return isBound ? (lane.byRound.get(selection.round) ?? []) : lane.all;
+  };
+  const packet = held.oldest(after, candidatesOn, isSelected)?.packet;
   if (packet === undefined) return [];
   const last = exchange.last ?? held.newest + EXCHANGE_MESSAGES_MAX;
-  if (held.oldest(last, isWanted, isSelected) !== undefined) {
+  if (held.oldest(last, candidatesOn, isSelected) !== undefined) {
     const left = held.select(null, null, { after }).filter((one) => isWanted(one) && isSelected(one));
     return impossible('endless', {
       count: EXCHANGE_MESSAGES_MAX,

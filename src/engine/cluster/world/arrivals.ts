@@ -72,9 +72,9 @@ export function messagesInFlight(
   fits: (packet: PacketWorld) => boolean,
   rounds?: RoundFilter,
 ): WaitingMessage[] {
-  const { machine, hand } = kitNamed(world.protocol);
+  const { machine, face } = kitNamed(world.protocol);
   const packets =
-    hand?.phases !== undefined && rounds !== undefined
+    face.phases !== undefined && rounds !== undefined
       ? candidates(world, null, null, rounds)
       : [...world.packets.values()];
   const all = packets.filter(fits).map((packet) => decoded(machine, packet));

@@ -7,6 +7,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import type { Phase } from '#kit/votes/quorum.ts';
 import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { partitionPoint } from '#util/bisect.ts';
+import { itemAt, itemsOf, sharedListOf, withInserted, withItem, type SharedList } from '#util/shared-list.ts';
 import type { LossCause } from '../events/events.ts';
 
 export const ATTEMPT_SLOTS_MAX = 128;
@@ -85,7 +86,7 @@ export interface Attempt {
 /** Immutable. */
 export interface SlotAttempts {
   /** Ascending by rank. */
-  readonly attempts: readonly Attempt[];
+  readonly attempts: SharedList<Attempt>;
   /** The number of attempts evicted. */
   readonly evicted: number;
   /** The number of attempts at which to evict next. */
@@ -123,30 +124,35 @@ export function forkAttemptLog({ slots, packets, handling, forgottenUpTo }: Atte
   return { slots: new Map(slots), packets: new Map(packets), handling: new Map(handling), forgottenUpTo };
 }
 
-export function attemptsAt(log: AttemptLog, slot: number): readonly Attempt[] {
-  return log.slots.get(slot)?.attempts ?? [];
+const NO_ATTEMPTS = sharedListOf<Attempt>([]);
+
+export function attemptsAt(log: AttemptLog, slot: number): SharedList<Attempt> {
+  return log.slots.get(slot)?.attempts ?? NO_ATTEMPTS;
 }
 
 /** Returns the index of the last attempt whose rank is at most `rank`, or -1. */
-function lastUpTo(attempts: readonly Attempt[], rank: Rank): number {
-  return partitionPoint(0, attempts.length, (at) => compareRanks(attempts[at]!.rank, rank) <= 0) - 1;
+export function lastUpTo(attempts: SharedList<Attempt>, rank: Rank): number {
+  const isUpTo = (at: number): boolean => compareRanks(itemAt(attempts, at)!.rank, rank) <= 0;
+  const last = attempts.length - 1;
+  // Most events concern the highest rank.
+  return last < 0 || isUpTo(last) ? last : partitionPoint(0, last, isUpTo) - 1;
 }
 
-function indexOf(attempts: readonly Attempt[], { id, rank }: AttemptKey): number {
-  for (let at = lastUpTo(attempts, rank); at >= 0 && sameRank(attempts[at]!.rank, rank); at--)
-    if (attempts[at]!.id === id) return at;
+function indexOf(attempts: SharedList<Attempt>, { id, rank }: AttemptKey): number {
+  for (let at = lastUpTo(attempts, rank); at >= 0 && sameRank(itemAt(attempts, at)!.rank, rank); at--)
+    if (itemAt(attempts, at)!.id === id) return at;
   return -1;
 }
 
 export function findAttempt(log: AttemptLog, slot: number, key: AttemptKey): Attempt | undefined {
   const attempts = attemptsAt(log, slot);
-  return attempts[indexOf(attempts, key)];
+  return itemAt(attempts, indexOf(attempts, key));
 }
 
 /** Returns the latest use of a ballot in a slot. */
 export function latestAttempt(log: AttemptLog, slot: number, rank: Rank): Attempt | undefined {
   const attempts = attemptsAt(log, slot);
-  const last = attempts[lastUpTo(attempts, rank)];
+  const last = itemAt(attempts, lastUpTo(attempts, rank));
   return last && sameRank(last.rank, rank) ? last : undefined;
 }
 
@@ -158,16 +164,17 @@ export function exchangeAt(log: AttemptLog, place: ExchangePlace): Exchange | un
 export function addAttempt(log: AttemptLog, slot: number, attempt: Attempt, chosen: Rank | null): void {
   const known = log.slots.get(slot);
   if (known === undefined && slot !== SHARED && slot <= log.forgottenUpTo) return;
-  let { attempts, evicted, evictsAt } = known ?? { attempts: [], evicted: 0, evictsAt: ATTEMPTS_MAX };
+  let { attempts, evicted, evictsAt } = known ?? { attempts: NO_ATTEMPTS, evicted: 0, evictsAt: ATTEMPTS_MAX };
   if (attempts.length >= evictsAt) {
-    const gone = new Set(evictable(attempts, chosen).slice(0, attempts.length + 1 - ATTEMPTS_MAX));
-    attempts = attempts.filter((one) => !gone.has(one));
+    const all = itemsOf(attempts);
+    const gone = new Set(evictable(all, chosen).slice(0, attempts.length + 1 - ATTEMPTS_MAX));
+    if (gone.size > 0) attempts = sharedListOf(all.filter((one) => !gone.has(one)));
     evicted += gone.size;
     // By hand, attempts with waiting messages pile up. The more there are, the more rarely we look through them.
     evictsAt = attempts.length + Math.ceil(attempts.length / ATTEMPTS_MAX);
   }
   log.slots.set(slot, {
-    attempts: attempts.toSpliced(lastUpTo(attempts, attempt.rank) + 1, 0, attempt),
+    attempts: withInserted(attempts, lastUpTo(attempts, attempt.rank) + 1, attempt),
     evicted,
     evictsAt,
     values: withValuesOf(attempt, known?.values ?? []),
@@ -218,11 +225,11 @@ export function changeAttempt(
   change: (attempt: Attempt) => Attempt,
 ): void {
   const known = log.slots.get(slot);
-  const at = indexOf(known?.attempts ?? [], key);
+  const at = indexOf(known?.attempts ?? NO_ATTEMPTS, key);
   if (known === undefined || at < 0) return;
-  const changed = change(known.attempts[at]!);
+  const changed = change(itemAt(known.attempts, at)!);
   log.slots.set(slot, {
-    attempts: known.attempts.with(at, changed),
+    attempts: withItem(known.attempts, at, changed),
     evicted: known.evicted,
     evictsAt: known.evictsAt,
     values: withValuesOf(changed, known.values),

@@ -5,6 +5,9 @@ import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
 import { BELIEFS_ENTRY, type Belief } from '#kit/mutants/belief.ts';
+import { itemAt, type SharedList } from '#util/shared-list.ts';
+import type { Phase } from '#kit/votes/quorum.ts';
+import { attemptSummaries, hasNode } from './attempt-search.ts';
 import { isStep, type LossCause, type RunEvent } from '../events/events.ts';
 import {
   addAttempt,
@@ -288,7 +291,7 @@ function restarted(world: World, log: AttemptLog, { node, disk }: EventOfType<'s
   for (const [slot, { attempts }] of log.slots) {
     for (const phase of [1, 2] as const) {
       const [had, has] = [before, after].map((one) => (phase === 1 ? promiseOn : voteOn)(world, one, slot));
-      for (const { id, rank, phases } of attempts) {
+      for (const { id, rank, phases } of heldBy(node, phase, attempts, disk === 'erased' ? null : has)) {
         const covers = (held?: Rank | null): boolean => held != null && compareRanks(held, rank) >= 0;
         if (phases[phase - 1]![node]?.isSaved && (disk === 'erased' || (covers(had) && !covers(has))))
           changeExchange(log, { slot, id, rank, phase, voter: node }, () => ({ isForgotten: true }));
@@ -307,9 +310,20 @@ function believed(log: AttemptLog, { node, value }: EventOfType<'standing'>): vo
       const held = beliefs.find((one) => one.slot === slot)?.rank;
       // A snapshot replaces the votes of the slots that are applied.
       if (slot !== SHARED && slot <= (commit?.slot ?? 0)) continue;
-      for (const { id, rank, phases } of attempts)
+      for (const { id, rank, phases } of heldBy(node, phase, attempts, held))
         if (phases[phase - 1]![node]?.outcome === 'granted' && (held === undefined || compareRanks(held, rank) < 0))
           changeExchange(log, { slot, id, rank, phase, voter: node }, () => ({ isForgotten: true }));
     }
   }
+}
+
+/** Returns the attempts above a rank in which an acceptor has something left to forget. */
+function heldBy(node: NodeId, phase: Phase, attempts: SharedList<Attempt>, above: Rank | null | undefined): Attempt[] {
+  const held = [];
+  for (const index of attemptSummaries.find(attempts, ({ holders }) => hasNode(holders[phase - 1]!, node))) {
+    const attempt = itemAt(attempts, index)!;
+    if (above && compareRanks(attempt.rank, above) <= 0) break;
+    held.push(attempt);
+  }
+  return held;
 }

@@ -155,9 +155,9 @@ function canAskForVotes(world: World, { rank, slot, supporters }: Bid): boolean 
   );
 }
 
-/** Returns the ranks that a proposer can be told to continue By hand. */
-export function heldBids(world: World, node: NodeId): readonly Bid[] {
-  return kitNamed(world.protocol).hand?.phases?.bids(standingOf(world.standings, node).held, node) ?? [];
+/** Returns the ranks that a proposer can be told to continue By hand, from a round on. */
+export function heldBids(world: World, node: NodeId, roundMin: (slot: number) => number): readonly Bid[] {
+  return kitNamed(world.protocol).hand?.phases?.bids(standingOf(world.standings, node).held, node, roundMin) ?? [];
 }
 
 /** Whether a voter has taken the request, and its vote is not on its disk yet. */
@@ -239,9 +239,13 @@ function promiseRecord(world: World, node: NodeId, slot: number): Saved | undefi
   return records.find((record) => votes!.promiseOf?.(record));
 }
 
-/** Compares a voter's promise with a bid's rank. A term or an epoch names no node. */
-function orderOfPromise(world: World, node: NodeId, { rank, slot }: Bid): number {
+export function promisedRank(world: World, node: NodeId, slot: number): Rank | null | undefined {
   const record = promiseRecord(world, node, slot);
-  const promised: Rank | null | undefined = record && readerOf(world.protocol)!.promiseOf!(record);
+  return record && readerOf(world.protocol)!.promiseOf!(record);
+}
+
+/** Compares a voter's promise with a bid's rank. A term or an epoch names no node. */
+export function orderOfPromise(world: World, node: NodeId, { rank, slot }: Bid): number {
+  const promised = promisedRank(world, node, slot);
   return promised ? compareRanks({ round: promised.round, node: promised.node || rank.node }, rank) : -1;
 }

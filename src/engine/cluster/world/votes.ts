@@ -16,7 +16,14 @@ import {
 import type { Json, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
 import { isQuorumMask, type QuorumSystem } from '#kit/votes/quorum.ts';
 import { protocols } from '#protocols/kits.ts';
-import { EMPTY_SORTED, findLastSorted, getSorted, sortedValues, withSorted, type SortedMap } from '#util/sorted-map.ts';
+import {
+  EMPTY_SORTED,
+  findLastSorted,
+  getSorted,
+  sortedSelector,
+  withSorted,
+  type SortedMap,
+} from '#util/sorted-map.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunHeader } from '../run.ts';
 import { foundersOf } from '../deployment.ts';
@@ -181,12 +188,36 @@ export function votersAt({ electorates }: VoteCounts, slot: number): readonly No
   return electorates[i]!.nodes;
 }
 
-/** Returns each rank (such as a term) in which a quorum voted for one value in the slot. Not for logs. */
-export function decidedRanks(votes: VoteCounts, slot: number): { readonly rank: Rank; readonly value: string }[] {
-  const decided = [];
-  for (const tally of sortedValues(ranksOf(votes, slot)).flat())
-    if (tally.decided) decided.push({ rank: tally.rank, value: readerOf(votes.protocol)!.valueOf(tally.command) });
-  return decided;
+const ALL_RANKS = [-Infinity, Infinity] as const;
+
+const firstOfEachValue = sortedSelector<number, readonly RankTally[]>((ranks) => {
+  const first: RankTally[] = [];
+  for (const tally of ranks.flat())
+    if (tally.decided && !first.some(({ command }) => sameJson(command, tally.command))) first.push(tally);
+  return [first];
+});
+
+/** Returns the values that a quorum has voted for in a slot: in one rank, or else each in its lowest. Not for logs. */
+export function decidedValues(
+  votes: VoteCounts,
+  slot: number,
+  rank?: Rank,
+): { readonly rank: Rank; readonly value: string }[] {
+  const tallies = rank ? talliesAt(votes, slot, rank) : firstOfEachValue(ranksOf(votes, slot), ALL_RANKS).flat();
+  const reader = readerOf(votes.protocol)!;
+  return tallies.flatMap((one) => (one.decided ? { rank: one.rank, value: reader.valueOf(one.command) } : []));
+}
+
+const votersOfRank = (tallies: readonly RankTally[]): number => tallies.reduce((all, { voters }) => all | voters, 0);
+
+const lastOfEachVoters = sortedSelector<number, readonly RankTally[]>((ranks) => [
+  ...new Map(ranks.map((tallies) => [`${tallies[0]!.rank.node} ${votersOfRank(tallies)}`, tallies])).values(),
+]);
+
+/** Returns, for each proposer and each set of voters, the highest rank in which just these have voted. Not for logs. */
+export function talliesByVoters(votes: VoteCounts, slot: number): Pick<RankTally, 'rank' | 'voters'>[] {
+  const ranks = lastOfEachVoters(ranksOf(votes, slot), ALL_RANKS);
+  return ranks.map((tallies) => ({ rank: tallies[0]!.rank, voters: votersOfRank(tallies) }));
 }
 
 /** Returns the rank (such as a term) of a node's highest remembered vote for the value, or `null`. Not for logs. */

@@ -18,6 +18,7 @@ export const multipaxosHand: HandKit = {
     plan,
     passes,
     bypassed: ['decide', 'heartbeat', 'alive'],
+    roundBound: ['accept', 'accepted'],
     votesCast,
     rejection,
     hasGaps: true,

@@ -2,7 +2,7 @@
 import type { NodeId } from '#kit/protocol.ts';
 import type { VoterAnswer, AnswerLog, Answers, WaitingMessage } from '#kit/trace.ts';
 import { rankKey } from '#kit/votes/rank.ts';
-import { EMPTY_SORTED, findLastSorted, getSorted, withSorted } from '#util/sorted-map.ts';
+import { EMPTY_SORTED, findLastSorted, getSorted, sortedValues, withSorted } from '#util/sorted-map.ts';
 import { compareBallots, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import type { PaxosView } from './ballots.ts';
@@ -80,8 +80,17 @@ export function answersOf({ answers }: PaxosView, node: NodeId, instance: number
     return given.some(isHigher) || findLastSorted(log.all, isHigher, [0, at]) !== undefined;
   };
   return {
-    latest: (fits: (answer: VoterAnswer) => boolean = () => true): VoterAnswer | undefined =>
-      findLastSorted(log.all, (one, at) => fits(one) && counts(one, at)) ?? given.findLast(fits),
+    /** @param round the round that `fits` demands, if any, so that the others need not be read */
+    latest(fits: (answer: VoterAnswer) => boolean = () => true, round?: number): VoterAnswer | undefined {
+      const isMeant = (one: VoterAnswer, at: number): boolean => fits(one) && counts(one, at);
+      if (round === undefined) return findLastSorted(log.all, isMeant) ?? given.findLast(fits);
+      const keys = [rankKey({ round, node: 0 }), rankKey({ round: round + 1, node: 0 })] as const;
+      const positions = sortedValues(log.positions, keys)
+        .flat()
+        .sort((a, b) => a - b);
+      const found = positions.findLast((at) => isMeant(getSorted(log.all, at)!, at));
+      return found === undefined ? given.findLast(fits) : getSorted(log.all, found);
+    },
     /** Oldest first. */
     inBallot: (ballot: Ballot): VoterAnswer[] => [
       ...given.filter(({ rank }) => sameBallot(rank, ballot)),

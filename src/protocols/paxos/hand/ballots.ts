@@ -4,7 +4,7 @@ import { listText } from '#kit/face/listing.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { stepValueText, type HandView, type WaitingMessage } from '#kit/trace.ts';
 import { describePhase, isQuorum, majorityOf, type Phase } from '#kit/votes/quorum.ts';
-import { entryIn, rangeBelow, type Standing } from '#kit/standing.ts';
+import { entryIn, rangeBelow, rangeBetween, type Standing } from '#kit/standing.ts';
 import { findLastSorted, sortedSelector, sortedValues, type SortedMap } from '#util/sorted-map.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import {
@@ -53,11 +53,25 @@ export function latestWanted(standing: Standing, instance: number): string | und
 export const holds = (standing: Standing, instance: number, round: number): boolean =>
   ballotIn(standing, instance, round) !== undefined;
 
-export function bids(standing: Standing, node: NodeId): Bid[] {
-  return sortedValues(standing, rangeBelow(BALLOTS_PATH)).map((entry) => {
-    const { instance, round, promises, value } = entry as unknown as HeldBallot;
-    return { rank: { round, node }, slot: instance, supporters: value === null ? promises : undefined };
-  });
+const lastOfEachInstance = sortedSelector<string, HeldBallot>((ballots) =>
+  ballots.filter(({ instance }, at) => instance !== ballots[at + 1]?.instance),
+);
+
+export function bids(standing: Standing, node: NodeId, roundMin: (slot: number) => number): Bid[] {
+  return lastOfEachInstance(ballotsIn(standing), rangeBelow(BALLOTS_PATH)).flatMap(
+    ({ instance: slot, round: last }) => {
+      const first = roundMin(slot);
+      const ballots =
+        first > last
+          ? []
+          : sortedValues(ballotsIn(standing), rangeBetween(ballotEntry(slot, first), ballotEntry(slot, last)));
+      return ballots.map(({ round, promises, value }) => ({
+        rank: { round, node },
+        slot,
+        supporters: value === null ? promises : undefined,
+      }));
+    },
+  );
 }
 
 export function learningIn(standing: Standing, instance: number): LearnerStanding {

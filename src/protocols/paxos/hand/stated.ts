@@ -24,7 +24,7 @@ export function answerMeant(
     (value === undefined || value === one.value) &&
     // A vote goes to every learner; the other replies go to the ballot's proposer.
     (reply === 'vote' || to.every((receiver) => receiver === one.rank.node));
-  const latest = answers.latest(fits);
+  const latest = answers.latest(fits, rank?.round);
   // A ballot can reach an acceptor twice, with different results.
   return latest && (answers.inBallot(latest.rank).findLast((one) => fits(one) && isAsStated(one, step)) ?? latest);
 }

@@ -3,6 +3,7 @@ import type { ViolationWorld, World } from '#engine/cluster/world/world.ts';
 import { shortList } from '#kit/face/phrases.ts';
 import { capital } from '#util/format.ts';
 import { valueInk } from '#picture/inks.ts';
+import type { AttemptList } from '../../model/attempt-list.ts';
 import { hasLogSteps, type PickedServer } from '../../model/acting-server.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent } from '../../model/server-rows.ts';
@@ -75,6 +76,7 @@ export interface ColumnNote {
 export interface UnfoldedSlot {
   readonly slot: number;
   readonly caption: string;
+  readonly attempts: AttemptList;
   readonly columns: readonly AttemptColumn[];
   readonly wording: Wording;
   readonly brief: Wording['shown'];
@@ -138,16 +140,17 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const source = { world, rows, withholds, colourOf: rankColours(ledRanks(world)) };
   const { columns, blocks } = columnsOf(source, request, notes, { end, left, right, controls });
   const unfolded = blocks.map(({ block, x }): UnfoldedSlot => {
-    const { slot, wording, brief } = block;
+    const { slot, attempts, wording, brief } = block;
     const placed = block.columns(x);
-    const worded = placed.filter(hasWords).map(({ attempts }) => attempts[0]!);
-    const unsent = unsentPhases(world, slot, block.attempts, worded);
+    const worded = placed.filter(hasWords).map(({ from }) => attempts.at(from)!);
+    const unsent = unsentPhases(world, slot, attempts, worded);
     const own = columns.find(({ from }) => from === slot)!;
     const noted = notes.flatMap((note) => (note.slot === slot ? note.text : [])).join('; ');
     const room = own.x + own.width - placed[0]!.x - (noted === '' ? 0 : 13 * emsOf(noted) + 14);
     const captions = captionsOf(world, rows, block, withholds);
     return {
       slot,
+      attempts,
       wording,
       brief,
       inkOf: (value) => valueInk(world, { slot, value }),

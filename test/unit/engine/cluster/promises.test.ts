@@ -12,6 +12,7 @@ import { InlineCluster } from '#simulator/inline.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { puppet, puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
+import { itemsOf } from '#util/shared-list.ts';
 
 const MS = 1000;
 const propose = (node: number, ...actions: Action[]): Command => ({
@@ -136,7 +137,7 @@ describe('the fold', () => {
   it('a nack belongs to the request that its node took last', () => {
     const played = Played.byHand();
     played.type('n1 prepares 1 for red with n1, n2', 'n3 prepares 2 with n2', 'n1 sends accept to n2');
-    const [{ phases }] = attemptsAt(played.world.attempts!, 1);
+    const [{ phases }] = itemsOf(attemptsAt(played.world.attempts!, 1));
     expect(phases.map((exchanges) => exchanges[2]?.outcome)).toEqual(['granted', 'refused']);
   });
 

@@ -1,8 +1,9 @@
 /** Lays out an unfolded slot of the *Ballots* table: a column per ballot, as detailed as the room allows, in px. */
 import type { World } from '#engine/cluster/world/world.ts';
-import { sameRank } from '#kit/votes/rank.ts';
-import { attemptsIn, type AttemptFacts } from '#view/model/attempts.ts';
+import { AttemptList } from '#view/model/attempt-list.ts';
+import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
+import { ATTEMPTS_MAX } from '#engine/cluster/world/attempt-log.ts';
 import { abridger, emsOf, labelOf } from '../labels.ts';
 import { isControl } from './controls.ts';
 import { cellTexts, headingTexts, phaseText, signText, type Wording } from './words.ts';
@@ -16,13 +17,15 @@ export const CELL_PADDING = 8;
 /** The gap before a column with words has room for the head of a thread. */
 export const THREAD_GAP = 12;
 const GAP = 3;
-const SIGNS_MIN = 30;
+/** The width of the narrowest column. */
+export const SIGNS_MIN = 30;
 const VALUE_EMS_MAX = 7.5;
 const BRIEF_EMS_MAX = 4;
 
 export interface AttemptColumn {
-  /** One attempt, unless the column is `hidden`. */
-  readonly attempts: readonly AttemptFacts[];
+  /** Its attempts have the indices `from` to `to - 1`. It has only one, unless it is `hidden`. */
+  readonly from: number;
+  readonly to: number;
   readonly detail: Detail;
   readonly x: number;
   readonly width: number;
@@ -36,7 +39,7 @@ export const cellTextWidth = (text: string): number => Math.ceil(TEXT_SIZE * ems
 
 export class AttemptBlock {
   readonly slot: number;
-  readonly attempts: readonly AttemptFacts[];
+  readonly attempts: AttemptList;
   /** Attempts that the world has no record of any more. */
   readonly evicted: number;
   /** Its values are shortened, but stay distinct from each other. */
@@ -46,47 +49,53 @@ export class AttemptBlock {
   /** By index. An attempt that has no entry is hidden, as all but a few of a long trace are. */
   readonly #details = new Map<number, Detail>();
   readonly #widths = new Map<string, readonly [number, number]>();
+  readonly #pinned: number;
+  readonly #isByHand: boolean;
 
-  constructor(world: World, slot: number, withholds: boolean) {
+  /** @param pinned the ID of an attempt that the user points at */
+  constructor(world: World, slot: number, withholds: boolean, pinned?: number) {
     const face = faceIn(world);
     this.slot = slot;
-    this.attempts = attemptsIn(world, slot, withholds);
+    this.attempts = new AttemptList(world, slot, { withholds, withElections: true });
+    this.#pinned = pinned === undefined ? -1 : this.attempts.indexOf(pinned);
+    this.#isByHand = isControl(world);
     this.evicted = world.attempts?.slots.get(slot)?.evicted ?? 0;
-    const values = [...new Set(this.attempts.flatMap(valuesOf))];
+    const values = [...new Set([...this.byImportance(ATTEMPTS_MAX)].flatMap((i) => valuesOf(this.attempts.at(i)!)))];
     const label = (value: string): string => (face.phases!.isShared ? labelOf(face, value, values) : value);
     const abridge = abridger(values.map(label));
     const shown = (value: string): string => abridge(label(value), VALUE_EMS_MAX);
-    this.wording = { face, shown, isByHand: isControl(world) };
+    this.wording = { face, shown, isByHand: this.#isByHand };
     this.brief = (value) => abridge(label(value), BRIEF_EMS_MAX);
   }
 
-  /**
-   * Returns the attempts' indices in the order in which they deserve room: the one that the user points at, those that
-   * chose, the newest, the votes that forced these, and then the others, those with a vote first.
-   */
-  byImportance(pinned?: number): number[] {
+  /** Yields the indices of up to `count` attempts, in the order in which they deserve room. */
+  *byImportance(count = Infinity): Generator<number> {
+    const seen = new Set<number>();
+    for (const index of this.#pinned < 0 ? this.#byRole() : this.#aroundPinned()) {
+      if (index < 0 || index >= this.attempts.length || seen.has(index)) continue;
+      yield index;
+      if (seen.add(index).size >= Math.min(count, this.attempts.length)) return;
+    }
+  }
+
+  *#aroundPinned(): Generator<number> {
+    for (let away = 0; away < this.attempts.length; away++) yield* [this.#pinned + away, this.#pinned - away];
+  }
+
+  /** First come the attempts that chose, the newest, and the votes that forced these; then those with a vote. */
+  *#byRole(): Generator<number> {
     const { attempts } = this;
-    const newest = attempts.map((_, i) => i).reverse();
-    const at = attempts.findIndex(({ id }) => id === pinned);
-    if (at >= 0) return newest.sort((a, b) => Math.abs(a - at) - Math.abs(b - at));
-    const sourceOf = (i: number): number => {
-      const { bound } = attempts[i]!;
-      return attempts.findLastIndex(({ rank, value }) => bound && sameRank(rank, bound.rank) && value === bound.value);
+    const newest = attempts.length - 1;
+    const sourceOf = (index: number): number => {
+      const bound = attempts.at(index)?.bound;
+      return (bound && attempts.inRank(bound.rank).find((i) => attempts.at(i)!.value === bound.value)) ?? -1;
     };
-    const deciding = newest.filter((i) => attempts[i]!.verdict === 'chosen' || attempts[i]!.verdict === 'conflict');
-    const voted = newest.filter((i) => attempts[i]!.cells[1].some((cell) => cell?.state === 'voted'));
-    // By hand, the user works on the attempt that began last, which need not have the highest rank.
-    const first = this.wording.isByHand ? newest.toSorted((a, b) => attempts[b]!.id - attempts[a]!.id).slice(0, 1) : [];
-    const order = [
-      ...first,
-      ...deciding,
-      ...deciding.map(sourceOf),
-      newest[0]!,
-      sourceOf(newest[0]!),
-      ...voted,
-      ...newest,
-    ];
-    return [...new Set(order)].filter((i) => i >= 0);
+    // By hand, the user works on the attempt that began last.
+    if (this.#isByHand) yield attempts.latest();
+    const deciding = attempts.deciding();
+    yield* [...deciding, ...deciding.map(sourceOf), newest, sourceOf(newest)];
+    yield* attempts.voted();
+    for (let index = newest; index >= 0; index--) yield index;
   }
 
   detailOf(index: number): Detail {
@@ -104,10 +113,7 @@ export class AttemptBlock {
   }
 
   columns(left: number): AttemptColumn[] {
-    return this.#layOut(left).spans.map(({ from, to, ...rest }) => ({
-      attempts: this.attempts.slice(from, to),
-      ...rest,
-    }));
+    return this.#layOut(left).spans;
   }
 
   #layOut(left: number) {
@@ -129,7 +135,7 @@ export class AttemptBlock {
 
   #widthsOf(index: number, detail: Detail): readonly [split: number, width: number] {
     const key = `${index} ${detail}`;
-    if (!this.#widths.has(key)) this.#widths.set(key, this.#measure(this.attempts[index]!, detail));
+    if (!this.#widths.has(key)) this.#widths.set(key, this.#measure(this.attempts.at(index)!, detail));
     return this.#widths.get(key)!;
   }
 

@@ -38,7 +38,7 @@ export function captionsOf(
 function statesOf(world: World, rows: readonly ServerRow[], { slot, attempts, wording }: AttemptBlock): string[] {
   const face = faceIn(world);
   const { chosen, rank } = face.words;
-  const deciding = attempts.filter(({ verdict }) => verdict === 'chosen' || verdict === 'conflict');
+  const deciding = attempts.deciding().map((index) => attempts.at(index)!);
   const { length } = world.chosen.has(slot) ? chosenValues(world.chosen.get(slot)!) : [];
   if (length > 1) return [`${numberText(length)} values are ${chosen}`];
   if (deciding.length === 1) {
@@ -53,7 +53,7 @@ function statesOf(world: World, rows: readonly ServerRow[], { slot, attempts, wo
   if (world.chosen.has(slot)) return [];
   // A quorum that holds one value looks like a decision, and is the most common mistake about the protocol.
   const holders = new Map<string, number[]>();
-  const latestVoteOf = (node: number) => attempts.findLast(({ cells }) => cells[1][node]?.state === 'voted');
+  const latestVoteOf = (node: number) => attempts.at(attempts.voted(node).next().value ?? -1);
   for (const { node, slots } of rows.toSorted((a, b) => a.node - b.node)) {
     const value = slots.has(slot) ? face.held(slots.get(slot)!)?.value : undefined;
     if (value !== undefined && latestVoteOf(node)) holders.set(value, [...(holders.get(value) ?? []), node]);
@@ -63,8 +63,8 @@ function statesOf(world: World, rows: readonly ServerRow[], { slot, attempts, wo
     [...holders].find(([, some]) => isSpread(some) && isQuorum(quorumsOf(world), 2, votersOf(world), some)) ?? [];
   const open = `nothing is ${chosen}`;
   if (nodes === undefined) {
-    const beaten = attempts.findLast(
-      (one) => one.value !== null && clusterOf(world).chance({ rank: one.rank, slot })?.state === 'beaten',
+    const beaten = attempts.lastProposal(
+      (one) => clusterOf(world).chance({ rank: one.rank, slot })?.state === 'beaten',
     );
     return [
       ...(beaten ? [`${open} yet; ${rank} ${face.rank(beaten.rank).text} can no longer win`] : []),

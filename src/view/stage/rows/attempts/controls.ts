@@ -4,11 +4,11 @@ import type { World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { STEP_SLOT_DEFAULT, type TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { attemptsIn, type AttemptFacts } from '#view/model/attempts.ts';
+import { AttemptList } from '#view/model/attempt-list.ts';
+import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { votersOf } from '#view/model/voters.ts';
-import { countUpTo } from '#util/bisect.ts';
-import { rankKey, sameRank } from '#kit/votes/rank.ts';
+import { messagesIn } from '#engine/cluster/hand/world-messages.ts';
 import type { CellSubject } from './words.ts';
 
 export interface CellOffer {
@@ -42,14 +42,14 @@ function phaseStep(slot: number, { facts, phase, voter }: CellSubject, isLatest:
   return { type: 'accept', node, ...(!isLatest && { round }), ...where };
 }
 
-const latestOf = (attempts: readonly AttemptFacts[], proposer: NodeId): AttemptFacts | undefined =>
-  attempts.filter(({ rank }) => rank.node === proposer).sort((a, b) => b.id - a.id)[0];
+const latestOf = (attempts: AttemptList, proposer: NodeId): AttemptFacts | undefined =>
+  attempts.at(attempts.latest(proposer));
 
 /** @param shown those of the attempts that have room for a button */
 export function unsentPhases(
   world: World,
   slot: number,
-  attempts: readonly AttemptFacts[],
+  attempts: AttemptList,
   shown: readonly AttemptFacts[],
 ): UnsentPhase[] {
   if (!isControl(world)) return [];
@@ -62,29 +62,26 @@ export function unsentPhases(
 }
 
 /** Whether the proposer has used the same ballot again, so that a step that names it means the later use. */
-function isSuperseded(attempts: readonly AttemptFacts[], { id, rank }: AttemptFacts): boolean {
-  const last = attempts[countUpTo(attempts, rankKey(rank), (one) => rankKey(one.rank)) - 1];
-  return last !== undefined && last.id > id && sameRank(last.rank, rank);
+function isSuperseded(attempts: AttemptList, { id, rank }: AttemptFacts): boolean {
+  return attempts.inRank(rank).some((index) => attempts.at(index)!.id > id);
 }
 
 export function cellOffers(world: World, slot: number, subject: CellSubject): CellOffers {
   const { facts, phase, voter } = subject;
   if (!isControl(world) || !votersOf(world).includes(voter)) return { click: null, menu: [] };
+  const inRound = messagesIn(world).select(null, null, { round: facts.rank.round, slot });
   const waiting = (type: string) =>
-    [...world.attempts!.packets]
-      .filter(
-        ([, { place, message }]) =>
-          message.type === type &&
-          place.id === facts.id &&
-          place.slot === slot &&
-          place.phase === phase &&
-          place.voter === voter,
-      )
-      .map(([packet]) => world.packets.get(packet)!)
-      .find(({ held }) => held);
+    inRound
+      .map(({ packet }) => world.packets.get(packet)!)
+      .find(({ packet, held }) => {
+        const { message, place } = world.attempts!.packets.get(packet) ?? {};
+        return (
+          held && message?.type === type && place?.id === facts.id && place.phase === phase && place.voter === voter
+        );
+      });
   const [request, promise] = [waiting('request'), waiting('promise')];
   const name = faceIn(world).phases!.requests[phase - 1]!;
-  const attempts = attemptsIn(world, slot);
+  const attempts = new AttemptList(world, slot);
   const isNamed = !isSuperseded(attempts, facts);
   const step = phaseStep(slot, subject, latestOf(attempts, facts.rank.node)?.id === facts.id);
   const others = (packet: NonNullable<typeof request>, what: string): CellOffer[] => [

@@ -1,7 +1,6 @@
 /** Draws one slot of the *Ballots* table as SVG: a column per ballot, and a row per acceptor. */
 import type { Phase } from '#kit/votes/quorum.ts';
-import { sameRank } from '#kit/votes/rank.ts';
-import type { AttemptCell, AttemptFacts } from '#view/model/attempts.ts';
+import type { AttemptCell } from '#view/model/attempts.ts';
 import { solidOf } from '#picture/value-palette.ts';
 import { BOLD, CENTRED, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
 import { drawButton } from '../draw-cell.ts';
@@ -43,7 +42,7 @@ export function phaseBox({ x, width, split, detail }: AttemptColumn, phase: Phas
 /** @param place the slot's position among the unfolded ones, which names its layers */
 export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place: number): AttemptLayers {
   const { rows, gap, top } = scene;
-  const { slot, columns, wording } = unfolded;
+  const { slot, attempts, columns, wording } = unfolded;
   const { face } = wording;
   const layer = (name: string, data: Attributes, x: number, y: number, markup: string): SvgLayer => {
     const drawn = element('g', { transform: `translate(${x} ${top + y})`, ...data }, markup);
@@ -51,7 +50,7 @@ export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place:
   };
   const cells = columns.flatMap((column, i) => {
     if (column.detail === 'hidden') return [];
-    const facts = column.attempts[0]!;
+    const facts = attempts.at(column.from)!;
     const rank = face.rank(facts.rank).text;
     const unsent = unfolded.unsent.find(({ id }) => id === facts.id);
     return PHASES.flatMap((phase) => {
@@ -86,7 +85,7 @@ export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place:
     });
   });
   const head = columns.map((column, i) => {
-    const { rank, verdict } = column.attempts.at(-1)!;
+    const { rank, verdict } = attempts.at(column.to - 1)!;
     const isHidden = column.detail === 'hidden';
     const data = {
       [isHidden ? 'data-hidden-attempts' : 'data-attempt']: `${slot}:${face.rank(rank).text}`,
@@ -148,15 +147,15 @@ function drawSign(cell: AttemptCell, { width, height, hue }: CellBox): string {
   return element('path', { d, stroke: QUIET, 'stroke-width': 1.25 });
 }
 
-function drawHeading(column: AttemptColumn, { wording, brief, inkOf }: UnfoldedSlot): string {
+function drawHeading(column: AttemptColumn, { attempts, wording, brief, inkOf }: UnfoldedSlot): string {
   const { face } = wording;
-  const { attempts, detail, width } = column;
-  const facts = attempts[0]!;
+  const { from, to, detail, width } = column;
+  const facts = attempts.at(from)!;
   const y = HEADING_HEIGHT / 2;
   const fill = detail !== 'hidden' && facts.verdict !== null && facts.verdict !== 'again' && DECIDED[facts.verdict];
   const box = element('rect', { width, height: HEADING_HEIGHT, rx: 5, fill: fill || '--sunken' });
   if (detail === 'hidden')
-    return box + line(width / 2, y, TEXT_SIZE, { ...CENTRED, fill: '--text-2' }, `+${attempts.length}`);
+    return box + line(width / 2, y, TEXT_SIZE, { ...CENTRED, fill: '--text-2' }, `+${to - from}`);
   const hue = `--node-${facts.rank.node}`;
   const ink = fill ? { fill: '--on-node' } : { fill: hue, color: hue };
   const rank = face.rank(facts.rank).text;
@@ -192,14 +191,19 @@ function drawHeading(column: AttemptColumn, { wording, brief, inkOf }: UnfoldedS
 }
 
 /** The thread runs in one acceptor's row, from its vote to the promise that reported that vote. */
-function drawThread({ rows, gap }: AttemptScene, { columns, wording }: UnfoldedSlot, column: AttemptColumn): string {
+function drawThread(
+  { rows, gap }: AttemptScene,
+  { attempts, columns, wording }: UnfoldedSlot,
+  column: AttemptColumn,
+): string {
   const { face } = wording;
-  const facts = column.attempts[0]!;
+  const facts = attempts.at(column.from)!;
   const row = rows.find(({ node }) => node === facts.bound?.voter);
   if (row === undefined || !isForced(facts) || !hasWords(column)) return '';
-  const isSource = ({ rank, cells }: AttemptFacts): boolean =>
-    sameRank(rank, facts.bound!.rank) && cells[1][row.node]?.state === 'voted';
-  const at = columns.findLastIndex((one) => one.x < column.x && one.attempts.some(isSource));
+  const source = attempts
+    .inRank(facts.bound!.rank)
+    .find((i) => i < column.from && attempts.at(i)!.cells[1][row.node]?.state === 'voted');
+  const at = source === undefined ? -1 : columns.findIndex(({ to }) => source < to);
   const [middle, bottom, end] = [row.y + row.height / 2, row.y + row.height, column.x - 1];
   const from = at < 0 ? end - 8 : columns[at]!.x + columns[at]!.width - (columns[at]!.detail === 'signs' ? 2 : 0);
   const isDirect = at < 0 || columns[at + 1] === column;

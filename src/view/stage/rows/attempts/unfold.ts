@@ -4,7 +4,7 @@ import { isDecided } from '#engine/cluster/world/credits.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import type { ServerRow } from '#view/model/server-rows.ts';
-import { AttemptBlock, DETAILS, type Detail } from './block.ts';
+import { AttemptBlock, DETAILS, SIGNS_MIN, type Detail } from './block.ts';
 
 /** At most this many slots are unfolded at the price of each other's words. */
 const LEADING_MAX = 3;
@@ -34,29 +34,28 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   const follows = request.follows && !faceIn(world).phases!.isShared;
   const known = follows ? [...world.attempts.slots.keys()].filter((slot) => slot !== SHARED).sort((a, b) => b - a) : [];
   const blocks: AttemptBlock[] = [];
-  const orders = new Map<AttemptBlock, number[]>();
   let room = 0;
   const used = (): number => blocks.reduce((sum, block) => sum + block.width, 0);
 
   /** Adds a slot, with its most important attempt and its newest, or with all, if that fits. */
   function admit(slot: number, detail: Detail, isWhole: boolean): boolean {
     if (blocks.some((block) => block.slot === slot)) return true;
-    const block = new AttemptBlock(world, slot, withholds);
-    if (block.attempts.length === 0) return true;
-    const order = block.byImportance(pinned?.slot === slot ? pinned.id : undefined);
-    for (const i of isWhole ? order : [order[0]!, order.length - 1]) block.setDetail(i, detail);
+    const block = new AttemptBlock(world, slot, withholds, pinned?.slot === slot ? pinned.id : undefined);
+    const { length } = block.attempts;
+    if (length === 0) return true;
     const slots = [...blocks.map((one) => one.slot), slot];
     const left = roomWith(slots, isWhole ? [slot - 1, slot - 2] : []);
+    if (isWhole && length * SIGNS_MIN > left) return false;
+    for (const i of isWhole ? block.byImportance() : [...block.byImportance(1), length - 1]) block.setDetail(i, detail);
     if (blocks.length > 0 && used() + block.width > left) return false;
     blocks.push(block);
-    orders.set(block, order);
     room = left;
     return true;
   }
 
   /** Gives a block's most important attempts more detail, until one does not fit. */
   function raise(block: AttemptBlock, detail: Detail, count = Infinity): void {
-    for (const i of orders.get(block)!.slice(0, count)) {
+    for (const i of block.byImportance(count)) {
       const before = block.detailOf(i);
       if (DETAILS.indexOf(before) >= DETAILS.indexOf(detail)) continue;
       block.setDetail(i, detail);
