@@ -20,9 +20,6 @@ import { outlookFrom, valueAsked } from './search/outlook.ts';
 import { FIRST_LOG_MARK } from './search/replay-path.ts';
 import { trials, type Witness } from './trials.ts';
 
-/** The number of moments before the deciding vote that are considered. */
-const PLACES_MAX = 256;
-
 /**
  * Returns the decision point in the counts `seq` and `at`, and yields a continuation with another outcome from the last
  * moment that has one. If the budget runs out, the result is incomplete and gives the deciding vote.
@@ -131,12 +128,11 @@ function changesBefore(
     if (last?.at === event.at && stepAt(world, last.seq) === stepAt(world, world.seq)) places.pop();
     places.push({ at: event.at, seq: event.seq + 1 });
     const chosen = world.chosen.get(slot);
-    if (chosen !== undefined && chosen.seq <= event.seq)
-      return { value: chosen.value, places: places.slice(-PLACES_MAX) };
+    if (chosen !== undefined && chosen.seq <= event.seq) return { value: chosen.value, places };
   }
   const chosen = world.chosen.get(slot);
   if (chosen === undefined) throw new Refusal('nothing is decided in this slot');
   // No save decided the outcome, so the decision itself is the last moment. This happens when a transaction is presumed
   // aborted.
-  return { value: chosen.value, places: [...places, { at: chosen.at, seq: chosen.seq + 1 }].slice(-PLACES_MAX) };
+  return { value: chosen.value, places: [...places, { at: chosen.at, seq: chosen.seq + 1 }] };
 }
