@@ -22,5 +22,10 @@ export const usePlaces = defineStore('places', () => {
     text,
     ofEvent: (event: RunPlace, timeText = preciseTime): string => text(afterEvent(event), timeText),
     stepAt: (seq: number): number | null => stepAt(record.value, seq),
+    /** Moves a place within a step to the step's end, where the stage agrees with the step's outcome. */
+    toStepEnd(seq: number): number {
+      const step = stepAt(record.value, seq);
+      return Math.max(seq, step ? (record.value.steps[step - 1]!.end ?? 0) : 0);
+    },
   };
 });

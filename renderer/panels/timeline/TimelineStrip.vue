@@ -89,6 +89,7 @@ watch(
         v-slot="{ width }"
         label="Moment of the run"
         :step-at="places.stepAt"
+        :snap="places.toStepEnd"
         v-bind="{ timeline, notes, text, forks, marked, decided, ...shown }"
         :veiled="run.horizon < shown.total"
       >

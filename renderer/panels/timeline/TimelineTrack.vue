@@ -41,6 +41,8 @@ const props = withDefaults(
     text: string;
     /** Returns the step By hand at a position, or `null`. */
     stepAt?: (position: number) => number | null;
+    /** Returns the position to show when the pointer is at another. */
+    snap?: (position: number) => number;
     /** Whether the future is hidden. */
     veiled?: boolean;
     /** The positions of forks, of the events behind a violation, and of the slot's marks, which labels avoid. */
@@ -48,7 +50,7 @@ const props = withDefaults(
     marked?: readonly number[];
     decided?: readonly number[];
   }>(),
-  { forks: () => [], marked: () => [], decided: () => [] },
+  { snap: (position: number) => position, forks: () => [], marked: () => [], decided: () => [] },
 );
 
 const TOOLTIP_MARKS_MAX = 4;
@@ -70,7 +72,7 @@ const past = computed(() => timeline.isPast);
 const x = computed(() => trackXOf(props.position, props.total, width.value));
 const hover = computed(() => {
   if (pointer.value === null || width.value === 0) return null;
-  const seq = momentAt(pointer.value, props.total, width.value);
+  const seq = positionAt(pointer.value);
   const cluster = dragging.value ? null : clusterNear(clusters.value, pointer.value);
   const told = cluster === null ? [] : marksOf(cluster);
   const at = told[0]?.at ?? timeline.scale?.().at(seq) ?? seq;
@@ -127,19 +129,23 @@ function along(event: PointerEvent): number {
   return pointIn(track.value, event).x;
 }
 
+function positionAt(x: number): number {
+  return props.snap(momentAt(x, props.total, width.value));
+}
+
 function press(event: PointerEvent): void {
   if (event.button !== 0) return;
   track.value?.setPointerCapture(event.pointerId);
   timeline.grab?.();
   // Snap to a nearby mark, because one pixel can cover a thousand events.
   const cluster = clusterNear(clusters.value, along(event));
-  timeline.seek(cluster === null ? momentAt(along(event), props.total, width.value) : marksOf(cluster)[0]!.seq + 1);
+  timeline.seek(cluster === null ? positionAt(along(event)) : marksOf(cluster)[0]!.seq + 1);
   dragging.value = true;
 }
 
 function move(event: PointerEvent): void {
   pointer.value = along(event);
-  if (dragging.value) timeline.seek(momentAt(pointer.value, props.total, width.value));
+  if (dragging.value) timeline.seek(positionAt(pointer.value));
 }
 
 function release(): void {
