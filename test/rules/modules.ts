@@ -48,18 +48,10 @@ export class Modules {
     const exportAll = (other: Exports) => Object.keys(other).forEach((name) => exportName(name, () => other[name]));
     const load = (specifier: string) => this.load(pathOf(specifier, path));
     const factory = await this.#factoryOf(path);
-    await factory(
-      exports,
-      exportName,
-      exportAll,
-      load,
-      load,
-      {
-        url: pathToFileURL(path).href,
-        dirname: dirname(path),
-      },
-      dirname(path),
-    );
+    await factory(exports, exportName, exportAll, load, load, {
+      url: pathToFileURL(path).href,
+      dirname: dirname(path),
+    });
     return exports;
   }
 
@@ -75,7 +67,7 @@ async function compile(path: string, text: string): Promise<Factory> {
   const { code: plain } = await transformWithOxc(text, path, { sourcemap: false });
   const { code } = (await moduleRunnerTransform(plain, { mappings: '' }, path, text))!;
   const parameters = HELPERS.map((name) => `__vite_ssr_${name}__`);
-  return runInThisContext(`async (${parameters}, __dirname) => { 'use strict'; ${code}\n}`, { filename: path });
+  return runInThisContext(`async (${parameters}) => { 'use strict'; ${code}\n}`, { filename: path });
 }
 
 function pathOf(specifier: string, importer: string): string {

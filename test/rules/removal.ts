@@ -18,10 +18,13 @@ export async function quickTestsOf(file: string, removed: Rule | null): Promise<
     ...(removed && { [join(root, 'src/util/assert.ts')]: { assert() {} } }),
   });
   vi.stubEnv('SYNOD_LONG', '0');
+  // The library's entry reads this while it loads. It stays a global, which a test can stub in turn.
+  vi.stubGlobal('__dirname', join(root, 'out', 'cli'));
   try {
     await modules.load(join(root, 'test', file));
   } finally {
     vi.unstubAllEnvs();
+    vi.unstubAllGlobals();
   }
   return cases;
 }

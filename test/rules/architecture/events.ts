@@ -25,7 +25,7 @@ export const events: RuleTable = {
   'src/engine/cluster/world/votes.ts': [
     {
       rule: 'a value is chosen by votes of one ballot',
-      edit: ['tallies = talliesAt(votes, slot, rank)', 'tallies = sortedValues(ranksOf(votes, slot)).flat()'],
+      edit: ['tallies = talliesAt(votes, slot, rank)', 'tallies = latestTallies(votes, slot, Infinity)'],
       test: ['unit/engine/cluster/promises.test.ts', 'votes of two ballots for one value choose nothing'],
     },
     {
