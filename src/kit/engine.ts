@@ -5,7 +5,7 @@
  */
 
 /** The engine version of new runs. Once a version is released, any further change to events needs a new version. */
-export const ENGINE_VERSION = 9;
+export const ENGINE_VERSION = 10;
 
 /** The oldest engine version whose runs must replay exactly. Later settings and faults are absent from its runs. */
 export const ENGINE_FIRST_KEPT = 3;

@@ -61,7 +61,7 @@ it('the data folder keeps its practice answers', async () => {
   });
 });
 
-it.each([7, 8])('code that was written against the types of engine %i still compiles', SLOW, (engine) => {
+it.each([7, 8, 9])('code that was written against the types of engine %i still compiles', SLOW, (engine) => {
   const released = (name: string) =>
     JSON.stringify(join(import.meta.dirname, `engine-${engine}`, 'library', `${name}.cjs`));
   const results = ['Cluster', 'Command', 'HistoryResult', 'RunEvent', 'RunResult', 'TestResult'];

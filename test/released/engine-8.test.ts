@@ -14,7 +14,7 @@ import { headerInEngine } from '#teaching/challenge/engines.ts';
 import { eventsOf } from '../support/events.ts';
 import { SLOW } from '../support/tiers.ts';
 import { inProcess } from './in-process.ts';
-import { ENGINE_8, jsonLines, withoutWording } from './released.ts';
+import { ENGINE_8, ENGINE_9, jsonLines, withoutWording } from './released.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_8, name), 'utf8');
 const EXIT_CODES = {
@@ -56,12 +56,15 @@ it('By hand stores the same refusals, notes and replies, and gives the same dige
   }
 });
 
-it('a script that uses the library of 1.1 prints its released output', SLOW, async () => {
+it.each([
+  ['1.1', ENGINE_8],
+  ['1.2', ENGINE_9],
+])('a script that uses the library of %s prints its released output', SLOW, async (_, folder) => {
   const cwd = mkdtempSync(join(tmpdir(), 'synod-released-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  cpSync(join(ENGINE_8, 'library'), cwd, { recursive: true });
+  cpSync(join(folder, 'library'), cwd, { recursive: true });
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(root, join(cwd, 'node_modules', 'synod'), 'junction');
   const printed = await promisify(execFile)(process.execPath, ['use.mjs'], { cwd });
-  expect(printed).toEqual({ stdout: read('library/use.out.txt'), stderr: '' });
+  expect(printed).toEqual({ stdout: readFileSync(join(cwd, 'use.out.txt'), 'utf8'), stderr: '' });
 });

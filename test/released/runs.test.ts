@@ -34,12 +34,12 @@ interface Summary {
 const FINDING = join(ENGINE_6, 'finding');
 const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ENGINE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
-    .filter((name) => !/-restored$|^comparison-|^solution$/.test(name))
+    .filter((name) => folder === ENGINE_9 || !/-restored$|^comparison-|^solution$/.test(name))
     .map((name) => [name, folder]),
 );
 
 it('there are runs of every released engine', () => {
-  expect(runs.length).toBeGreaterThanOrEqual(77);
+  expect(runs.length).toBeGreaterThanOrEqual(85);
 });
 
 /** A sample that covers every protocol and engine. */

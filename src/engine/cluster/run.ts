@@ -19,7 +19,7 @@ import type { Challenge } from './run-file/challenge.ts';
 export { ENGINE_VERSION };
 
 /** The engines whose runs still replay byte for byte (src/kit/engine.ts). */
-export const EXACT_ENGINES: readonly number[] = [3, 4, 5, 6, 7, 8, ENGINE_VERSION];
+export const EXACT_ENGINES: readonly number[] = [3, 4, 5, 6, 7, 8, 9, ENGINE_VERSION];
 
 export interface RunHeader extends Deployment {
   readonly engine: number;

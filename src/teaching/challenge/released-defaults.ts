@@ -40,4 +40,5 @@ export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } =
   6: SINCE_5,
   7: SINCE_5,
   8: SINCE_5,
+  9: SINCE_5,
 };
