@@ -1,4 +1,5 @@
 import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import { isOneNode, nodesAt } from '#engine/network/link-ends.ts';
 import type { Direction } from '#engine/network/topology.ts';
 import { isClient, nameOf as actorName, type NodeId } from '#kit/protocol.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
@@ -7,7 +8,6 @@ import { namesRole } from '#engine/cluster/script/leader-placeholder.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
 import { listText, nodeList } from '#kit/face/listing.ts';
 import { LEADERS_REGION } from '#engine/network/regions.ts';
-import { directionText } from '#engine/cluster/events/fault-text.ts';
 
 /** A scripted command may target whichever node leads when it runs. */
 function nameOf(node: NodeId): string {
@@ -52,8 +52,11 @@ export function commandText(command: Command): string {
       return `recovery of ${regionText(command.region)}`;
     case 'network':
       return 'network change';
-    case 'link':
-      return `change of the link ${directionText(command)}`;
+    case 'link': {
+      const ends = [command.from, command.to];
+      const names = ends.map((end) => (end === 'all' ? end : listText(nodesAt(end).map(nameOf))));
+      return `change of the ${ends.every(isOneNode) ? 'link' : 'links'} ${names.join(' → ')}`;
+    }
     case 'cut':
       return cutText(command.links);
     case 'cut-pattern':

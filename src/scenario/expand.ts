@@ -12,13 +12,13 @@ const SEPARATOR = /;|,(?!\d)|(?<!\d),/;
 export function expandShorthands(contents: unknown): boolean {
   let changed = false;
   const ambiguous = new Set<unknown>();
-  visitValues(contents, (node, shapes) => {
+  visitValues(contents, (node, shapes, field) => {
     // Where a list of lists is wanted, [a, b] could be one inner list or two.
     if (isSeq(node) && node.items.length > 1 && !node.items.some(isSeq))
       for (const item of node.items) ambiguous.add(item);
     if (isScalar(node) && shapes.some(isFreeText) && !takesNumber(shapes) && !takes(shapes, 'boolean'))
       changed = keepSource(node) || changed;
-    const entries = ambiguous.has(node) ? null : entriesOf(node, shapes);
+    const entries = ambiguous.has(node) ? null : entriesOf(node, shapes, field);
     if (entries === null) return node;
     changed = true;
     // Keep the source range, so that errors have a line number.
@@ -46,14 +46,16 @@ function resemblesEntry({ items: pairs }: YAMLMap, items: readonly SchemaShape[]
 }
 
 /** Returns the list entries that `node` is shorthand for, or null. */
-function entriesOf(node: unknown, shapes: readonly SchemaShape[]): unknown[] | null {
+function entriesOf(node: unknown, shapes: readonly SchemaShape[], field: string): unknown[] | null {
   const lists = shapes.filter(({ type }) => type === 'array');
   if (lists.length === 0) return null;
   const items = itemShapes(lists);
   const single = lists.some(isListOfOne) ? [node] : null;
   if (isMap(node)) return !takes(shapes, 'object') && resemblesEntry(node, items) ? single : null;
-  if (!isScalar(node) || node.value === null || takesScalar(shapes)) return null;
+  if (!isScalar(node) || node.value === null) return null;
   const parts = typeof node.value === 'string' ? node.value.split(SEPARATOR) : [];
+  // An end of a link also takes a single node, whose name has no comma.
+  if (takesScalar(shapes) && !(parts.length > 1 && ['from', 'to'].includes(field))) return null;
   if (!takesScalar(items)) return parts.length <= 1 && takesScalar(itemShapes(items)) ? single : null;
   // A comma in a sentence is part of the sentence.
   const isKeywordOrNumber = takesNumber(items) || items.some((item) => item.enum !== undefined);

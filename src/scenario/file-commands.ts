@@ -10,6 +10,7 @@ import {
   type NodeId,
 } from '#kit/protocol.ts';
 import { completeFault, nodeFaultNamed } from '#engine/network/faults/conditions.ts';
+import { isOneNode, joinsNothing, type LinkEnds } from '#engine/network/link-ends.ts';
 import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
 import { completeNetwork, presets, type NetworkSettings } from '#engine/network/settings.ts';
 import { checkGroups, TopologyError } from '#engine/network/topology.ts';
@@ -85,7 +86,15 @@ const directionsSchema = z
   .min(1)
   .max(ACTORS_MAX * ACTORS_MAX);
 
-export const linkSettingsSchema = z.strictObject({ from: nodeSchema, to: nodeSchema, settings: networkChangeSchema });
+function linkEndsOf(node: typeof nodeSchema) {
+  const end = z
+    .union([node, z.array(node).min(1).max(ACTORS_MAX), z.literal('all')])
+    .describe(`"all", a list of one or more nodes, or ${node.description}`)
+    .default('all');
+  return { from: end, to: end };
+}
+
+export const linkSettingsSchema = z.strictObject({ ...linkEndsOf(nodeSchema), settings: networkChangeSchema });
 
 const conditionSchema = z.string().trim().min(1).max(CONDITION_LENGTH_MAX);
 
@@ -118,7 +127,7 @@ export const fileCommandSchema = z.lazy(() =>
     optionOf('cut-off-region').extend(when),
     optionOf('restore-region').extend(when),
     optionOf('network').extend({ ...when, settings: networkChangeSchema }),
-    optionOf('link').extend({ ...when, from: actorSchema, to: actorSchema, settings: networkChangeSchema.nullable() }),
+    optionOf('link').extend({ ...when, ...linkEndsOf(actorSchema), settings: networkChangeSchema.nullable() }),
     optionOf('cut').extend({ ...when, links: directionsSchema }),
     optionOf('cut-pattern').extend({ ...when, nodes: actorsSchema.default([]) }),
     optionOf('mend').extend({ ...when, links: directionsSchema.optional() }),
@@ -243,12 +252,14 @@ export function checkCommand(
 export function checkDirection(
   context: z.RefinementCtx,
   path: PropertyKey[],
-  { from, to }: { readonly from: NodeId; readonly to: NodeId },
+  { from, to }: LinkEnds,
   scope: CommandScope,
 ): void {
-  checkNodes(context, [...path, 'from'], from, scope);
-  checkNodes(context, [...path, 'to'], to, scope);
-  if (from === to) context.addIssue({ code: 'custom', path: [...path, 'to'], message: 'a link joins two nodes' });
+  if (from !== 'all') checkNodes(context, [...path, 'from'], from, scope);
+  if (to !== 'all') checkNodes(context, [...path, 'to'], to, scope);
+  if (!joinsNothing({ from, to })) return;
+  const advice = isOneNode(from) && isOneNode(to) ? '' : ', at least one of them a server: name another node, or "all"';
+  context.addIssue({ code: 'custom', path: [...path, 'to'], message: `a link joins two nodes${advice}` });
 }
 
 export function checkNodes(

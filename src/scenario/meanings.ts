@@ -31,7 +31,8 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   nonVoting: 'The servers, out of `nodes`, that replicate the log but never vote or lead: `[n4, n5]`.',
   timers:
     'Sets all [timers](../guide/regions.md#timers): `classroom` (the default), `auto`, `etcd` or `zookeeper`. `config` overrides single ones.',
-  links: 'Directions of links that differ from the network, as a list of `{ from, to, settings }`.',
+  links:
+    'Directions of links that differ from the network, as a list of `{ from, to, settings }`. Each end is a node, a list of nodes, or `all`, the default.',
   client:
     'Only for protocols without clients: the built-in client that keeps proposing. Without this field there is none.',
   notes:
@@ -131,8 +132,12 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died' | 
   },
   network: { meaning: 'Changes the network.', fields: { settings: 'A preset, or settings by fault; the rest stays.' } },
   link: {
-    meaning: 'Changes one direction of a link.',
-    fields: { settings: 'Overrides the network; `null` removes what was overridden.' },
+    meaning: 'Changes the links from some nodes to others, in that direction.',
+    fields: {
+      from: 'The senders: a node, a list of nodes, or `all`, the default.',
+      to: 'The receivers, written in the same way.',
+      settings: 'Overrides the network; `null` removes what was overridden.',
+    },
   },
   cut: { meaning: 'Cuts directions of links.', fields: { links: 'A list of `{ from: n1, to: n2 }`.' } },
   'cut-pattern': {

@@ -27,6 +27,8 @@ export function translateShared(protocol: AnyProtocol, shared: Plain): Translate
       isPlain(region) && Array.isArray(region.nodes) ? { ...region, nodes: region.nodes.filter(isNoClient) } : region,
     );
   }
+  if (protocol.clients === 0 && Array.isArray(rest.links))
+    given.links = rest.links.map((link: unknown) => (isPlain(link) ? linkWithoutClients(link) : link));
   if (Array.isArray(commands)) {
     given.commands = commands.map((command: unknown, index) => {
       if (!isPlain(command)) return command;
@@ -51,6 +53,8 @@ export function commandFor(protocol: AnyProtocol, command: Plain): Plain | strin
     }
     case 'partition':
       return protocol.clients > 0 ? command : { ...command, groups: withoutClients(command.groups) };
+    case 'link':
+      return protocol.clients > 0 ? command : linkWithoutClients(command);
     default:
       return command;
   }
@@ -73,6 +77,15 @@ function withoutClients(groups: unknown): unknown {
   if (!Array.isArray(groups)) return groups;
   const left = groups.map((group: unknown) => (Array.isArray(group) ? group.filter(isNoClient) : group));
   return left.filter((group) => !Array.isArray(group) || group.length > 0);
+}
+
+/** An end with only clients stays as written, so that it is reported. */
+function linkWithoutClients(link: Plain): Plain {
+  const ends = ['from', 'to'].flatMap((field) => {
+    const end = link[field];
+    return Array.isArray(end) && end.some(isNoClient) ? [[field, end.filter(isNoClient)] as const] : [];
+  });
+  return { ...link, ...Object.fromEntries(ends) };
 }
 
 function isNoClient(node: unknown): boolean {

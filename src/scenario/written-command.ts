@@ -4,7 +4,7 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import { idOf, type NodeId } from '#kit/protocol.ts';
 import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
-import type { Direction } from '#engine/network/topology.ts';
+import { isOneNode, type LinkEnd, type LinkEnds } from '#engine/network/link-ends.ts';
 import { isRole } from '#engine/cluster/script/leader.ts';
 import { timeText } from './quantity.ts';
 import { inUnits } from './units.ts';
@@ -88,8 +88,9 @@ function named(node: NodeId): string {
   return isRole(node) ? String(node) : idOf(node);
 }
 
-function directionOf({ from, to }: Direction): ScenarioFields {
-  return { from: named(from), to: named(to) };
+function directionOf({ from, to }: LinkEnds): ScenarioFields {
+  const endOf = (end: LinkEnd) => (isOneNode(end) ? named(end) : end === 'all' ? end : end.map(named));
+  return { from: endOf(from), to: endOf(to) };
 }
 
 export function unless<T>(value: T, usual: T): T | undefined {

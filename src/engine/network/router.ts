@@ -201,16 +201,22 @@ export class Router implements Network {
   }
 
   /**
-   * Overrides the network settings for one direction; `null` removes the override.
-   * @returns the direction's complete settings, or `null` if it has no override
+   * Overrides the network settings for these directions; `null` removes their overrides.
+   * @returns each direction with its complete settings, or `null` if it has no override
    * @throws SettingsError, leaving the settings unchanged
    */
-  setLink(from: NodeId, to: NodeId, given: unknown): NetworkSettings | null {
-    const key = directionKey(from, to);
-    if (given === null) this.overrides.delete(key);
-    else this.overrides.set(key, completeOverride(given, this.overrides.get(key) ?? null));
+  setLinks(directions: readonly Direction[], given: unknown): (Direction & { settings: NetworkSettings | null })[] {
+    for (const { from, to } of directions) {
+      const key = directionKey(from, to);
+      if (given === null) this.overrides.delete(key);
+      else this.overrides.set(key, completeOverride(given, this.overrides.get(key) ?? null));
+    }
     this.applySettings();
-    return this.overridden.get(key) ?? null;
+    return directions.map(({ from, to }) => ({
+      from,
+      to,
+      settings: this.overridden.get(directionKey(from, to)) ?? null,
+    }));
   }
 
   overriddenLinks(): readonly (Direction & { readonly settings: NetworkSettings })[] {

@@ -5,7 +5,6 @@ import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import { defaultsOf } from '#engine/network/faults/fault.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
-import { directionKey } from '#engine/network/topology.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
@@ -127,11 +126,11 @@ function healing(
 }
 
 function linksIn(script: readonly TimedCommand[]): Command[] {
-  const links = new Map<number, Command>();
+  const links = new Map<string, Command>();
   for (const { command } of script) {
     if (command.type !== 'link') continue;
     const { from, to } = command;
-    links.set(directionKey(from, to), { type: 'link', from, to, settings: null });
+    links.set(JSON.stringify([from, to]), { type: 'link', from, to, settings: null });
   }
   return [...links.values()];
 }

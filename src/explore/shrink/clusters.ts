@@ -1,4 +1,5 @@
 import { nodesIn } from '#engine/cluster/hand/step-text.ts';
+import { isOneNode, type LinkEnd } from '#engine/network/link-ends.ts';
 import { isClient, NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { foundersOf } from '#engine/cluster/deployment.ts';
@@ -86,8 +87,9 @@ function renamed(command: Command, rename: (node: NodeId) => NodeId | null): Com
     case 'cut-pattern':
       return { ...command, nodes: all(command.nodes) };
     case 'link': {
-      const [link] = links([command]);
-      return link === undefined ? null : { ...command, ...link };
+      const endOf = (end: LinkEnd) => (isOneNode(end) ? (rename(end) ?? []) : end === 'all' ? end : all(end));
+      const ends = { from: endOf(command.from), to: endOf(command.to) };
+      return Object.values(ends).some((end) => Array.isArray(end) && end.length === 0) ? null : { ...command, ...ends };
     }
     case 'request': {
       const node = rename(command.node);

@@ -6,6 +6,7 @@ import { handViewIn, heldPackets } from '#engine/cluster/hand/cluster-view.ts';
 import { joinedStep } from '#engine/cluster/hand/join.ts';
 import { planStep } from '#engine/cluster/hand/plan-step.ts';
 import { directionKey } from '#engine/network/topology.ts';
+import { directionsBetween } from '#engine/network/link-ends.ts';
 import { ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isObstacle } from '#kit/obstacle.ts';
 import type { MessageStep, TraceStep } from '#kit/trace.ts';
@@ -32,12 +33,14 @@ export class MoveCount {
   }
 
   #costOf(cluster: Cluster, command: Command): number {
-    if (cluster.header.engine < ENGINE_STEP_RULES) return 1;
+    // The window changes one direction at a time, and a typed list must not beat its par.
+    const cost = command.type === 'link' ? directionsBetween(command, cluster.actors).length : 1;
+    if (cluster.header.engine < ENGINE_STEP_RULES) return cost;
     const isByHand = cluster.hand !== null;
     if (isByHand && command.type === 'step') return this.#costOfStep(cluster, command.step);
     this.#line = null;
     // Ending a hold By hand moves no message.
-    return command.type === 'by-hand' || (isByHand && command.type === 'hold' && !command.on) ? 0 : 1;
+    return command.type === 'by-hand' || (isByHand && command.type === 'hold' && !command.on) ? 0 : cost;
   }
 
   /** A fault costs what its commands would, so that a par holds By hand too. */

@@ -10,7 +10,7 @@ import { sameJson } from '#util/json.ts';
 import { withNames } from '#util/names.ts';
 import { GoalAttempt } from './goal.ts';
 import { outlineOf } from './outline.ts';
-import { achieves, continues, isAt, movesSince, type RunPosition } from './position.ts';
+import { achieves, byDirection, continues, isAt, movesSince, type RunPosition } from './position.ts';
 import type { RehearsedStep } from './rehearsal.ts';
 import type { StepOutline, StepView } from './view.ts';
 
@@ -211,7 +211,8 @@ export class LessonPlayer {
     const protocol = protocolNamed(now.run.header.protocol);
     const lastPartition = moves.findLast(({ type }) => type === 'partition');
     const wanted = moves.filter((move) => move.type !== 'partition' || move === lastPartition);
-    this.#missingMoves = wanted.filter((move) => !achieves(made, move, protocol));
+    const done = byDirection(made, now.run);
+    this.#missingMoves = byDirection(wanted, now.run).filter((move) => !achieves(done, move, protocol));
     if (this.#missingMoves.length > 0) return;
     // Only extra commands that name a node count as departing from the lesson, because the learner may need several
     // commands to make one partition or cut.

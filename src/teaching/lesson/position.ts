@@ -1,8 +1,9 @@
 /** Compares the learner's run with the lesson's. Runs are deterministic, so comparing their commands is enough. */
 import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { RunPlace, Run } from '#engine/cluster/run.ts';
+import { actorsOf, type RunPlace, type Run } from '#engine/cluster/run.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { normalise, sameGroups } from '#engine/network/topology.ts';
+import { directionsBetween } from '#engine/network/link-ends.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isPlain } from '#scenario/units.ts';
 import { sameJson } from '#util/json.ts';
@@ -36,6 +37,15 @@ export function isAt(a: RunPosition, b: RunPosition): boolean {
 export function movesSince(now: RunPosition, start: RunPosition): Command[] {
   const entries = now.run.journal.slice(start.run.journal.length);
   return entries.filter(({ scripted }) => scripted === undefined).map(({ command }) => command);
+}
+
+/** Splits each `link` command into its directions, which the learner changes one at a time. */
+export function byDirection(commands: readonly Command[], { header }: Run): Command[] {
+  return commands.flatMap<Command>((command) =>
+    command.type === 'link'
+      ? directionsBetween(command, actorsOf(header)).map((one) => ({ ...command, ...one }))
+      : command,
+  );
 }
 
 export function achieves(made: readonly Command[], wanted: Command, protocol: AnyProtocol): boolean {

@@ -89,7 +89,10 @@ describe('at every place of the schema', () => {
     for (const { path, shape, beside, around } of lists) {
       const [typed, canonical] = entryOf(shape.items!);
       // The value is not wrapped in a list where the schema also accepts a single string.
-      const isTaken = typeof typed === 'string' && (hasType(beside, 'string') || beside.some((one) => one.enum));
+      const isTaken =
+        typeof typed === 'number'
+          ? hasType(beside, 'integer')
+          : typeof typed === 'string' && (hasType(beside, 'string') || beside.some((one) => one.enum));
       expect(expanded(JSON.stringify(around(typed))), path).toEqual(around(isTaken ? typed : [canonical]));
       if (typeof typed === 'object') continue;
       const isEntry = (data: unknown) => data === typed;

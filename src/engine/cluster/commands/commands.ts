@@ -30,6 +30,7 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
     .array(link)
     .min(1)
     .max(ACTORS_MAX * ACTORS_MAX);
+  const end = z.union([node, z.array(node).min(1).max(ACTORS_MAX), z.literal('all')]);
   // The server that was targeted because it was the leader; see `journalWithLeaderPlaceholders`.
   const leader = serverSchema.optional();
   // A power cut stops the machine too, so nothing resets its TCP connections.
@@ -80,8 +81,8 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
     z.strictObject({ type: z.literal('restore-region'), region: regionNameSchema.optional() }),
     /** Updates link fault settings. Omitted settings are unchanged. */
     z.strictObject({ type: z.literal('network'), settings: networkSchema() }),
-    /** Overrides the network's settings for one direction of a link; null removes the override. */
-    z.strictObject({ type: z.literal('link'), from: node, to: node, settings: networkSchema().nullable() }),
+    /** Overrides the network's settings for each direction from one end to the other; null removes the overrides. */
+    z.strictObject({ type: z.literal('link'), from: end, to: end, settings: networkSchema().nullable() }),
     /**
      * Cuts the listed directions. `cut-pattern` cuts a pattern (src/engine/network/faults/registry.ts) around `nodes`.
      */

@@ -1,6 +1,7 @@
 import { ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { cutFaults } from '../../network/faults/registry.ts';
+import { directionsBetween } from '../../network/link-ends.ts';
 import { progressAt, type Packet } from '../../network/packet.ts';
 import { completeNetwork } from '../../network/settings.ts';
 import { checkGroups, withClients, type Direction } from '../../network/topology.ts';
@@ -48,10 +49,10 @@ function changeNetwork(cluster: Cluster, command: NetworkCommand): void {
       return;
     }
     case 'link': {
-      const { from, to } = command;
-      checkLinks(cluster, [command]);
-      const settings = withCommandErrors(() => router.setLink(from, to, command.settings));
-      log.write(at, { type: 'link', from, to, settings });
+      const directions = directionsBetween(command, cluster.actors);
+      checkLinks(cluster, directions);
+      for (const link of withCommandErrors(() => router.setLinks(directions, command.settings)))
+        log.write(at, { type: 'link', ...link });
       return;
     }
     case 'cut':

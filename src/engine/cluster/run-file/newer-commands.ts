@@ -4,6 +4,7 @@ import type { SettingTable } from '#kit/config/table.ts';
 import { isKnownTo, ENGINE_FIRST_KEPT } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
+import { isOneNode } from '../../network/link-ends.ts';
 import type { Command } from '../commands/commands.ts';
 import type { Run } from '../run.ts';
 
@@ -31,6 +32,7 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
       return hasSettingsAfter(settings, command.config, ENGINE_FIRST_KEPT);
     case 'network':
     case 'link':
+      if (command.type === 'link' && ![command.from, command.to].every(isOneNode)) return true;
       return linkFaults.some(
         (fault) => !isKnownTo(ENGINE_FIRST_KEPT, fault) && Object.hasOwn(command.settings ?? {}, fault.name),
       );

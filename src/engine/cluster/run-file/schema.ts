@@ -3,6 +3,7 @@ import { mutantNamed, protocolNamed, protocolOf, protocols } from '#protocols/ki
 import { PROGRAM } from '#protocols/program/config.ts';
 import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { completeNetwork, defaultNetwork } from '../../network/settings.ts';
+import { nodesAt } from '../../network/link-ends.ts';
 import { clientSchema } from '../client/client-settings.ts';
 import { commandSchema, scriptCommandSchema, type Command, type JournalEntry } from '../commands/commands.ts';
 import { isRole } from '../script/leader.ts';
@@ -201,10 +202,7 @@ function nodesOf(command: Command): { readonly node: NodeId; readonly path: Fiel
     case 'cut-pattern':
       return list(command.nodes, 'nodes');
     case 'link':
-      return [
-        { node: command.from, path: ['from'] },
-        { node: command.to, path: ['to'] },
-      ];
+      return (['from', 'to'] as const).flatMap((end) => nodesAt(command[end]).map((node) => ({ node, path: [end] })));
     case 'add':
       return (['node', 'beside'] as const).flatMap((key) =>
         command[key] === undefined ? [] : [{ node: command[key], path: [key] }],

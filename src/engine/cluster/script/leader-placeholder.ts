@@ -1,13 +1,25 @@
 import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { joinsNothing } from '../../network/link-ends.ts';
 import { CommandError } from '../commands/command-error.ts';
 import type { Command } from '../commands/commands.ts';
 import { FOLLOWER, LEADER } from './leader.ts';
 
 type CommandFields = { readonly [key: string]: unknown };
 
-/** The fields of commands and requests that hold one node (`NODE_FIELDS`), or lists of nodes or links (`NODE_LIST_FIELDS`). */
-const NODE_FIELDS = ['node', 'beside', 'from', 'to', 'server'];
-const NODE_LIST_FIELDS = ['nodes', 'groups', 'links', 'add', 'remove', 'proposers'];
+/** The fields of commands and requests that hold a node, or lists of nodes or links. */
+const NODE_FIELDS = [
+  'node',
+  'beside',
+  'from',
+  'to',
+  'server',
+  'nodes',
+  'groups',
+  'links',
+  'add',
+  'remove',
+  'proposers',
+];
 const NESTED_FIELDS = ['request', 'settings'];
 
 /** Replaces the placeholder `role` with `node`. */
@@ -18,8 +30,7 @@ export function withRole<T>(command: T, role: NodeId, node: NodeId): T {
     return value === role ? node : value;
   };
   const replaced = (key: string, value: unknown): unknown => {
-    if (NODE_FIELDS.includes(key)) return value === role ? node : value;
-    if (NODE_LIST_FIELDS.includes(key)) return inList(value);
+    if (NODE_FIELDS.includes(key)) return inList(value);
     return NESTED_FIELDS.includes(key) && typeof value === 'object' && value !== null
       ? withRole(value, role, node)
       : value;
@@ -33,9 +44,7 @@ export function nodesNamedIn(command: unknown): NodeId[] {
   if (typeof command === 'number') return [command];
   if (Array.isArray(command)) return command.flatMap(nodesNamedIn);
   if (typeof command !== 'object' || command === null) return [];
-  return [...NODE_FIELDS, ...NODE_LIST_FIELDS, ...NESTED_FIELDS].flatMap((key) =>
-    nodesNamedIn((command as CommandFields)[key]),
-  );
+  return [...NODE_FIELDS, ...NESTED_FIELDS].flatMap((key) => nodesNamedIn((command as CommandFields)[key]));
 }
 
 export const namesLeader = (command: unknown): boolean => names(command, LEADER);
@@ -78,7 +87,7 @@ function resolve(command: Command, role: NodeId, server: NodeId): Command {
   const found = withRole(command, role, server);
   const links =
     found.type === 'link' ? [found] : found.type === 'cut' || found.type === 'mend' ? (found.links ?? []) : [];
-  if (links.some(({ from, to }) => from === to))
+  if (links.some(joinsNothing))
     throw new CommandError(
       `${nameOf(server)} ${role === LEADER ? 'leads' : 'is the follower'} now, and a link joins two nodes`,
     );

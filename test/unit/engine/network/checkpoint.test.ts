@@ -57,7 +57,7 @@ function randomAction(net: Router, random: Random, at: number): unknown {
     case 3:
       return net.change(randomNetwork(random));
     case 4:
-      return net.setLink(from, (from % 5) + 1, choice < 0.8 ? null : randomNetwork(random));
+      return net.setLinks([{ from, to: (from % 5) + 1 }], choice < 0.8 ? null : randomNetwork(random));
     case 5:
       return net.setHolding(choice < 0.8, at).map(plain);
     case 6:

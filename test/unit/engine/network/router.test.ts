@@ -219,7 +219,7 @@ describe('directed cuts', () => {
 describe('per-link settings', () => {
   it("per-link settings override the network's in one direction only", () => {
     const net = router();
-    const own = net.setLink(1, 2, { latency: { min: 70 } })!;
+    const own = net.setLinks([{ from: 1, to: 2 }], { latency: { min: 70 } })[0]!.settings!;
     expect(own).toEqual(completeNetwork({ latency: { min: 70 } }, net.settings));
     expect([send(net, 1, 2), send(net, 2, 1), send(net, 1, 3)].map(({ packet }) => packet.due)).toEqual([
       70,
@@ -227,15 +227,15 @@ describe('per-link settings', () => {
       LATENCY,
     ]);
     expect(net.overriddenLinks()).toEqual([{ from: 1, to: 2, settings: own }]);
-    expect(net.setLink(1, 2, null)).toBeNull();
+    expect(net.setLinks([{ from: 1, to: 2 }], null)[0]!.settings).toBeNull();
     expect(send(net, 1, 2).packet.due).toBe(LATENCY);
     expect(net.overriddenLinks()).toEqual([]);
   });
 
   it('per-link settings override only their own fields when the network changes', () => {
     const net = router();
-    net.setLink(1, 2, { latency: { min: 70 } });
-    net.setLink(1, 2, { jitter: { max: 0 } });
+    net.setLinks([{ from: 1, to: 2 }], { latency: { min: 70 } });
+    net.setLinks([{ from: 1, to: 2 }], { jitter: { max: 0 } });
     net.change(completeNetwork({ latency: { min: 5 }, loss: { probability: 1 } }, net.settings));
     const { packet } = send(net, 1, 2);
     expect([packet.due, packet.loss?.cause]).toEqual([70, 'loss']);
@@ -244,21 +244,21 @@ describe('per-link settings', () => {
 
   it('per-link settings are rejected without effect if invalid', () => {
     const net = router();
-    net.setLink(1, 2, { latency: { min: 70 } });
-    expect(() => net.setLink(1, 2, { latency: { min: -1 } })).toThrow('network.latency.min');
-    expect(() => net.setLink(2, 1, { lag: {} })).toThrow('network.lag');
+    net.setLinks([{ from: 1, to: 2 }], { latency: { min: 70 } });
+    expect(() => net.setLinks([{ from: 1, to: 2 }], { latency: { min: -1 } })).toThrow('network.latency.min');
+    expect(() => net.setLinks([{ from: 2, to: 1 }], { lag: {} })).toThrow('network.lag');
     expect(net.overriddenLinks()).toHaveLength(1);
     expect(send(net, 1, 2).packet.due).toBe(70);
   });
 
   it('the minimum latency considers per-link settings, and ignores the network default if every link overrides it', () => {
     const net = router();
-    net.setLink(1, 2, { latency: { min: 70 } });
+    net.setLinks([{ from: 1, to: 2 }], { latency: { min: 70 } });
     expect(net.latencyMin).toBe(70);
-    net.setLink(1, 2, { latency: { min: 7000 } });
+    net.setLinks([{ from: 1, to: 2 }], { latency: { min: 7000 } });
     expect(net.latencyMin).toBe(LATENCY);
     for (const from of nodes)
-      for (const to of nodes) if (from !== to) net.setLink(from, to, { latency: { min: 3000 } });
+      for (const to of nodes) if (from !== to) net.setLinks([{ from, to }], { latency: { min: 3000 } });
     expect(net.latencyMin).toBe(3000);
     expect(new Router([1], 1, completeNetwork(calm)).latencyMin).toBe(LATENCY);
   });

@@ -1,0 +1,34 @@
+/** The ends of a `link` command, each of which can name several nodes. */
+import { isClient, type NodeId } from '#kit/actors.ts';
+import type { Direction } from './topology.ts';
+
+/** `all` is every server and client that exists when the command runs. */
+export type LinkEnd = NodeId | readonly NodeId[] | 'all';
+
+export interface LinkEnds {
+  readonly from: LinkEnd;
+  readonly to: LinkEnd;
+}
+
+export function isOneNode(end: LinkEnd): end is NodeId {
+  return end !== 'all' && !Array.isArray(end);
+}
+
+/** Returns the nodes of an end, each once. Without `actors`, only those that it names. */
+export function nodesAt(end: LinkEnd, actors: readonly NodeId[] = []): readonly NodeId[] {
+  return isOneNode(end) ? [end] : end === 'all' ? actors : [...new Set(end)];
+}
+
+/** Returns each direction from one end to the other. A node has no link to itself, and clients talk only to servers. */
+export function directionsBetween(ends: LinkEnds, actors: readonly NodeId[]): Direction[] {
+  // Saved runs may name any single pair, and must still log it.
+  if (isOneNode(ends.from) && isOneNode(ends.to)) return [{ from: ends.from, to: ends.to }];
+  return nodesAt(ends.from, actors)
+    .flatMap((from) => nodesAt(ends.to, actors).map((to) => ({ from, to })))
+    .filter(({ from, to }) => from !== to && !(isClient(from) && isClient(to)));
+}
+
+/** Whether the ends have no link between them in a cluster of any size. */
+export function joinsNothing(ends: LinkEnds): boolean {
+  return ends.from !== 'all' && ends.to !== 'all' && directionsBetween(ends, []).every(({ from, to }) => from === to);
+}
