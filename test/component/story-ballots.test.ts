@@ -103,6 +103,15 @@ describe('the story of a duel', () => {
     expect(namedIn(entries.filter(({ at }) => at > 19 * SECOND))).toEqual([prepared.at(-1)]);
   });
 
+  it('the headline names only the duellists of one island', () => {
+    const run = scenario(
+      'protocol: paxos, nodes: 5',
+      'at: 0 s, type: partition, groups: [[n1, n2], [n3, n4], [n5]]',
+      ...[1, 2, 3, 4].map((node) => propose(0.1, node, `v${node}`)),
+    );
+    expect(situationOf(told(run, 60).world).text).toMatch(/^n1 and n2 keep overtaking each other\./);
+  });
+
   it('gives the loser an ending, with the vote that defeated it', () => {
     expect(lines(told(libraryRun('adopted-value'), 9).entries)).toEqual(
       expect.arrayContaining([

@@ -156,6 +156,7 @@ export interface FaceCluster {
   isChosen(slot: number): boolean;
   /** The number of chosen slots, including those that no node has learned yet. */
   readonly chosenCount: number;
+  isSameIsland(a: NodeId, b: NodeId): boolean;
   /** Whether a link can deliver packets, ignoring partitions. With `lossless`, also ignores packet loss. */
   reaches(from: NodeId, to: NodeId, lossless?: boolean): boolean;
   /** Returns a slot's messages in flight that can still arrive. */

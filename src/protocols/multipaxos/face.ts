@@ -117,7 +117,11 @@ function electionHeadline(cluster: FaceCluster): FaceHeadline {
       why: say`A server that hears no leader for long enough asks for promises.`,
     };
   const { ballot, goal } = first;
-  const nodes = candidacies.map((one) => one.ballot.node).sort((a, b) => a - b);
+  // Candidates on other islands are not its rivals.
+  const nodes = candidacies
+    .map((one) => one.ballot.node)
+    .filter((node) => cluster.isSameIsland(node, ballot.node))
+    .sort((a, b) => a - b);
   const tally = tallied({ node: ballot.node, slot: null, have: first.promises.length, goal }, 'promise');
   const chance = cluster.chance(bids(cluster)[0]!);
   const beaten = chance?.state === 'beaten' ? say` ${isBeaten(chance, multipaxosFace)}` : '';

@@ -174,13 +174,18 @@ function electionHeadline(cluster: FaceCluster): FaceHeadline {
     nodes: some.map(({ node }) => node),
     status: 'campaigning' as const,
   });
-  const candidates = servers.filter((server) => server.responsive && replicaOf(server)?.mode === 'candidate');
+  const standing = servers.filter((server) => server.responsive && replicaOf(server)?.mode === 'candidate');
+  const beside = ({ node }: FaceServer, some: readonly FaceServer[]) =>
+    some.filter((one) => cluster.isSameIsland(node, one.node));
+  // Only candidates on one island compete for votes. The largest island's election matters most.
+  const [foremost] = standing.toSorted((a, b) => beside(b, servers).length - beside(a, servers).length);
+  const candidates = foremost === undefined ? [] : beside(foremost, standing);
   const [first] = candidates;
   if (first !== undefined) {
     const { term, votes, goal } = replicaOf(first)!;
     const tally = tallied({ node: first.node, slot: null, have: votes.length, goal }, 'vote');
     const what = say`${haveStatus(campaigning(candidates))}.`;
-    const chances = bids(cluster).map((bid) => cluster.chance(bid));
+    const chances = bids({ ...cluster, servers: candidates }).map((bid) => cluster.chance(bid));
     if (chances.every((chance) => chance?.state === 'beaten')) {
       const beaten = joined(chances.map((chance) => isBeaten(chance!, raftFace)));
       return { what, why: chances.length > 1 ? { ...beaten, text: SPLIT_VOTE } : say`It has ${tally}. ${beaten}` };

@@ -5,6 +5,7 @@ import { chosenValues } from '#engine/cluster/world/credits.ts';
 import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
 import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
 import { defaultNetwork } from '#engine/network/settings.ts';
+import { connected } from '#engine/network/topology.ts';
 import type { FaceCluster, Face, ShownRank, FaceServer } from '#kit/face/face.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { Rank } from '#kit/votes/rank.ts';
@@ -29,6 +30,7 @@ export function clusterOf(world: World): FaceCluster {
     voters: votersOf(world),
     isChosen: (slot) => world.chosen.has(slot),
     chosenCount: world.chosenCount - believedCount(world),
+    isSameIsland: (a, b) => connected(world.groups, a, b),
     reaches: (from, to, lossless = false) => isLinkOpen(lossless ? { ...world, ...noLoss } : world, from, to),
     arriving: (from, to, slot) => arrivalsAbout(world, from, to, slot).map((one) => one.message),
     chance: (bid) => (world.votes === null ? null : chanceOf(world, bid)),

@@ -105,7 +105,8 @@ export function instancePhase(cluster: FaceCluster, slot: number): PhaseInProgre
 export function instanceHeadline(cluster: FaceCluster, slot: number): FaceHeadline | null {
   const attempts = attemptsOf(cluster, slot);
   const duellists = attempts.filter(({ proposing }) => (proposing.overtaken ?? 0) >= DUEL_FROM);
-  if (duellists.length > 1) return duelOf(duellists.sort((a, b) => a.node - b.node));
+  const duel = duelOf(cluster, duellists);
+  if (duel !== null) return duel;
   return attempts[0] === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, slot, attempts[0]);
 }
 
@@ -121,16 +122,22 @@ function frozenLine({ servers }: FaceCluster, slot: number): FaceHeadline | null
   return null;
 }
 
-export function logDuel({ servers }: FaceCluster): FaceHeadline | null {
-  const duellists = servers.filter(
+export function logDuel(cluster: FaceCluster): FaceHeadline | null {
+  const duellists = cluster.servers.filter(
     ({ responsive, view }) => responsive && ((view?.replica as PaxosReplica | undefined)?.overtaken ?? 0) >= DUEL_FROM,
   );
-  return duellists.length > 1 ? duelOf(duellists) : null;
+  return duelOf(cluster, duellists);
 }
 
-function duelOf(duellists: readonly { readonly node: NodeId }[]): FaceHeadline {
+/** Proposers overtake each other only at an acceptor that hears them all. Of several duels, the largest is told. */
+function duelOf(cluster: FaceCluster, duellists: readonly { readonly node: NodeId }[]): FaceHeadline | null {
+  const all = duellists.map(({ node }) => node).sort((a, b) => a - b);
+  const [nodes = []] = cluster.voters
+    .map((voter) => all.filter((node) => cluster.isSameIsland(node, voter) && cluster.reaches(node, voter)))
+    .sort((a, b) => b.length - a.length);
+  if (nodes.length < 2) return null;
   return {
-    what: say`${nodesWithStatus({ nodes: duellists.map(({ node }) => node), status: 'campaigning' }, shortList)} keep overtaking each other.`,
+    what: say`${nodesWithStatus({ nodes, status: 'campaigning' }, shortList)} keep overtaking each other.`,
     isLasting: true,
     why: say`Each new ballot preempts the previous one before it gets enough votes.`,
   };
