@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
+import { gripSlider } from '../lib/slider-grip.ts';
 
 defineProps<{
   label: string;
@@ -21,6 +22,8 @@ const value = defineModel<number>({ required: true });
     :max="max"
     :step="step"
     :disabled="disabled"
+    @pointerdown.capture="gripSlider"
+    @keydown.capture="gripSlider"
     @update:model-value="(next) => next !== undefined && (value = next[0]!)"
   >
     <SliderTrack class="track"><SliderRange class="range" /></SliderTrack>

@@ -254,7 +254,7 @@ export const useRun = defineStore('run', () => {
       if (argument.type === 'step' && followsAhead(argument.step)) return { at, seq };
     }
     if (past.value !== null || keepsBranch.value) {
-      // A slider can send many commands before the branch exists; they share one fork.
+      // Several commands can be given before the branch exists; they share one fork.
       branching.value ??= branchOff(what, past.value?.seq ?? liveSeq.value).finally(() => (branching.value = null));
       if (!(await branching.value)) return null;
     }

@@ -115,9 +115,10 @@ export function clear(): void {
 }
 
 export function press(key: string, modifiers: KeyboardEventInit = {}): void {
-  (document.activeElement ?? window).dispatchEvent(
-    new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...modifiers }),
-  );
+  for (const type of ['keydown', 'keyup'])
+    (document.activeElement ?? window).dispatchEvent(
+      new KeyboardEvent(type, { key, bubbles: true, cancelable: true, ...modifiers }),
+    );
 }
 
 /**

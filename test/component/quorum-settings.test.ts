@@ -136,8 +136,10 @@ describe('the quorum editor', () => {
     return made;
   }
   const quorumIn = ({ run }: TestScene) => (run.world!.config as { readonly quorum: QuorumSystem }).quorum;
-  const press = (element: HTMLElement, key: string) =>
-    element.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  const press = (element: HTMLElement, key: string) => {
+    for (const type of ['keydown', 'keyup'])
+      element.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true, cancelable: true }));
+  };
 
   it('the quorum editor sets counted quorums by slider or preset', async () => {
     const made = await shown(counted(3, 3));

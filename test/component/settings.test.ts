@@ -1,6 +1,5 @@
 import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
-import { nextTick } from 'vue';
 import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import {
   parseFieldValue,
@@ -173,19 +172,28 @@ describe('network panel', () => {
     expect(document.querySelector('[aria-label="Presets"] [data-state="on"]')).toBeNull();
   });
 
-  it('the network panel sends at most one command in 100 ms, and always the last value', async () => {
+  it.each([
+    ['a held key', () => new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }), 'keyup'],
+    ['a drag', () => new PointerEvent('pointerdown', { bubbles: true }), 'pointerup'],
+  ])('%s on a slider sends one command, however long it lasts', async (_, grip, release) => {
     const on = await scene();
     show(SettingsColumn);
     const thumb = one('[data-fault="loss"] [role="slider"]');
-    for (let i = 0; i < 31; i++) {
-      thumb.dispatchEvent(new KeyboardEvent('keydown', { key: i % 2 === 0 ? 'End' : 'Home', bubbles: true }));
-      await nextTick();
+    Object.assign(thumb, { setPointerCapture() {} });
+    async function move(...keys: string[]): Promise<void> {
+      thumb.dispatchEvent(grip());
+      for (const key of keys) {
+        thumb.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+        await advanceClock(1000);
+      }
+      expect(one<HTMLInputElement>('[data-fault="loss"] input').value).toBe('100');
+      document.body.dispatchEvent(new Event(release, { bubbles: true }));
+      await advanceClock(250);
     }
-    expect(on.bridge.commands.length).toBeLessThanOrEqual(2);
-    await advanceClock(250);
-    expect(on.bridge.commands.length).toBeGreaterThanOrEqual(2);
-    expect(on.bridge.commands.length).toBeLessThanOrEqual(4);
-    expect(one<HTMLInputElement>('[data-fault="loss"] input').value).toBe('100');
+    await move('ArrowRight', 'ArrowRight', 'End');
+    // A drag that ends where it began changes nothing.
+    await move('Home', 'End');
+    expect(on.bridge.commands).toHaveLength(1);
     expect(on.run.world!.network.loss!.probability).toBe(1);
   });
 

@@ -2,6 +2,7 @@
 import { SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
 import { computed } from 'vue';
 import UiTip from '../../components/UiTip.vue';
+import { gripSlider } from '../../lib/slider-grip.ts';
 import { thumbPositionsOf, mixOf, mixParts, sharesOf, type Mix } from './load-mix.ts';
 
 const props = defineProps<{ disabled: boolean; withoutTransactions?: boolean }>();
@@ -32,6 +33,8 @@ function spoken(thumb: number): string {
       :max="100"
       :step="1"
       :disabled="disabled"
+      @pointerdown.capture="gripSlider"
+      @keydown.capture="gripSlider"
       @update:model-value="set"
     >
       <SliderTrack class="track">

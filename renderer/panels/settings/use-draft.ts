@@ -1,7 +1,12 @@
-/** Optimistic editing of a cluster setting: a change shows immediately, and is sent at most ten times a second. */
+/**
+ * Optimistic editing of a cluster setting: a change shows immediately, and is sent at most ten times a second. A slider's
+ * value is sent on release, or each value on its way would begin a period of the run.
+ */
 import { computed, shallowRef, watch, type ShallowRef, type WritableComputedRef } from 'vue';
 import type { CommandPlace } from '#contract/index.ts';
 import { useRun } from '../../stores/run.ts';
+import { sameJson } from '#util/json.ts';
+import { deferToRelease } from '../../lib/slider-grip.ts';
 import { throttled } from '../../lib/throttle.ts';
 
 const SEND_EVERY_MS = 100;
@@ -16,6 +21,8 @@ export function useDraft<T>(read: () => T, send: (value: T) => Promise<CommandPl
   const draft: ShallowRef<{ readonly value: T } | null> = shallowRef(null);
   /** The event count at which the world includes the last command. */
   let echoAt: number | null = null;
+  let dragStart: { readonly value: T } | null = null;
+  const current = (): T => (draft.value === null ? read() : draft.value.value);
 
   const sendSoon = throttled<{ readonly value: T }>(SEND_EVERY_MS, (sent) => {
     void send(sent.value).then((place) => {
@@ -25,6 +32,12 @@ export function useDraft<T>(read: () => T, send: (value: T) => Promise<CommandPl
       settle();
     });
   });
+
+  function endDrag(): void {
+    if (sameJson(current(), dragStart!.value)) draft.value = null;
+    dragStart = null;
+    if (draft.value !== null) sendSoon(draft.value);
+  }
 
   function settle(): void {
     if (echoAt === null || (run.world?.seq ?? 0) < echoAt) return;
@@ -41,11 +54,13 @@ export function useDraft<T>(read: () => T, send: (value: T) => Promise<CommandPl
   );
 
   return computed({
-    get: () => (draft.value === null ? read() : draft.value.value),
+    get: current,
     set: (value) => {
+      const before = current();
       draft.value = { value };
       echoAt = null;
-      sendSoon(draft.value);
+      if (deferToRelease(endDrag)) dragStart ??= { value: before };
+      else sendSoon(draft.value);
     },
   });
 }
