@@ -23,6 +23,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'timeline:seek': true,
   'timeline:events': true,
   'timeline:overview': true,
+  'timeline:periods': true,
   'timeline:service': true,
   'timeline:inspect': true,
   'history:linearize': true,

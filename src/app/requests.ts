@@ -95,6 +95,7 @@ export function requestHandlers({
       cluster === undefined ? service.inspect(node) : comparisons.thread.ask('inspect', { cluster, node }),
     'timeline:seek': (moment) => service.seek(moment),
     'timeline:events': (moment) => service.eventsAround(moment),
+    'timeline:periods': (place) => service.periodsUpTo(place),
     'timeline:service': (place) => service.serviceUpTo(place),
     'timeline:overview': ({ run }) => service.overview(run),
     'timeline:inspect': (moment) => service.inspectPast(moment),

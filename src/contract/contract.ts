@@ -51,6 +51,7 @@ import { labUpdateShape, labRequests, type LabUpdate } from './lab.ts';
 import { learnRequests, type LearnResults } from './learn.ts';
 import { programRequests, type ProgramResults } from './programs.ts';
 import { deploymentShape } from '#engine/cluster/deployment.ts';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 
 /** The result of a request. A failed request has changed nothing. */
@@ -150,6 +151,13 @@ export const windowRequests = {
   'timeline:events': seekQuery,
   /** Returns event counts over the whole run, without pausing it. */
   'timeline:overview': z.strictObject({ run: z.int().min(0) }),
+  /** The periods up to a place, without the first `skip`. */
+  'timeline:periods': z.strictObject({
+    run: z.int().min(0),
+    seq: z.int().min(0),
+    at: z.int().min(0),
+    skip: z.int().min(0),
+  }),
   'timeline:service': z.strictObject({ run: z.int().min(0), seq: z.int().min(0), at: z.int().min(0) }),
   'timeline:inspect': z.strictObject({ ...place, node }),
   /**
@@ -283,6 +291,7 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'timeline:seek': TimelineMoment;
   'timeline:events': MomentEvents;
   'timeline:overview': Overview;
+  'timeline:periods': readonly Period[];
   'timeline:service': ServiceSeries;
   'timeline:inspect': NodeInspection;
   'history:linearize': Linearization;

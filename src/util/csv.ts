@@ -1,8 +1,8 @@
 /** Writes CSV: fields are quoted as in RFC 4180, and lines end with a line feed. */
 type CsvField = string | number | boolean;
 
-export function csvOf(rows: readonly (readonly CsvField[])[]): string {
-  return rows.map((row) => `${row.map(fieldOf).join(',')}\n`).join('');
+export function csvOf(rows: readonly (readonly CsvField[])[], separator = ','): string {
+  return rows.map((row) => `${row.map(fieldOf).join(separator)}\n`).join('');
 }
 
 function fieldOf(value: CsvField): string {

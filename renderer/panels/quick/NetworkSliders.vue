@@ -8,10 +8,10 @@ import UiSlider from '../../components/UiSlider.vue';
 import { useRun } from '../../stores/run.ts';
 import { parseFieldValue } from '../settings/fault-fields.ts';
 import { useDraft } from '../settings/use-draft.ts';
+import { latencyRange } from '#engine/network/faults/latency.ts';
 import {
   linkOverridesOf,
   LATENCY_STOPS,
-  latencyRange,
   latencyStop,
   lossRange,
   parseLatency,

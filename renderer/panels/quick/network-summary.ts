@@ -4,7 +4,6 @@ import type { FaultSettings } from '#engine/network/faults/fault.ts';
 import { latencyQuantile } from '#engine/network/faults/latency.ts';
 import { isClient } from '#kit/protocol.ts';
 import type { NumberRange } from '#kit/settings.ts';
-import { latencyText } from '#util/format.ts';
 import { fieldValueText, parseFieldValue } from '../settings/fault-fields.ts';
 
 /** The median latencies at which the slider stops, µs. */
@@ -55,24 +54,6 @@ export function lossRange(all: readonly FaultSettings[]): string {
     fieldValueText({ unit: 'share' }, share),
   );
   return low === high ? `${low} %` : `${low}–${high} %`;
-}
-
-/**
- * Formats the latency: `50 ms`, `400–700 ms`, or `≥ 400 ms` for an unbounded distribution.
- * @param distance the largest delay that regions add, µs
- */
-export function latencyRange(all: readonly FaultSettings[], distance = 0): string {
-  const bounds = all.flatMap(boundsOf);
-  const [low, high] = [Math.min(...bounds), Math.max(...bounds) + distance];
-  if (low === high) return latencyText(low);
-  if (high === Infinity) return `≥ ${latencyText(low)}`;
-  const [unit, name] = high < 1_000_000 ? [1000, 'ms'] : [1_000_000, 's'];
-  return `${[low, high].map((us) => Number((us / unit).toPrecision(3))).join('–')} ${name}`;
-}
-
-function boundsOf({ distribution, min, max, trace }: FaultSettings): number[] {
-  if (distribution === 'trace') return [Math.min(...(trace as number[])), Math.max(...(trace as number[]))];
-  return [min, distribution === 'constant' ? min : distribution === 'uniform' ? max : Infinity] as number[];
 }
 
 /** Returns the per-link settings that differ from the network's, and whether every link has one. */

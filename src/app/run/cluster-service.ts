@@ -275,6 +275,10 @@ export class ClusterService {
     return (await this.#current(run)).queryReplayer(0, (replayer) => replayer.overview());
   }
 
+  async periodsUpTo({ run, skip, ...place }: WindowArgument<'timeline:periods'>) {
+    return (await this.#current(run)).queryReplayer(place.seq, (replayer) => replayer.periods(place, skip));
+  }
+
   async serviceUpTo({ run, ...place }: WindowArgument<'timeline:service'>) {
     return (await this.#current(run)).queryReplayer(place.seq, (replayer) => replayer.service(place));
   }

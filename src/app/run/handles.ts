@@ -11,6 +11,7 @@ import type { BranchRun, LoadResult, Resumption } from '#host/replayer/messages.
 import type { AllowedLaunch, RunMark, RunStatus } from '#host/thread/messages.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { StartJournal } from '../files/autosave.ts';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import type { Port } from '#host/thread/port.ts';
 
@@ -63,6 +64,7 @@ export interface ReplayerHandle {
   inspect(seq: number, node: NodeId): Promise<NodeInspection>;
   checkpointAt(seq: number): Promise<Resumption>;
   overview(): Promise<Overview>;
+  periods(place: RunPlace, skip: number): Promise<readonly Period[]>;
   service(place: RunPlace): Promise<ServiceSeries>;
   linearize(question: LinearizeQuery, options: Pick<ReplayerHandleLoadOptions, 'signal'>): Promise<Linearization>;
   compare(

@@ -1,10 +1,27 @@
-import { countUpTo } from '#util/bisect.ts';
+import { countUpTo, partitionPoint } from '#util/bisect.ts';
+import { latencyText } from '#util/format.ts';
 
 const EXACT_MAX = 1_000_000;
 /** Beyond EXACT_MAX samples, values are rounded to this many significant digits and counted. */
 const DIGITS = 4;
 /** Up to this many new values are inserted one by one, which is faster than sorting all. */
 const INSERTS_MAX = 200;
+
+/** Absorbs rounding errors where exactly the wanted share has been answered. */
+const EPSILON = 1e-7;
+
+export interface Estimate {
+  readonly us: number;
+  /** Whether `us` is only a lower bound. */
+  readonly open: boolean;
+}
+
+/** `2.3 s`, or `over 12 s` for a bound, which is rounded down so that it stays true. */
+export function estimateText({ us, open }: Estimate): string {
+  if (!open) return latencyText(us);
+  const unit = us >= 60_000_000 ? 1_000_000 : 10 ** Math.max(0, String(Math.floor(us)).length - 3);
+  return `over ${latencyText(Math.floor(us / unit) * unit)}`;
+}
 
 export class Latencies {
   count = 0;
@@ -13,6 +30,7 @@ export class Latencies {
   readonly #exactMax: number;
   #sorted: number[] = [];
   #unsorted: number[] = [];
+  readonly #bounds: number[] = [];
   /** How often each rounded value occurred; `null` while samples are exact. */
   #counts: Map<number, number> | null = null;
 
@@ -28,6 +46,33 @@ export class Latencies {
     }
     this.max = Math.max(this.max, us);
     this.#keep(us);
+  }
+
+  /** Adds a request that was given up or lost after `us`, and so would have taken longer. */
+  addBound(us: number): void {
+    this.#bounds.push(us);
+  }
+
+  /**
+   * Estimates a quantile as Kaplan and Meier (1958) do: an unanswered request passes its weight on to those that took
+   * longer. Without such requests, it is the quantile by nearest rank.
+   * @param share above 0; 1 gives the worst
+   * @param waiting how long each open request has waited
+   * @returns the longest wait, as a bound, if too few were answered; `null` if there was no request
+   */
+  estimate(share: number, waiting: readonly number[] = []): Estimate | null {
+    const bounds = new Float64Array(this.#bounds.concat(waiting)).sort();
+    let [unanswered, passed] = [1, 0];
+    for (let i = 0; i <= bounds.length && passed < this.count; i++) {
+      const end =
+        i === bounds.length ? this.count : partitionPoint(passed, this.count, (rank) => this.at(rank) <= bounds[i]!);
+      const weight = unanswered / (this.count - passed + bounds.length - i);
+      const rank = passed + Math.max(1, Math.ceil((unanswered - (1 - share)) / weight - EPSILON)) - 1;
+      if (rank < end) return { us: rank === this.count - 1 ? this.max : this.at(rank), open: false };
+      unanswered -= (end - passed) * weight;
+      passed = end;
+    }
+    return bounds.length === 0 ? null : { us: bounds.at(-1)!, open: true };
   }
 
   /** @param rank 0 (the shortest) to `count - 1` */

@@ -27,11 +27,7 @@ export function leadershipIn(world: World, erased: ErasedServers, stalls: Stalls
   const answers = (node: NodeId): boolean => world.nodes.get(node)?.up === true && frozen.get(node)! <= world.at;
   const applied = Math.max(0, ...[...world.nodes.values()].map((node) => node.applied));
   const { members } = membershipWith(world.members, world.founders, applied);
-  const log = world.votes?.log;
-  // A server with an erased disk has no vote until it is admitted again.
-  const voters = members.filter(
-    (node) => erased.get(node) !== (world.members?.slot ?? 0) && !(log && hasUnknownDisk(log, node)),
-  );
+  const voters = members.filter((node) => hasVote(world, erased, node));
   const able = world.terms.findLast(({ node: leader, until: ended }) => {
     if (ended !== null || !answers(leader) || stalls.get(leader) === true) return false;
     if (reader === null) return true;
@@ -43,7 +39,13 @@ export function leadershipIn(world: World, erased: ErasedServers, stalls: Stalls
   return { leader: able?.node ?? null, until };
 }
 
-function canReachEachOther(world: World, a: NodeId, b: NodeId): boolean {
+/** A server with an erased disk has no vote until it is admitted again. */
+export function hasVote(world: World, erased: ErasedServers, node: NodeId): boolean {
+  const log = world.votes?.log;
+  return erased.get(node) !== (world.members?.slot ?? 0) && !(log && hasUnknownDisk(log, node));
+}
+
+export function canReachEachOther(world: World, a: NodeId, b: NodeId): boolean {
   return a === b || (connected(world.groups, a, b) && isLinkOpen(world, a, b) && isLinkOpen(world, b, a));
 }
 

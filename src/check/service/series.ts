@@ -1,4 +1,6 @@
 /** A cluster's service over time, reduced to what a chart can show. Times are virtual µs. */
+import type { RunHeader } from '#engine/cluster/run.ts';
+import { periodsOf } from './account.ts';
 import type { ServiceRequest, ServiceRecord } from './service-log.ts';
 import { serviceOf, type Service } from './summary.ts';
 
@@ -17,15 +19,21 @@ export interface ServiceSeries {
   readonly aborts: readonly SeriesPoint[];
   /** The number of unanswered operations that were sent in each interval. */
   readonly unfinished: readonly SeriesPoint[];
-  /** The fault markers, at most one per interval. */
+  /** The markers of the acts, at most one per interval. */
   readonly faults: readonly { readonly at: number; readonly text: string }[];
 }
 
-export function seriesOf(records: readonly ServiceRecord[], until: number): ServiceSeries {
+export function seriesOf(
+  header: Pick<RunHeader, 'names'>,
+  records: readonly ServiceRecord[],
+  until: number,
+): ServiceSeries {
   const writes = records.filter((record) => record.type === 'answered').filter(({ request }) => !request.isRead);
   const decided = records.filter((record) => record.type === 'decided');
   const aborted = records.filter((record) => record.type === 'aborted');
-  const faults = records.filter((record) => record.type === 'fault');
+  const faults = periodsOf(header, records, until).flatMap(({ from, act, kind }) =>
+    kind === 'start' ? [] : { at: from, text: act },
+  );
   let total = 0;
   return {
     until,

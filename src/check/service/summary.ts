@@ -73,7 +73,7 @@ export class ServiceTally {
     else if (record.type === 'aborted') this.aborts += record.count;
     else if (record.type === 'fault') this.#startUpEnd = Math.min(this.#startUpEnd, record.at);
     else if (record.type === 'leader') this.#addLeader(record.at, record.leader !== null);
-    else this.#addRequest(record);
+    else if ('request' in record) this.#addRequest(record);
   }
 
   service(now: number): Service {
@@ -152,7 +152,9 @@ export class ServiceTally {
     // While a write waits, an answered read does not count: a server can answer local reads without a quorum.
     const isServed = type === 'answered' && (!request.isRead || writes.size === 0);
     // An error, a timeout or the server's crash does not end the outage.
-    if ('hasFailed' in record) return;
+    if ('hasFailed' in record || (type === 'refused' && isClient(request.node))) return;
+    // A server that refuses a proposal at once keeps nobody waiting.
+    if (type === 'refused' && isIdle && this.#waitFrom === request.at) this.#waitFrom = null;
     if (!isServed && !(isIdle && isClient(request.node))) return;
     const wait = spanOf(this.#waitFrom, at, false);
     this.#longestWait = longer(this.#longestWait, after(0, wait));

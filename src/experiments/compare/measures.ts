@@ -36,7 +36,7 @@ export class Measures {
     this.world = from === undefined ? createWorld(header) : forkWorld(from.world);
     this.reads = new ReadWatch(this.protocol, from?.reads);
     this.needless = new NeedlessElections(from?.needless);
-    this.service = from?.service.copy() ?? new ServiceLog(this.protocol);
+    this.service = from?.service.copy() ?? new ServiceLog(this.world);
     this.counts = { messages: 0, bytes: 0, elections: 0, ...from?.counts };
     this.biases = new Set<Bias>(from?.biases ?? (this.protocol.clients === 0 ? ['no-clients'] : []));
   }

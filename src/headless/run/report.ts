@@ -98,7 +98,7 @@ export class RunReport {
     this.#options = options;
     this.#script = new ScriptWarnings(header);
     this.#world = createUnshownWorld(header, header.engine >= ENGINE_VOTES ? 'votes' : 'learners');
-    this.#service = new ServiceLog(this.#protocol);
+    this.#service = new ServiceLog(this.#world);
     this.#recheck = createRecheck(header, this.#protocol);
     this.#judge = new RunJudge(header, options.expected);
     this.#program = programOf(header) && new ProgramJudge(this.#judge.history);

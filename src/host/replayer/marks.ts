@@ -3,7 +3,6 @@ import { chosenValues } from '#engine/cluster/world/credits.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { cutOff, serverCountOf } from '#engine/network/topology.ts';
 import { pluralOf } from '#util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#kit/protocol.ts';
 import { rankPhrase, slotWord } from '#kit/face/face.ts';
@@ -71,10 +70,8 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
       return mark('crash', event.node, briefFaultSentence(event), faultLabel(event));
     case 'start':
       return event.disk === 'new' ? null : mark('restart', event.node, briefFaultSentence(event), faultLabel(event));
-    case 'partition': {
-      const names = cutOff(event.groups, serverCountOf).flat().map(nameOf).join(', ');
-      return mark(event.groups.length > 1 ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event, names));
-    }
+    case 'partition':
+      return mark(event.groups.length > 1 ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
     case 'cut':
     case 'mend':
       return mark(event.type === 'cut' ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));

@@ -10,6 +10,7 @@ import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { ClusterCheckpoint } from '#simulator/inline.ts';
 import type { LinearizeQuery } from './clients.ts';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import type { Port } from '../thread/port.ts';
 
@@ -86,6 +87,7 @@ export type ReplayerRequest =
   | { readonly type: 'inspect'; readonly seq: number; readonly node: NodeId }
   | { readonly type: 'checkpoint'; readonly seq: number }
   | { readonly type: 'overview' }
+  | { readonly type: 'periods'; readonly place: RunPlace; readonly skip: number }
   | { readonly type: 'service'; readonly place: RunPlace }
   | { readonly type: 'linearize'; readonly question: LinearizeQuery }
   | { readonly type: 'compare'; readonly a: BranchRun; readonly b: BranchRun };
@@ -97,6 +99,7 @@ export interface ReplayerAnswers {
   inspect: NodeInspection;
   checkpoint: Resumption;
   overview: Overview;
+  readonly periods: readonly Period[];
   service: ServiceSeries;
   linearize: Linearization;
   compare: RawComparison;

@@ -19,6 +19,7 @@ import type {
   EventWithPacket,
   ToReplayer,
 } from './messages.ts';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import type { Port, Thread } from '../thread/port.ts';
 
@@ -122,6 +123,10 @@ export class ReplayerClient {
 
   overview(): Promise<Overview> {
     return this.ask({ type: 'overview' });
+  }
+
+  periods(place: RunPlace, skip: number): Promise<readonly Period[]> {
+    return this.ask({ type: 'periods', place, skip });
   }
 
   service(place: RunPlace): Promise<ServiceSeries> {

@@ -30,6 +30,8 @@ import type {
 } from './messages.ts';
 import { commonCommands, isShared, compactWorld, CheckpointIndex, type PastCheckpoint } from './checkpoint-index.ts';
 import { isOutcomeAhead, splitPackedEvents, eventWithPacketAt } from './stretch.ts';
+import { AccountCursor } from '#check/service/account-cursor.ts';
+import type { Period } from '#check/service/period.ts';
 import { ServiceLog } from '#check/service/service-log.ts';
 import { seriesOf, type ServiceSeries } from '#check/service/series.ts';
 import { programOf } from '#protocols/program/config.ts';
@@ -80,6 +82,7 @@ interface LoadedRun {
 export class Replayer {
   private readonly hooks: ReplayerHooks;
   private held: LoadedRun | null = null;
+  private account: AccountCursor | null = null;
   private checked = 0;
   private total = 0;
   private divergence: RawDivergence | null = null;
@@ -190,7 +193,14 @@ export class Replayer {
   }
 
   service({ seq, at }: RunPlace): ServiceSeries {
-    return seriesOf(this.requireSeq(seq).service.records(seq), at);
+    const { world, service } = this.requireSeq(seq);
+    return seriesOf(world, service.records(seq), at);
+  }
+
+  /** Returns the periods up to a place, without the first `skip`. */
+  periods(place: RunPlace, skip: number): Period[] {
+    const { head, service } = this.requireSeq(place.seq);
+    return (this.account ??= new AccountCursor(head.scheduler.header, service)).periods(place, skip);
   }
 
   linearize(question: LinearizeQuery): Generator<number, Linearization> {
@@ -252,7 +262,7 @@ export class Replayer {
 
   private begin(run: Run, end: RunPlace | null, number: number, expectations: unknown): LoadedRun {
     const before = this.held;
-    this.held = this.lastMoment = this.divergence = this.followed = null;
+    this.held = this.account = this.lastMoment = this.divergence = this.followed = null;
     this.facts = new JournalFacts();
     this.reset = true;
     this.checked = this.total = 0;
@@ -273,14 +283,15 @@ export class Replayer {
       return (this.held = { ...before, ...fresh, service: shared.service.copy(), commands: journal.length });
     }
     const head = new InlineCluster(run.header, options);
+    const world = createWorld(run.header);
     const held: LoadedRun = {
       protocol,
       number,
       expectations,
       past: new CheckpointIndex(),
       head,
-      world: createWorld(run.header),
-      service: new ServiceLog(protocol),
+      world,
+      service: new ServiceLog(world),
       marks: [],
       watch: watchOf(undefined),
       clients: new ClientHistoryChecker(protocol.name === PROGRAM),

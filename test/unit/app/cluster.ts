@@ -222,6 +222,8 @@ export class TestReplayer implements ReplayerHandle {
   checkpointAt: ReplayerHandle['checkpointAt'] = async (seq) =>
     withReplayerErrors(() => this.#replayer.checkpointAt(seq));
   overview: ReplayerHandle['overview'] = async () => this.#replayer.overview();
+  periods: ReplayerHandle['periods'] = async (place, skip) =>
+    withReplayerErrors(() => this.#replayer.periods(place, skip));
   service: ReplayerHandle['service'] = async (place) => withReplayerErrors(() => this.#replayer.service(place));
   linearize: ReplayerHandle['linearize'] = async (question) =>
     withReplayerErrors(() => finish(this.#replayer.linearize(question)));

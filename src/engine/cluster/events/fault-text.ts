@@ -98,29 +98,19 @@ export function briefFaultSentence(event: Intervention): string {
   }
 }
 
-/**
- * A label on an axis of time: `n2 restarts`.
- * @param cutOff the names of the nodes that a partition cuts off; empty if it heals the network
- */
-export function faultLabel(event: Fault, cutOff = ''): string {
+/** A label on an axis of time: `n2 restarts`. */
+export function faultLabel(event: EventOf<'crash' | 'start' | 'partition' | 'cut' | 'mend'>): string {
   switch (event.type) {
     case 'crash':
       return `${nameOf(event.node)} down`;
     case 'start':
       return `${nameOf(event.node)} restarts`;
     case 'partition':
-      return cutOff === '' ? 'healed' : `${cutOff} cut off`;
+      return event.groups.length === 1 ? 'healed' : faultState(event);
     case 'cut':
       return 'links cut';
     case 'mend':
       return 'mended';
-    case 'fault':
-      return `${nameOf(event.node)}: ${nodeFaultNamed(event.fault)?.label.toLowerCase() ?? event.fault}`;
-    case 'hold':
-      return event.on ? 'packets held' : 'packets released';
-    case 'network':
-    case 'link':
-      return 'network changed';
   }
 }
 
@@ -136,7 +126,7 @@ export function directionText({ from, to }: Direction): string {
   return `${nameOf(from)} → ${nameOf(to)}`;
 }
 
-function linkList(links: readonly Direction[]): string {
+export function linkList(links: readonly Direction[]): string {
   const has = (a: NodeId, b: NodeId): boolean => links.some(({ from, to }) => from === a && to === b);
   return links
     .filter(({ from, to }) => from < to || !has(to, from))

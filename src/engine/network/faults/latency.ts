@@ -1,3 +1,4 @@
+import { latencyText } from '#util/format.ts';
 import { nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { FaultSettings, LinkFault } from './fault.ts';
 import { normalQuantile } from './normal.ts';
@@ -144,4 +145,25 @@ export function latencyQuantile(settings: FaultSettings, u: number): number {
     default:
       return min;
   }
+}
+
+/**
+ * Formats the latency: `50 ms`, `400–700 ms`, or `≥ 400 ms` for an unbounded distribution.
+ * @param distance the largest delay that regions add, µs
+ */
+export function latencyRange(all: readonly FaultSettings[], distance = 0): string {
+  const bounds = all.flatMap(boundsOf);
+  const [low, high] = [Math.min(...bounds), Math.max(...bounds) + distance];
+  if (low === high) return latencyText(low);
+  if (high === Infinity) return `≥ ${latencyText(low)}`;
+  const [unit, name] = high < 1_000_000 ? [1000, 'ms'] : [1_000_000, 's'];
+  return `${[low, high].map((us) => Number((us / unit).toPrecision(3))).join('–')} ${name}`;
+}
+
+function boundsOf({ distribution, min, max, trace }: FaultSettings): number[] {
+  if (distribution === 'trace') return [Math.min(...(trace as number[])), Math.max(...(trace as number[]))];
+  return [
+    min,
+    distribution === 'constant' ? min : distribution === 'uniform' ? Math.max(min as number, max as number) : Infinity,
+  ] as number[];
 }

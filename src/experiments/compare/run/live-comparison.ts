@@ -175,7 +175,9 @@ export class LiveComparison {
       case 'worlds':
         return this.live.clusters.map(({ measures }) => measures.world);
       case 'series':
-        return this.shown.clusters.map(({ measures }) => seriesOf(measures.service.records(), this.shown.now));
+        return this.shown.clusters.map(({ measures }) =>
+          seriesOf(measures.world, measures.service.records(), this.shown.now),
+        );
       case 'runs':
         return this.live.clusters.map(runOf);
     }

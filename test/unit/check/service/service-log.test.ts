@@ -4,7 +4,6 @@ import { serviceOf } from '#check/service/summary.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
-import { protocolOf } from '#protocols/kits.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 
@@ -13,7 +12,8 @@ const FAULT_AT = 15 * S;
 const run = runOf('synod: 1\ntitle: T\nprotocol: raft\nnodes: 3\nseed: 1\nuntil: 15 s');
 
 function serviceIn(events: readonly RunEvent[], now: number) {
-  const [world, log] = [createWorld(run.header), new ServiceLog(protocolOf(run.header))];
+  const world = createWorld(run.header);
+  const log = new ServiceLog(world);
   for (const event of events) log.take(event, world, applyEvent(world, event));
   return serviceOf(log.records(), now);
 }

@@ -54,7 +54,7 @@ test('aborts are no decisions or answers, and end no outage', () => {
   });
   expect(serviceFacts(measured.service)[0].text).toBe('0 answered, 3 aborted, 0 unfinished');
   expect(tableCell(columnNamed('outage'), measured, 0).text).toBe('> 39 s');
-  for (const chart of [seriesOf(measures.service.records(), 40 * S), leaderTimelineOf(measures.world, [], 30 * S)])
+  for (const chart of [seriesOf({}, measures.service.records(), 40 * S), leaderTimelineOf(measures.world, [], 30 * S)])
     expect([chart.decisions.length, chart.aborts.length]).toEqual([0, 3]);
 });
 

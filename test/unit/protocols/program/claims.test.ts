@@ -126,7 +126,7 @@ it('immediate error replies count as one outage, not as answers', () => {
   const run = programRun('wall-clock', (io) => (message) => io.reply(message, { type: 'error', code: 11 }));
   run.play(2);
   const world = createWorld(run.header);
-  const log = new ServiceLog(run.cluster.scheduler.protocol);
+  const log = new ServiceLog(world);
   for (const event of run.events()) log.take(event, world, applyEvent(world, event));
   const from = run.eventsOf('invoke')[0]!.at;
   expect(serviceOf(log.records(), 2e6)).toMatchObject({ answered: 0, outage: { from, open: true } });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { LATENCY_STOPS, latencyRange, latencyStop, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
+import { latencyRange } from '#engine/network/faults/latency.ts';
+import { LATENCY_STOPS, latencyStop, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
 import { pickProposalSender, parseWriteText } from '#renderer/stores/proposal.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
 import { traced } from '#test/support/traced.ts';

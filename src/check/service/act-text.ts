@@ -1,0 +1,69 @@
+/** Names a period by what changed. */
+import { linkList } from '#engine/cluster/events/fault-text.ts';
+import type { Direction } from '#engine/network/topology.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { CUT, PARTITION, RESTORED, type Change } from './changes.ts';
+import type { Island } from './period.ts';
+
+const LINKS_NAMED_MAX = 4;
+const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** @param before the islands before the act */
+export function actText(changes: readonly Change[], before: readonly Island[], islands: readonly Island[]): string {
+  const servers = islands.flatMap(({ nodes }) => nodes);
+  if (changes.length === 0) return startText(servers);
+  const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === RESTORED;
+  const isPartition = changes.some(({ key }) => key === PARTITION);
+  const isSplitByCuts = changes.some(isCutOrMend) && islands.length > before.length && !isPartition;
+  const parts = isPartition || isSplitByCuts ? [islands.length === 1 ? 'healed' : splitText(islands)] : [];
+  const alike = new Map<string, Change[]>();
+  for (const change of changes) {
+    if (change.key === PARTITION || (isSplitByCuts && isCutOrMend(change))) continue;
+    const key = `${change.link !== undefined} ${change.text}`;
+    alike.set(key, [...(alike.get(key) ?? []), change]);
+  }
+  for (const group of alike.values()) {
+    const { text, node, link } = group[0]!;
+    const links =
+      link &&
+      linksText(
+        group.map((change) => change.link!),
+        servers,
+      );
+    if (links !== undefined) parts.push(isCutOrMend(group[0]!) ? `${text} ${links}` : `${text} on ${links}`);
+    else parts.push(node === undefined ? text : `${nodeList(group.map((change) => change.node!))} ${text}`);
+  }
+  return capital(parts.join('; '));
+}
+
+function startText(servers: readonly NodeId[]): string {
+  if (servers.length === 1) return `${nameOf(servers[0]!)} alone`;
+  return servers.length === 2 ? 'Both together' : `All ${NUMBERS[servers.length - 3] ?? servers.length} together`;
+}
+
+/** Clients are named only where they are not with a quorum. */
+function splitText(islands: readonly Island[]): string {
+  return islands
+    .map(({ nodes, clients, quorum }) => (quorum ? nodes : [...nodes, ...clients]))
+    .sort((a, b) => a[0]! - b[0]!)
+    .map((nodes) => nodes.map(nameOf).join(' '))
+    .join(' | ');
+}
+
+function linksText(links: readonly Direction[], servers: readonly NodeId[]): string {
+  const has = (a: NodeId, b: NodeId): boolean => a === b || links.some(({ from, to }) => from === a && to === b);
+  const pairs = links.filter(({ from, to }) => from < to || !has(to, from)).length;
+  if (pairs === 1) return linkList(links);
+  const senders = servers.filter((node) => servers.every((other) => has(node, other)));
+  const receivers = servers.filter((node) => servers.every((other) => has(other, node)));
+  const both = senders.filter((node) => receivers.includes(node));
+  if (both.length === servers.length && servers.length > 1) return 'all links between servers';
+  if (links.every(({ from, to }) => both.includes(from) || both.includes(to))) return `the links of ${nodeList(both)}`;
+  if (links.every(({ from }) => senders.includes(from))) return `the links from ${nodeList(senders)}`;
+  if (links.every(({ to }) => receivers.includes(to))) return `the links to ${nodeList(receivers)}`;
+  if (pairs <= LINKS_NAMED_MAX) return linkList(links);
+  const hub = servers.find((node) => links.every(({ from, to }) => from === node || to === node));
+  return `${pairs} links${hub === undefined ? '' : ` of ${nameOf(hub)}`}`;
+}

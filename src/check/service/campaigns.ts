@@ -1,0 +1,114 @@
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { Candidacy, ElectionStage } from '#kit/face/election.ts';
+import type { Face } from '#kit/face/face.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { Reader } from '#util/codec.ts';
+import type { AddRecord } from './records.ts';
+
+type Send = Extract<RunEvent, { type: 'send' }>;
+
+/** Promises are counted for this many of the latest ballots. */
+const BIDS_MAX = 256;
+
+/** Immutable, so that copies can share it. */
+interface Candidate {
+  /** The highest round that it has sought at each stage; for a pre-vote, which repeats its round, the latest time. */
+  readonly latest: { readonly [stage in ElectionStage]?: number };
+  /** The stage at which the campaign that it has not won yet began. */
+  readonly open: ElectionStage | null;
+}
+
+const FRESH: Candidate = { latest: {}, open: null };
+
+/** Finds the ballots and election campaigns in a run's messages. A request that is sent again begins none. */
+export class CampaignWatch {
+  readonly #protocol: AnyProtocol;
+  readonly #face: Face;
+  readonly #add: AddRecord;
+  readonly #isRequest: readonly boolean[];
+  readonly #promiseKind: number;
+  readonly #candidates: Map<NodeId, Candidate>;
+  /** By `bidKey`. */
+  readonly #bids: Map<number, { readonly since: number; readonly voters: readonly NodeId[] }>;
+  /** The promises in flight, by packet. */
+  readonly #promises: Map<number, { readonly bid: number; readonly voter: NodeId }>;
+
+  constructor(protocol: AnyProtocol, add: AddRecord, from?: CampaignWatch) {
+    this.#protocol = protocol;
+    this.#face = faceOf(protocol);
+    this.#add = add;
+    const { kinds = [], binding } = this.#face.elections ?? {};
+    this.#isRequest = protocol.messages.map(({ name }) => kinds.includes(name));
+    this.#promiseKind = protocol.leaders ? -1 : protocol.messages.findIndex(({ name }) => name === binding?.[1]);
+    this.#candidates = new Map(from && from.#candidates);
+    this.#bids = new Map(from && from.#bids);
+    this.#promises = new Map(from && from.#promises);
+  }
+
+  take(event: RunEvent): void {
+    switch (event.type) {
+      case 'send':
+        return this.#onSend(event);
+      case 'duplicate':
+        if (this.#promises.has(event.of)) this.#promises.set(event.packet, this.#promises.get(event.of)!);
+        return;
+      case 'deliver':
+        return this.#onDeliver(event.node, event.packet);
+      case 'lost':
+        return void this.#promises.delete(event.packet);
+      case 'lead':
+        return event.on ? this.#onElected(event.node) : this.#add({ type: 'resigned', node: event.node });
+      case 'crash':
+        this.#candidates.delete(event.node);
+    }
+  }
+
+  #onSend({ kind, body, node, to, packet, seq, at }: Send): void {
+    if (!this.#isRequest[kind] && kind !== this.#promiseKind) return;
+    const message = this.#protocol.decode(kind, new Reader(body));
+    if (kind === this.#promiseKind) {
+      const promise = this.#face.phases?.read(message);
+      if (promise) this.#promises.set(packet, { bid: bidKey(to, promise.rank.round), voter: node });
+      return;
+    }
+    const candidacy = this.#face.elections!.request(message, node);
+    if (candidacy !== null) this.#onCandidacy(node, candidacy, seq, at);
+  }
+
+  #onCandidacy(node: NodeId, { stage, rank }: Candidacy, seq: number, at: number): void {
+    const { latest, open } = this.#candidates.get(node) ?? FRESH;
+    const mark = stage === 'pre-vote' ? at : rank.round;
+    if (mark <= (latest[stage] ?? -1)) return;
+    this.#candidates.set(node, { latest: { ...latest, [stage]: mark }, open: stage === 'pre-vote' ? open : stage });
+    if (stage === 'pre-vote') return this.#add({ type: 'pre-vote', node });
+    // The vote that confirms a nominee belongs to the same campaign.
+    if (stage === 'vote' && open === 'nomination') return;
+    this.#add({ type: 'campaign', node });
+    if (this.#promiseKind < 0) return;
+    this.#bids.set(bidKey(node, rank.round), { since: seq, voters: [] });
+    if (this.#bids.size > BIDS_MAX) this.#bids.delete(this.#bids.keys().next().value!);
+  }
+
+  #onDeliver(node: NodeId, packet: number): void {
+    const promise = this.#promises.get(packet);
+    if (promise === undefined) return;
+    this.#promises.delete(packet);
+    const bid = this.#bids.get(promise.bid);
+    if (bid === undefined || bid.voters.includes(promise.voter)) return;
+    this.#bids.set(promise.bid, { since: bid.since, voters: [...bid.voters, promise.voter] });
+    this.#add({ type: 'promised', node, since: bid.since, count: bid.voters.length + 1 });
+  }
+
+  #onElected(node: NodeId): void {
+    const { latest, open } = this.#candidates.get(node) ?? FRESH;
+    // The only member of a cluster wins without a message.
+    if (open === null && this.#face.elections !== undefined) this.#add({ type: 'campaign', node });
+    this.#candidates.set(node, { latest, open: null });
+    this.#add({ type: 'elected', node });
+  }
+}
+
+function bidKey(node: NodeId, round: number): number {
+  return round * 32 + node;
+}

@@ -1,0 +1,106 @@
+import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import { learns } from '#kit/face/face.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { canReachEachOther } from './leadership.ts';
+import type { Island } from './period.ts';
+import type { AddRecord, Situation } from './records.ts';
+
+/** Slots as ranges with both ends, so that a long absence takes no more room than a short one. Immutable. */
+type Slots = readonly (readonly [first: number, last: number])[];
+
+interface Learner {
+  /** The decided slots that it has never learned. */
+  missing: Slots;
+  /** Those of them that it lacked at the last act, if it was away. */
+  owed: Slots;
+  /** Whether it lacks a slot because it was down or out of reach, and not just because messages take time. */
+  wasAway: boolean;
+}
+
+/** Follows which decisions each server has missed, and reports when it learns them. */
+export class CatchUpWatch {
+  readonly #protocol: AnyProtocol;
+  readonly #add: AddRecord;
+  readonly #learners = new Map<NodeId, Learner>();
+  #highest = 0;
+
+  constructor(protocol: AnyProtocol, add: AddRecord, from?: CatchUpWatch) {
+    this.#protocol = protocol;
+    this.#add = add;
+    if (from === undefined) return;
+    for (const [node, learner] of from.#learners) this.#learners.set(node, { ...learner });
+    this.#highest = from.#highest;
+  }
+
+  /** Call it before `take`, for each slot that an event at the node `by` has decided. */
+  decided(slot: number, by: NodeId, world: World): void {
+    this.#highest = Math.max(this.#highest, slot);
+    for (const { node, up, incarnation } of world.nodes.values()) {
+      if (isClient(node)) continue;
+      let learner = this.#learners.get(node);
+      if (learner === undefined) this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false }));
+      learner.missing = withSlot(learner.missing, slot);
+      learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, by, node));
+    }
+  }
+
+  take(event: RunEvent): void {
+    const isLog = this.#protocol.leaders;
+    if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
+    else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
+    else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
+    else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased'))
+      this.#learners.set(event.node, { missing: this.#highest ? [[1, this.#highest]] : [], owed: [], wasAway: true });
+  }
+
+  /** Starts counting anew at an act, and returns who has to catch up. */
+  atAct(world: World, islands: readonly Island[]): Situation['behind'] {
+    const face = faceOf(this.#protocol);
+    const isLearner = (node: NodeId): boolean =>
+      this.#protocol.leaders || learns(face, face.rolesAt(world.config, node - 1));
+    return islands.flatMap(({ nodes, down, quorum }) =>
+      nodes.flatMap((node) => {
+        const learner = this.#learners.get(node);
+        if (learner === undefined) return [];
+        const isDown = down.includes(node);
+        learner.owed = learner.wasAway && !isDown && isLearner(node) ? learner.missing : [];
+        learner.wasAway = learner.missing.length > 0 && (learner.wasAway || isDown || !quorum);
+        return learner.owed.length === 0 ? [] : { node, count: sizeOf(learner.owed) };
+      }),
+    );
+  }
+
+  #learn(node: NodeId, first: number, last: number): void {
+    const learner = this.#learners.get(node);
+    if (learner === undefined || learner.missing.length === 0) return;
+    learner.missing = without(learner.missing, first, last);
+    if (learner.missing.length === 0) learner.wasAway = false;
+    if (learner.owed.length === 0) return;
+    const before = sizeOf(learner.owed);
+    learner.owed = without(learner.owed, first, last);
+    const count = before - sizeOf(learner.owed);
+    if (count > 0) this.#add({ type: 'learned', node, count });
+    if (learner.owed.length === 0) learner.wasAway = false;
+  }
+}
+
+function withSlot(slots: Slots, slot: number): Slots {
+  const below = slots.find(([, last]) => last === slot - 1);
+  const above = slots.find(([first]) => first === slot + 1);
+  return [...slots.filter((range) => range !== below && range !== above), [below?.[0] ?? slot, above?.[1] ?? slot]];
+}
+
+function without(slots: Slots, from: number, to: number): Slots {
+  const rest: Slots[number][] = [];
+  for (const [first, last] of slots) {
+    if (first < from) rest.push([first, Math.min(last, from - 1)]);
+    if (last > to) rest.push([Math.max(first, to + 1), last]);
+  }
+  return rest;
+}
+
+function sizeOf(slots: Slots): number {
+  return slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+}

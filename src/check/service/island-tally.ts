@@ -1,0 +1,110 @@
+import type { NodeId } from '#kit/protocol.ts';
+import { Latencies } from './latencies.ts';
+import type { Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
+import type { ServiceRecord, ServiceRequest } from './records.ts';
+
+/** A sentence names no more values than this. */
+const SAMPLE_MAX = 6;
+const NONE: Sample<never> = { count: 0, some: [] };
+
+export type EndRecord = Exclude<Extract<ServiceRecord, { request: ServiceRequest }>, { type: 'asked' }>;
+
+/** Counts what happens on one island during one period. */
+export class IslandTally {
+  readonly island: Island;
+  readonly counts = { asked: 0, answered: 0, lost: 0, failed: 0, campaigns: 0, preVotes: 0, won: 0, aborts: 0 };
+  readonly candidates = new Set<NodeId>();
+  readonly winners = new Set<NodeId>();
+  lastElected: IslandRow['lastElected'] = null;
+  promisesMax = 0;
+  readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
+  readonly #latencies = new Latencies();
+  #chosen: IslandRow['chosen'] = NONE;
+  #losers: IslandRow['losers'] = NONE;
+  #lateWinners: IslandRow['lateWinners'] = NONE;
+  #own: IslandRow['own'] = NONE;
+
+  constructor(island: Island) {
+    this.island = island;
+  }
+
+  has(node: NodeId): boolean {
+    return this.island.nodes.includes(node) || this.island.clients.includes(node);
+  }
+
+  /** @param told absent where values are too many to name */
+  addChosen(count: number, told?: ToldValue): void {
+    const { some } = told === undefined ? this.#chosen : withItem(this.#chosen, told);
+    this.#chosen = { count: this.#chosen.count + count, some };
+  }
+
+  /** @param isEarlier whether the request was made in an earlier period */
+  addEnd(record: EndRecord, isEarlier: boolean): void {
+    const { request } = record;
+    const us = record.at - request.at;
+    const counts = isEarlier ? this.#earlier : this.counts;
+    const isTimed = !isEarlier && !request.isRead;
+    const isProposal = request.slot !== undefined;
+    if (request.isOwn && !(isProposal && record.type === 'answered'))
+      this.#own = withItem(this.#own, { fate: fateOf(record), us, ...toldOf(request) });
+    if (record.type !== 'answered') {
+      counts.failed++;
+      if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
+      return;
+    }
+    counts.answered++;
+    if (isTimed) this.#latencies.add(us);
+    if (isEarlier) this.#earlier.longest = Math.max(this.#earlier.longest ?? 0, us);
+    if (record.winner !== undefined) {
+      counts.lost++;
+      this.#losers = withItem(this.#losers, { winner: record.winner, ...toldOf(request) });
+    } else if (isEarlier && isProposal) this.#lateWinners = withItem(this.#lateWinners, { us, ...toldOf(request) });
+  }
+
+  /** @param own the requests of this period that wait here at `now`, and `earlier` those of earlier periods */
+  row(
+    own: readonly ServiceRequest[],
+    earlier: readonly ServiceRequest[],
+    now: number,
+  ): Omit<IslandRow, 'catchUps' | 'incumbents' | 'promises'> {
+    const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
+    const median = this.#latencies.estimate(0.5, waits);
+    let pending: IslandRow['pending'] = NONE;
+    let operations = this.#own;
+    for (const request of [...earlier, ...own]) {
+      if (request.slot !== undefined) pending = withItem(pending, toldOf(request));
+      else if (request.isOwn)
+        operations = withItem(operations, { fate: 'waiting', us: now - request.at, ...toldOf(request) });
+    }
+    return {
+      ...this.island,
+      ...this.counts,
+      waiting: own.length,
+      latency: median && { median, worst: this.#latencies.estimate(1, waits)! },
+      earlier: { ...this.#earlier, waiting: earlier.length },
+      chosen: this.#chosen,
+      losers: this.#losers,
+      lateWinners: this.#lateWinners,
+      pending,
+      own: operations,
+      candidates: [...this.candidates].sort((a, b) => a - b),
+      winners: [...this.winners].sort((a, b) => a - b),
+      lastElected: this.lastElected,
+    };
+  }
+}
+
+function toldOf({ value = '', isOwn = false }: ServiceRequest): ToldValue {
+  return { value, isOwn };
+}
+
+function fateOf(record: EndRecord): Fate {
+  if (record.type === 'abandoned') return record.hasFailed ? 'given up' : 'lost in a crash';
+  return record.type === 'rejected' ? 'aborted' : record.type;
+}
+
+function withItem<Item extends ToldValue>({ count, some }: Sample<Item>, item: Item): Sample<Item> {
+  if (some.length < SAMPLE_MAX) return { count: count + 1, some: [...some, item] };
+  const routine = item.isOwn ? some.findLastIndex(({ isOwn }) => !isOwn) : -1;
+  return { count: count + 1, some: routine < 0 ? some : [...some.toSpliced(routine, 1), item] };
+}

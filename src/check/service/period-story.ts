@@ -1,0 +1,241 @@
+/** Tells a period in a few sentences, for *Story* and the terminal. A sentence about nodes stays within one island. */
+import { slotWord } from '#kit/face/face.ts';
+import { listText, nodeList } from '#kit/face/listing.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { capital, latencyText } from '#util/format.ts';
+import { shortened } from '#util/graphemes.ts';
+import { oneLine } from '#util/one-line.ts';
+import { plural } from '#util/plural.ts';
+import type { IslandRow, Period, Sample, ToldValue } from './period.ts';
+
+/** Up to this many values are named. Of more, only the user's are. */
+const NAMED_MAX = 4;
+const VALUE_LETTERS_MAX = 32;
+
+/** @param isCurrent whether the period still lasts, so that what waits is told in the present tense */
+export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = false): string[] {
+  const { islands, dropped, violations } = period;
+  const isStuck = islands.length > 1 && islands.every(({ quorum }) => !quorum);
+  const had = isCurrent ? 'has' : 'had';
+  return [
+    isStuck ? `No island ${had} ${quorumWords(protocol).one}.` : '',
+    ...islands.flatMap((row) => new IslandStory(row, period, protocol, isCurrent).sentences(isStuck)),
+    dropped > 0 ? `${plural(dropped, 'message')} ${was(dropped)} dropped by hand.` : '',
+    violations > 0 ? 'The checks found a violation.' : '',
+  ].filter((sentence) => sentence !== '');
+}
+
+/** What an island needs in order to decide. A program's quorums are unknown, and a transaction needs every server. */
+export function quorumWords(protocol: AnyProtocol): { readonly one: string; readonly none: string } {
+  if (faceOf(protocol).isOpaque) return { one: 'a majority', none: 'no majority' };
+  return protocol.votes == null
+    ? { one: 'every server', none: 'too few servers' }
+    : { one: 'a quorum', none: 'no quorum' };
+}
+
+/** `n1 and n2 learned 4 values in 4.3 s.` Servers that fared alike share a sentence. */
+export function catchUpSentences(
+  row: IslandRow,
+  protocol: AnyProtocol,
+  { isByHand = false, isCurrent = false } = {},
+): string[] {
+  const face = faceOf(protocol);
+  const noun = protocol.leaders ? slotWord(face, protocol) : face.outcome ? 'outcome' : 'value';
+  const told = row.catchUps.filter(({ node, learned }) => learned > 0 || (row.quorum && !row.down.includes(node)));
+  return told.flatMap((first) => {
+    const { learned, left } = first;
+    const alike = told.filter((one) => one.learned === learned && one.left === left);
+    if (alike[0] !== first) return [];
+    const who = nodeList(alike.map(({ node }) => node));
+    const time = isByHand ? '' : ` in ${latencyText(Math.max(...alike.map(({ us }) => us)))}`;
+    if (left === 0) return `${who} caught up on ${plural(learned, noun)}${time}.`;
+    const have = !isCurrent ? 'had' : alike.length === 1 ? 'has' : 'have';
+    return `${who} still ${have} ${learned === 0 ? '' : `${left} of `}${plural(learned + left, `missed ${noun}`)} to learn.`;
+  });
+}
+
+/** `Saffron and umber lost to pebble.` Empty if no value lost. */
+export function loserSentence({ losers }: IslandRow): string {
+  if (losers.count === 0) return '';
+  const named = losers.count > losers.some.length ? losers.some.filter(({ isOwn }) => isOwn) : losers.some;
+  if (named.length === 0) return `${losers.count} values lost to others.`;
+  const clauses = [...new Set(named.map(({ winner }) => winner))].map((winner) => {
+    const values = named.filter((one) => one.winner === winner).map(({ value }) => valueText(value));
+    return `${listText(values)} lost to ${valueText(winner)}`;
+  });
+  if (named.length < losers.count) clauses.push(`${losers.count - named.length} more lost too`);
+  return `${capital(clauses.join('; '))}.`;
+}
+
+class IslandStory {
+  readonly #row: IslandRow;
+  readonly #period: Period;
+  readonly #protocol: AnyProtocol;
+  readonly #isCurrent: boolean;
+  readonly #isSplit: boolean;
+  /** The island's running servers, as a subject. */
+  readonly #who: string;
+
+  constructor(row: IslandRow, period: Period, protocol: AnyProtocol, isCurrent: boolean) {
+    this.#row = row;
+    this.#period = period;
+    this.#protocol = protocol;
+    this.#isCurrent = isCurrent;
+    this.#isSplit = period.islands.length > 1;
+    this.#who = nodeList(row.nodes.filter((node) => !row.down.includes(node)));
+  }
+
+  /** @param isStuck whether the story has said that no island has a quorum */
+  sentences(isStuck: boolean): string[] {
+    const row = this.#row;
+    const attempts = this.#protocol.leaders ? this.#elections() : [this.#retries()];
+    const isExplained = isStuck || (!this.#protocol.leaders && this.#lacksPromises());
+    return [
+      row.nodes.length > 0 && (row.quorum || isExplained) ? '' : this.#lack(),
+      ...(this.#protocol.leaders ? attempts : []),
+      ...catchUpSentences(row, this.#protocol, { isByHand: this.#period.isByHand, isCurrent: this.#isCurrent }),
+      this.#earlier(),
+      loserSentence(row),
+      this.#decisions(),
+      ...(this.#protocol.leaders ? [] : attempts),
+      ...this.#own(),
+      this.#failures(),
+      this.#waiting(),
+    ];
+  }
+
+  #lack(): string {
+    const { nodes, down, clients } = this.#row;
+    if (nodes.length === 0) return `${nodeList(clients)} ${this.#isCurrent ? 'can' : 'could'} reach no server.`;
+    if (this.#who === '') return this.#isSplit ? '' : `Every server ${this.#isCurrent ? 'is' : 'was'} down.`;
+    const have = !this.#isCurrent ? 'had' : !this.#isSplit || nodes.length - down.length === 1 ? 'has' : 'have';
+    return `${this.#isSplit ? this.#who : 'The cluster'} ${have} ${quorumWords(this.#protocol).none}.`;
+  }
+
+  #decisions(): string {
+    const { chosen, aborts, answered, quorum } = this.#row;
+    const { words, outcome, isOpaque } = faceOf(this.#protocol);
+    const where = this.#isSplit ? ` on the side of ${nodeList(this.#row.nodes)}` : '';
+    // A program need not report its log, but its clients' answers are known.
+    if (isOpaque) return answered === 0 ? '' : `${plural(answered, 'request')} ${was(answered)} answered${where}.`;
+    const aborted = aborts === 0 ? '' : `${plural(aborts, 'transaction')} ${was(aborts)} aborted`;
+    if (chosen.count === 0) return aborted && `${aborted}${where}.`;
+    const what = valuesText(chosen, outcome ? 'transaction' : this.#protocol.leaders ? 'command' : 'value');
+    const verb = outcome ? 'committed' : words.chosen;
+    if (this.#isSplit && quorum && aborts === 0) return `${this.#who} ${verb === 'chosen' ? 'chose' : verb} ${what}.`;
+    const late = quorum || this.#period.violations > 0 ? '' : ', with the help of earlier votes';
+    return `${capital(what)} ${was(chosen.count)} ${verb}${where}${late}${aborted && `, and ${aborted}`}.`;
+  }
+
+  #lacksPromises(): boolean {
+    const { promises, campaigns, quorum } = this.#row;
+    return promises !== null && promises.most < promises.needed && campaigns > (quorum ? 1 : 0);
+  }
+
+  #retries(): string {
+    const { campaigns, candidates, promises, asked, earlier } = this.#row;
+    const tried = `${nodeList(candidates)} tried ${plural(campaigns, faceOf(this.#protocol).words.rank)}`;
+    if (!this.#lacksPromises())
+      return campaigns > asked + (earlier.waiting > 0 ? 0 : earlier.answered) ? `${tried}.` : '';
+    const most = promises!.most === 0 ? 'none' : `at most ${promises!.most}`;
+    return `${tried}, and had ${most} of the ${plural(promises!.needed, 'promise')} needed.`;
+  }
+
+  #elections(): string[] {
+    const { incumbents, won, winners, lastElected, campaigns, candidates, preVotes, quorum } = this.#row;
+    const told = incumbents.map(({ node, us }) => {
+      if (us !== null) return won > 1 ? '' : `${nameOf(node)} stepped down${this.#after(us)}.`;
+      if (quorum && won === 0 && incumbents.every((one) => one.node === node || one.us !== null))
+        return `${nameOf(node)} kept the lead.`;
+      return `${nameOf(node)} still ${this.#isCurrent ? 'believes that it leads' : 'believed that it led'}.`;
+    });
+    if (won === 1) told.push(`${nameOf(lastElected!.node)} was elected${this.#after(lastElected!.us)}.`);
+    else if (winners.length === 1) told.push(`${nodeList(winners)} was elected ${won} times.`);
+    else if (won > 1)
+      told.push(
+        `${nodeList(winners)} took the lead from each other in ${won} elections; ${nameOf(lastElected!.node)} won the last.`,
+      );
+    else if (campaigns > 0) told.push(`${nodeList(candidates)} began ${plural(campaigns, 'campaign')}, without a win.`);
+    else if (preVotes > 0)
+      told.push(
+        `${plural(preVotes, 'pre-vote')}${this.#isSplit ? ` on the side of ${this.#who}` : ''} led to no election.`,
+      );
+    return told;
+  }
+
+  #earlier(): string {
+    const { earlier, lateWinners, clients } = this.#row;
+    if (earlier.answered === 0 || this.#period.isByHand) return '';
+    if (clients.length > 0) {
+      // Under load, some request is under way at every act.
+      if (earlier.longest! <= (this.#row.latency?.worst.us ?? 0)) return '';
+      const time = `${earlier.answered > 1 ? ', the slowest' : ''}${this.#after(earlier.longest!)}`;
+      return `${plural(earlier.answered, 'earlier request')} ${was(earlier.answered)} answered${time}.`;
+    }
+    if (lateWinners.count > NAMED_MAX) return `${lateWinners.count} waiting values won.`;
+    const clauses = lateWinners.some.map(({ value, us }) => `${valueText(value)} won${this.#after(us)}`);
+    return clauses.length === 0 ? '' : `${capital(clauses.join('; '))}.`;
+  }
+
+  #own(): string[] {
+    const { count, some } = this.#row.own;
+    const told = some.map(({ value, fate, us }) => {
+      const end = fate === 'waiting' ? this.#waits(1) : `was ${fate}${fate === 'answered' ? this.#after(us) : ''}`;
+      return `${capital(valueText(value))} ${end}.`;
+    });
+    return count > some.length
+      ? told.concat(
+          `${plural(count - some.length, 'more request')} ${count - some.length === 1 ? 'is' : 'are'} not listed.`,
+        )
+      : told;
+  }
+
+  #failures(): string {
+    const { failed, earlier, own, aborts } = this.#row;
+    const count = failed + earlier.failed;
+    const told = Math.max(aborts, own.some.filter(({ fate }) => fate !== 'answered' && fate !== 'waiting').length);
+    return count > told ? `${plural(count, 'request')}${this.#askedWhere()} failed.` : '';
+  }
+
+  #waiting(): string {
+    const { waiting, earlier, pending, quorum, latency, own } = this.#row;
+    const count = waiting + earlier.waiting;
+    // A request that is merely under way is no news.
+    const isOverdue = !quorum || earlier.waiting > 0 || (!this.#isCurrent && latency?.worst.open === true);
+    if (count === own.some.filter(({ fate }) => fate === 'waiting').length) return '';
+    if (!isOverdue && !pending.some.some(({ isOwn }) => isOwn)) return '';
+    const what = pending.count > 0 ? capital(valuesText(pending, 'value')) : plural(count, 'request');
+    return `${what}${pending.count > 0 && pending.count <= NAMED_MAX ? '' : this.#askedWhere()} ${this.#waits(count)}.`;
+  }
+
+  #askedWhere(): string {
+    const { clients, nodes } = this.#row;
+    if (!this.#isSplit) return '';
+    return clients.length > 0 ? ` of ${nodeList(clients)}` : ` on the side of ${nodeList(nodes)}`;
+  }
+
+  #waits(count: number): string {
+    return `${this.#isCurrent ? (count === 1 ? 'is' : 'are') : was(count)} still waiting`;
+  }
+
+  #after(us: number): string {
+    return this.#period.isByHand ? '' : us === 0 ? ' at once' : ` after ${latencyText(us)}`;
+  }
+}
+
+/** `red and blue`, `9 values`, or `red and 8 other values`. */
+function valuesText({ count, some }: Sample<ToldValue>, noun: string): string {
+  const named = count === some.length && count <= NAMED_MAX ? some : some.filter(({ isOwn }) => isOwn);
+  const rest = count > named.length ? [plural(count - named.length, named.length > 0 ? `other ${noun}` : noun)] : [];
+  return listText([...named.map(({ value }) => valueText(value)), ...rest]);
+}
+
+/** Only a plain word goes without quotes, so that a value cannot be read as a node or a number. */
+function valueText(value: string): string {
+  return /^[a-z]{2,16}$/.test(value) ? value : `“${shortened(oneLine(value), VALUE_LETTERS_MAX)}”`;
+}
+
+function was(count: number): string {
+  return count === 1 ? 'was' : 'were';
+}

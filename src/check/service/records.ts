@@ -1,0 +1,71 @@
+/** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
+import type { NodeId } from '#kit/protocol.ts';
+import type { Change } from './changes.ts';
+import type { Island } from './period.ts';
+
+export interface ServiceRequest {
+  /** The client or, in a protocol without clients, the server that was asked. */
+  readonly node: NodeId;
+  readonly at: number;
+  readonly isRead: boolean;
+  /** The proposed value, or the text of an operation that the user or the scenario sent. */
+  readonly value?: string;
+  /** Only for a proposal. */
+  readonly slot?: number;
+  /** Whether the user or the scenario made it, and not a built-in client. */
+  readonly isOwn?: boolean;
+}
+
+export type RequestEnd =
+  /** `winner` is the value that was chosen instead of the proposed one. */
+  | { readonly type: 'answered'; readonly timedOut: boolean; readonly winner?: string }
+  /** The requesting node crashed or, if `hasFailed` is set, gave up. An answer would have taken longer. */
+  | { readonly type: 'abandoned'; readonly hasFailed?: true }
+  /** The server would not take the request, or a program replied with an error. */
+  | { readonly type: 'refused' }
+  /** The request's transaction was aborted: it is over, but it was not served. */
+  | { readonly type: 'rejected' };
+
+interface Decision {
+  readonly count: number;
+  /** The server that cast the deciding vote. */
+  readonly node: NodeId;
+  /** Omitted in a replicated log, whose commands are too many to name. */
+  readonly value: string | undefined;
+  /** A value can be chosen on the disks that a run is given, and a mutant's learner can report a mere belief. */
+  readonly origin: 'votes' | 'given' | 'belief';
+}
+
+export type RecordBody =
+  | ({ readonly request: ServiceRequest } & ({ readonly type: 'asked' } | RequestEnd))
+  | ({ readonly type: 'decided' } & Decision)
+  | ({ readonly type: 'aborted' } & Decision)
+  /** A second value was chosen in a slot. */
+  | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined }
+  /** A change of the leader that can reach a quorum. */
+  | { readonly type: 'leader'; readonly leader: NodeId | null }
+  /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */
+  | { readonly type: 'fault'; readonly nodes: readonly NodeId[] }
+  /** A `campaign` is a ballot, or a candidacy in an election. */
+  | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId }
+  /** The ballot that began at event `since` has received another promise. */
+  | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
+  /** A server has learned `count` of the decisions that it lacked at the last act. */
+  | { readonly type: 'learned'; readonly node: NodeId; readonly count: number }
+  | { readonly type: 'dropped' | 'violation' }
+  | ({ readonly type: 'act'; readonly changes: readonly Change[] } & Situation);
+
+/** The cluster as an act has left it. */
+export interface Situation {
+  readonly islands: readonly Island[];
+  readonly isByHand: boolean;
+  /** The promises that make a quorum; `null` if no fixed number does. */
+  readonly needed: number | null;
+  /** The running servers that have missed decisions, and how many. */
+  readonly behind: readonly { readonly node: NodeId; readonly count: number }[];
+}
+
+/** `seq` is the number of the event that caused the record. Times are virtual µs. */
+export type ServiceRecord = { readonly seq: number; readonly at: number } & RecordBody;
+
+export type AddRecord = (body: RecordBody) => void;
