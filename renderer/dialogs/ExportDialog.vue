@@ -35,11 +35,17 @@ const groups: readonly {
         meaning: 'The cluster in motion, as an SVG file for slides and web pages.',
       },
       { format: 'svg', title: 'Diagram', meaning: 'Who sent what to whom, as a picture (SVG) with real text.' },
+      { format: 'results-markdown', title: 'Results for a report', meaning: 'The table of results, in Markdown.' },
     ],
   },
   {
     title: 'For other tools',
     entries: [
+      {
+        format: 'results-csv',
+        title: 'Results for a spreadsheet',
+        meaning: 'A row of numbers for each period and island (CSV).',
+      },
       { format: 'jsonl', title: 'JSON Lines', meaning: 'Every event, for programs.' },
       { format: 'csv', title: 'Table', meaning: 'The events as comma-separated values, for spreadsheets.' },
       { format: 'shiviz', title: 'ShiViz', meaning: 'The events with vector clocks.' },

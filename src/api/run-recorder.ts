@@ -24,7 +24,13 @@ export class RunRecorder implements DriveListener {
     this.#request = request;
     this.#onEvent = onEvent;
     const write = (text: string) => (this.#printed = text);
-    this.#report = new RunReport(header, { title, expected, json: true, only: onEvent ? request.only : [], write });
+    this.#report = new RunReport(header, {
+      title,
+      expected,
+      json: true,
+      only: onEvent ? (request.only ?? ['all']) : [],
+      write,
+    });
   }
 
   events(packed: PackedEvents): void {

@@ -153,6 +153,44 @@ interface Span {
   readonly open: boolean;
 }
 
+/** What happened on one island in one period. `asked` is the sum of `answered`, `waiting` and `failed`. */
+interface IslandResult {
+  /** Its servers, of which `down` are not running. */
+  readonly nodes: readonly number[];
+  readonly down: readonly number[];
+  readonly clients: readonly number[];
+  readonly quorum: boolean;
+  readonly asked: number;
+  readonly answered: number;
+  /** The answers that another value was chosen. */
+  readonly lost: number;
+  readonly waiting: number;
+  /** Refused, aborted, given up, or lost in a crash. */
+  readonly failed: number;
+  /** Of writes and proposals, counting those that still wait. `open` marks a lower bound. */
+  readonly latency: { readonly median: Omit<Span, 'from'>; readonly worst: Omit<Span, 'from'> } | null;
+  /** Ballots or campaigns begun, elections won, and aborts; each is `null` where the protocol has none. */
+  readonly ballots: number | null;
+  readonly won: number | null;
+  readonly aborts: number | null;
+  readonly decisions: number;
+  /** What became of the requests that were waiting when the period began. */
+  readonly earlier: {
+    readonly answered: number;
+    readonly lost: number;
+    readonly failed: number;
+    readonly waiting: number;
+    readonly longest: number | null;
+  };
+  /** The servers that had missed decisions: how many they learned, within which time, and how many are left. */
+  readonly catchUps: readonly {
+    readonly node: number;
+    readonly learned: number;
+    readonly left: number;
+    readonly us: number;
+  }[];
+}
+
 interface AnswerCounts {
   readonly invoked: number;
   readonly answered: number;
@@ -322,6 +360,16 @@ export interface RunResult {
     /** The longest time from the loss of a leader to the next one. */
     readonly failover: Span | null;
   };
+  /** A period for the start, and for each act: a partition, a crash, a change of a setting. */
+  readonly periods: readonly {
+    readonly from: number;
+    readonly to: number;
+    /** The act's first event. */
+    readonly seq: number;
+    /** What changed, with the new value, such as `Loss 40 %`. */
+    readonly act: string;
+    readonly islands: readonly IslandResult[];
+  }[];
   /** For a given state: whether a run can reach it. */
   readonly given?: {
     readonly verdict: 'reachable' | 'unreachable' | 'undecided';

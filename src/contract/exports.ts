@@ -1,4 +1,15 @@
-export const exportFormats = ['jsonl', 'csv', 'shiviz', 'mermaid', 'plantuml', 'svg', 'animation', 'handout'] as const;
+export const exportFormats = [
+  'jsonl',
+  'csv',
+  'shiviz',
+  'mermaid',
+  'plantuml',
+  'svg',
+  'animation',
+  'handout',
+  'results-csv',
+  'results-markdown',
+] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
 export interface ExportResult {

@@ -24,6 +24,7 @@ const kept: readonly (readonly [file: string, text: string, reason: string])[] =
   ['src/api/types.ts', 'readonly ballot:', 'the same field in the library'],
   ['src/api/types.ts', 'readonly ballot:', 'the same field, of a step'],
   ['src/check/service/period-json.ts', "CAMPAIGNS_FIELD = 'ballots'", 'a field of --json'],
+  ['src/api/types.ts', 'readonly ballots:', 'the same field in the library'],
   ['src/api/types.ts', 'readonly acceptors:', 'a field of --json'],
   ['src/engine/cluster/hand/grammar/forms.ts', 'decided in ballot 1', 'an example of what users write'],
   ['src/cli/explore/options.ts', "ROUNDS = 'max-ballot'", 'a released option'],

@@ -29,8 +29,13 @@ import { askForPath, RUN_FILTER, type FileAccess, type FileFilter } from './file
 import { turn } from '#host/turn.ts';
 import { livePage, spoilerWarnings } from './live-page.ts';
 
-/** Two formats share the extension .svg, so their default names must differ. */
-const NAME_SUFFIXES: { readonly [format: string]: string } = { svg: ' diagram', animation: ' animated' };
+/** Formats that share an extension need different default names. */
+const NAME_SUFFIXES: { readonly [format: string]: string } = {
+  svg: ' diagram',
+  animation: ' animated',
+  'results-csv': ' results',
+  'results-markdown': ' results',
+};
 
 const SCENARIOS: FileFilter = { name: 'Scenarios', extensions: ['yaml', 'yml', 'json'] };
 const PICTURES: FileFilter = { name: 'Pictures', extensions: ['svg'] };

@@ -95,9 +95,9 @@ class IslandStory {
       row.nodes.length > 0 && (row.quorum || isExplained) ? '' : this.#lack(),
       ...(this.#protocol.leaders ? attempts : []),
       ...catchUpSentences(row, this.#protocol, { isByHand: this.#period.isByHand, isCurrent: this.#isCurrent }),
+      this.#decisions(),
       this.#earlier(),
       loserSentence(row),
-      this.#decisions(),
       ...(this.#protocol.leaders ? [] : attempts),
       ...this.#own(),
       this.#failures(),
@@ -133,13 +133,21 @@ class IslandStory {
     return promises !== null && promises.most < promises.needed && campaigns > (quorum ? 1 : 0);
   }
 
+  /** Whether all ballots were for the values that still wait, so that one sentence can tell both. */
+  #retriesNameWaiting(): boolean {
+    const { answered, failed, earlier, pending, candidates } = this.#row;
+    const hasEnded = answered + failed + earlier.answered + earlier.failed > 0;
+    return this.#lacksPromises() && !hasEnded && pending.count === candidates.length && !this.#period.isByHand;
+  }
+
   #retries(): string {
     const { campaigns, candidates, promises, asked, earlier } = this.#row;
     const tried = `${nodeList(candidates)} tried ${plural(campaigns, faceOf(this.#protocol).words.rank)}`;
     if (!this.#lacksPromises())
       return campaigns > asked + (earlier.waiting > 0 ? 0 : earlier.answered) ? `${tried}.` : '';
     const most = promises!.most === 0 ? 'none' : `at most ${promises!.most}`;
-    return `${tried}, and had ${most} of the ${plural(promises!.needed, 'promise')} needed.`;
+    const values = this.#retriesNameWaiting() ? ` for ${valuesText(this.#row.pending, 'value')}` : '';
+    return `${tried}${values}, and had ${most} of the ${plural(promises!.needed, 'promise')} needed.`;
   }
 
   #elections(): string[] {
@@ -201,6 +209,7 @@ class IslandStory {
   #waiting(): string {
     const { waiting, earlier, pending, quorum, latency, own } = this.#row;
     const count = waiting + earlier.waiting;
+    if (this.#retriesNameWaiting()) return '';
     // A request that is merely under way is no news.
     const isOverdue = !quorum || earlier.waiting > 0 || (!this.#isCurrent && latency?.worst.open === true);
     if (count === own.some.filter(({ fate }) => fate === 'waiting').length) return '';

@@ -14,6 +14,7 @@ export function formatOf(given: string): FormatName | undefined {
     .toLowerCase()
     .replace(/^\./, '')
     .replace(/^htm$/, 'html')
+    .replace(/^(?:results-md|markdown)$/, 'md')
     .replace(/^ndjson$/, 'jsonl');
   return formatNames.find((name) => name === extension || formats[name].extension === extension);
 }
@@ -23,7 +24,7 @@ export const exportCommand = declareCommand(
     name: 'export',
     summary: 'Write a run as a table, a diagram or a web page',
     details:
-      'jsonl and csv list the events; shiviz adds vector clocks; mermaid, plantuml and svg are sequence diagrams; animation is the cluster in motion; handout plays in any browser; page is the live window in one file, and also takes a lesson, a challenge, a comparison or no FILE.',
+      'jsonl and csv list the events; results-csv and results-markdown have a row for each period and island; shiviz adds vector clocks; mermaid, plantuml and svg are sequence diagrams; animation is the cluster in motion; handout plays in any browser; page is the live window in one file, and also takes a lesson, a challenge, a comparison or no FILE.',
     operand: { ...playedRun, syntax: '[FILE]' },
     options: {
       out: option(path, 'file to write; by default -, standard output'),
@@ -48,6 +49,7 @@ export const exportCommand = declareCommand(
     examples: [
       'synod export figure-8 --out figure-8.html',
       'synod export lesson-1 --format page --out lesson-1.html',
+      'synod export majority-and-minority --format results-markdown',
       'synod export my.synod --format mermaid --from 2 --until 5',
       'synod export trace-duel --format mermaid --step 2',
       'synod run --until 10 --out - | synod export - --format csv',
@@ -81,6 +83,8 @@ export const exportCommand = declareCommand(
       throw new UsageError(
         `--step cannot be combined with ${until === null ? '--until-event' : '--until'}: give one end`,
       );
+    if (values.only !== null && format.startsWith('results-'))
+      throw new UsageError(`--only cannot be combined with --format ${format}: the results count every event`);
     const only = values.only ?? formats[format].groups;
     return {
       type: 'export',

@@ -24,6 +24,7 @@ import { replayThreads } from './threads.ts';
 import { RunReport, type Divergence } from '#headless/run/report.ts';
 import { inputName } from '#headless/files/input.ts';
 import { conclude } from '#headless/run/conclude.ts';
+import { printedParts } from '../printed-parts.ts';
 import { followRunNames } from '../names.ts';
 import { printStderr } from '../program-notices.ts';
 
@@ -43,14 +44,14 @@ export async function replay(options: ReplayOptions): Promise<number> {
 }
 
 async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortSignal): Promise<number> {
-  const { host, json, only, untilEvent, stderr } = options;
+  const { host, json, untilEvent, stderr } = options;
   const { title, expected, run, end } = file;
   const whyInline = host === 'threads' ? whyUnavailable(run.header, 'threads') : null;
   if (whyInline !== null) throw new UsageError(`--host: ${whyInline}`);
   if (stderr !== null && programOf(run.header) === null) throw new UsageError('--stderr needs the run of a program');
   if (stderr !== null && stderr !== STDIO) await makeFolder(stderr);
   followRunNames(run.header, json);
-  const report = new RunReport(run.header, { title, json, only, expected, write });
+  const report = new RunReport(run.header, { title, json, only: printedParts(options, run), expected, write });
   const watch = watchOf(file);
   report.begin(hasStarted(run));
   if (file.readOnly !== '') report.problem('Another engine', file.readOnly);

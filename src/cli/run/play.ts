@@ -15,6 +15,7 @@ import { RunReport } from '#headless/run/report.ts';
 import type { ParsedRunOptions } from '#headless/run/definition.ts';
 import { withNetwork } from '#headless/run/plan.ts';
 import { savedRunText } from '#headless/run/save.ts';
+import { printedParts } from '../printed-parts.ts';
 import { followRunNames } from '../names.ts';
 
 export interface PlayOptions extends ParsedRunOptions {
@@ -32,12 +33,14 @@ export async function play(
 ): Promise<number> {
   const scenario = withNetwork(given, options);
   const { header, title, expected } = scenario;
-  const { json, only, stderr } = options;
+  const { json, out, stderr } = options;
   followRunNames(header, json);
-  const report = new RunReport(header, { title, json, only, expected, write: reportWriterFor(options.out) });
   const watch = new DigestWatch();
   const until = options.until ?? scenario.until ?? Infinity;
   const speed = options.speed ?? (until === Infinity ? 1 : 'max');
+  const only = printedParts(options, { header, journal: [] }, out === STDIO ? process.stderr : process.stdout);
+  const isWatched = speed !== 'max' || until === Infinity;
+  const report = new RunReport(header, { title, json, only, isWatched, expected, write: reportWriterFor(out) });
   report.begin(started);
   report.warned(options.warned);
   for (const remark of scenario.remarks) report.problem('Please check', remark);

@@ -19,6 +19,9 @@ export const protocolValue = choice(
   matchProtocol,
 );
 export const systemValue = choice(systemNames);
+const reportParts = ['story', 'all', ...logGroups] as const;
+export type ReportPart = (typeof reportParts)[number];
+const partsValue = list(choice(reportParts, (given) => matchName(`${given}s`, logGroups)));
 export const groupsValue = list(choice(logGroups, (given) => matchName(`${given}s`, logGroups)));
 export const fileOrStory: ValueParser<string> = { ...path, words: storyNames };
 
@@ -101,7 +104,10 @@ export function refuseClusterOptions(values: Readonly<Record<string, unknown>>):
 
 export const playOptions = (host: 'threads' | 'inline') => ({
   host: option(choice(['threads', 'inline']), 'a thread and a disk per node, or all in memory', host),
-  only: option(groupsValue, 'print only these kinds of events, separated by commas', logGroups),
+  only: option(
+    partsValue,
+    'print only these, separated by commas; by default story in a terminal, and all events in a pipe',
+  ),
   json: flag('print JSON Lines: one object per event, then the summary'),
 });
 

@@ -47,7 +47,7 @@ export const runDefinition = defineCommand(
     name: 'run',
     summary: 'Run a cluster and print what happens',
     details:
-      'It ends with a summary: at --until, at the end of the scenario, or on Ctrl+C. A scenario sets its own protocol, nodes and clients. A lesson is played step by step and checked.',
+      'It ends with a summary and a table of results: at --until, at the end of the scenario, or on Ctrl+C. A scenario sets its own protocol, nodes and clients. A lesson is played step by step and checked.',
     operand: {
       syntax: '[FILE]',
       value: fileOrStory,

@@ -27,8 +27,12 @@ import { programOf } from '#protocols/program/config.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#check/recheck.ts';
-import { ServiceLog } from '#check/service/service-log.ts';
-import { ServiceTally } from '#check/service/summary.ts';
+import { isSettingsEvent, settingChanges } from '#engine/cluster/events/setting-changes.ts';
+import { plural } from '#util/plural.ts';
+import { slotWord } from '#view/model/words.ts';
+import type { ReportPart } from '../options/shared.ts';
+import { AccountReport } from './account-report.ts';
+import { listedSlots } from './listed-slots.ts';
 import { serviceFacts } from '#check/service/text.ts';
 import { realityOf } from '#check/reality/verdict.ts';
 import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-table.ts';
@@ -46,7 +50,9 @@ const HANGING = 13;
 interface ReportOptions {
   readonly title: string;
   readonly json: boolean;
-  readonly only: readonly LogGroup[];
+  readonly only: readonly ReportPart[];
+  /** Whether the run is slow enough to follow, so that its story is told as it happens. */
+  readonly isWatched?: boolean;
   readonly expected: Expected | null;
   /** Receives whole lines, including their newlines. */
   readonly write: (text: string) => void;
@@ -77,8 +83,9 @@ export interface RunEnding {
 
 export class RunReport {
   readonly #world: World;
-  readonly #service: ServiceLog;
-  readonly #tally = new ServiceTally();
+  readonly #account: AccountReport;
+  /** The kinds of event that are printed. */
+  readonly #groups: readonly LogGroup[];
   readonly #header: RunHeader;
   readonly #protocol: AnyProtocol;
   readonly #options: ReportOptions;
@@ -98,7 +105,10 @@ export class RunReport {
     this.#options = options;
     this.#script = new ScriptWarnings(header);
     this.#world = createUnshownWorld(header, header.engine >= ENGINE_VOTES ? 'votes' : 'learners');
-    this.#service = new ServiceLog(this.#world);
+    const { only, json, isWatched } = options;
+    this.#groups = logGroups.filter((group) => only.includes(group) || only.includes('all'));
+    const story = json || !only.includes('story') ? 'none' : isWatched ? 'live' : 'end';
+    this.#account = new AccountReport(this.#world, this.#protocol, story);
     this.#recheck = createRecheck(header, this.#protocol);
     this.#judge = new RunJudge(header, options.expected);
     this.#program = programOf(header) && new ProgramJudge(this.#judge.history);
@@ -178,8 +188,15 @@ export class RunReport {
         this.#releaseNotes = releaseNotes(this.#world);
       }
       const isPrinted = this.#isPrinted(event, row.group);
-      this.#service.take(event, this.#world, applyEvent(this.#world, event));
-      if (isPrinted) text += this.#eventLine(row);
+      const changes =
+        isPrinted && isSettingsEvent(event)
+          ? settingChanges(this.#world, event)
+              .map((one) => one.text)
+              .join(', ')
+          : '';
+      const news = this.#account.take(event, applyEvent(this.#world, event));
+      if (isPrinted) text += this.#eventLine(row, changes);
+      if (news.length > 0) text += textOf(news);
       this.#recheck?.take(event);
       this.#judge.take(event);
       this.#program?.take(event);
@@ -187,22 +204,24 @@ export class RunReport {
       this.#proposed ||=
         event.type === 'invoke' || (event.type === 'request' && this.#isProposal(requestTypeOf(event)));
     }
-    for (const record of this.#service.drain()) this.#tally.add(record);
+    text += textOf(this.#account.flush());
     if (text !== '') this.#options.write(text);
   }
 
   /** By hand, the table of steps replaces the events, unless the user has asked for some of them. */
   #isPrinted(event: RunEvent, group: LogGroup): boolean {
-    const { json, only } = this.#options;
-    const isInTable = !json && only.length === logGroups.length && (this.#world.byHand || event.type === 'byHand');
-    return only.includes(group) && !isInTable;
+    const isInTable =
+      !this.#options.json &&
+      this.#groups.length === logGroups.length &&
+      (this.#world.byHand || event.type === 'byHand');
+    return this.#groups.includes(group) && !isInTable;
   }
 
   /** Returns the rows of the steps that have not been printed yet. */
   #traceTable(): string {
     const lines = this.#options.json ? [] : traceLines(this.#world, this.#stepsPrinted);
     this.#stepsPrinted = this.#world.steps.length;
-    return lines.map((line) => `${printableLine(line)}\n`).join('');
+    return textOf(lines);
   }
 
   /** Records warnings that were shown elsewhere, so that the summary has them too. */
@@ -267,7 +286,8 @@ export class RunReport {
         };
       }),
       packets: counters,
-      service: this.#tally.service(at),
+      service: this.#account.totals.service(at),
+      periods: this.#account.json(at),
       ...(history && { linearizability: history.verdict }),
       ...(reality && { reality }),
       proposed: this.#proposed,
@@ -285,9 +305,11 @@ export class RunReport {
     const { counters } = this.#world;
     const { program } = ending;
     // A program's log entries are opaque and would bury the verdict, so only conflicts are printed.
-    const values = this.#chosen().filter(({ conflict }) => !program || conflict);
-    const { byHand, steps, seq } = this.#world;
-    this.#options.write(this.#traceTable() || '\n');
+    const kept = this.#chosen().filter(({ conflict }) => !program || conflict);
+    const { byHand, steps, seq, chosenCount } = this.#world;
+    const isTimed = !(byHand && ending.at === 0);
+    const values = !isTimed || this.#groups.includes('decisions') ? kept : listedSlots(this.#world, kept);
+    this.#options.write(textOf(this.#account.story(ending.at)) + (this.#traceTable() || '\n'));
     const ended = byHand
       ? `By hand, after ${count(steps.length, 'step')} and`
       : `at ${clockText(ending.at)} of virtual time, after`;
@@ -296,19 +318,22 @@ export class RunReport {
     for (const line of given ? givenLines(this.#header) : []) this.#line(line);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
     if (program) this.#line(`  log      ${this.#reportedText(program)}`);
-    else if (values.length === 0)
+    else if (kept.length === 0)
       this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
-    const earlier = this.#world.chosenCount - values.length;
-    if (earlier > 0 && !program)
-      this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
+    else if (values.length < kept.length)
+      this.#line(`${label} ${plural(chosenCount, slotWord(this.#protocol))}; --only decisions lists them`);
+    else if (values.length < chosenCount)
+      this.#line(
+        `${label} in ${count(chosenCount - values.length, `earlier ${this.#protocol.slotName}`)}, too many to list here`,
+      );
     for (const { text } of values.flatMap((chosen) => summaryLines(this.#world, chosen))) this.#line(`  ${text}`);
     for (const { check, seq, step, text } of this.#violations().all.map((one) => this.#withStep(one)))
       this.#line(`  VIOLATED ${check}, ${step === undefined ? '' : `step ${step}, `}event ${seq}: ${namedText(text)}`);
     for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
-    for (const fact of serviceFacts(this.#tally.service(ending.at)))
-      if (!(byHand && ending.at === 0) && (!program || fact.label !== 'Operations'))
+    for (const fact of serviceFacts(this.#account.totals.service(ending.at)))
+      if (isTimed && (!program || fact.label !== 'Operations'))
         this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
     const reality = realityOf(this.#header, this.#world.exposure);
     for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
@@ -335,6 +360,7 @@ export class RunReport {
     if (ending.divergence != null) this.#line(`           ${ending.divergence.text}`);
     for (const line of program ? outcomeLines(program, this.#failure(program)) : []) this.#line(line);
     if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`, false);
+    if (ending.at > 0) this.#options.write(textOf(['', ...this.#account.table(ending.at)]));
   }
 
   /** What decides the exit code, if the history does not. */
@@ -384,11 +410,12 @@ export class RunReport {
     return [...this.#world.chosen.values()].sort((a, b) => a.slot - b.slot);
   }
 
-  #eventLine(row: LogRow): string {
+  /** @param changes the settings that the event has changed, with their new values */
+  #eventLine(row: LogRow, changes: string): string {
     const { event } = row;
     if (this.#options.json)
       return withNames(this.#header.names, () => eventLine(this.#protocol, row, stepAt(this.#world, event.seq + 1)));
-    const text = printableLine(sentence(this.#protocol, row));
+    const text = printableLine(sentence(this.#protocol, row) + (changes && `: ${changes}`));
     if (event.type === 'given' && logRulesOf(this.#world) && stepsToEnd(this.#header.script))
       return `${wrap(text, HANGING).join('\n')}\n`;
     return `${placeText(this.#world, afterEvent(event), clockText).padEnd(9)}  ${text}\n`;
@@ -404,8 +431,10 @@ export class RunReport {
   }
 
   #line(text: string, mayWrap = true): void {
-    // The summary below a table of logs keeps to the table's width.
-    const wraps = mayWrap && this.#world.byHand && logRulesOf(this.#world) !== undefined;
+    // The summary below a story or a table of logs keeps to its width.
+    const wraps =
+      mayWrap &&
+      (this.#options.only.includes('story') || (this.#world.byHand && logRulesOf(this.#world) !== undefined));
     const line = printableLine(text);
     this.#options.write(`${wraps ? wrap(line, HANGING).join('\n') : line}\n`);
   }
@@ -446,6 +475,10 @@ function expectationLine({ text, state, why, restsOn }: ExpectationState): strin
 function exactText(exact: boolean | null): string {
   if (exact === null) return 'not known: not all of the run was compared';
   return exact ? 'yes' : 'NO';
+}
+
+function textOf(lines: readonly string[]): string {
+  return lines.map((line) => `${printableLine(line)}\n`).join('');
 }
 
 function ascending(nodes: Iterable<NodeId>): NodeId[] {

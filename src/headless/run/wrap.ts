@@ -1,14 +1,26 @@
+import { columnsOf, graphemesOf } from '#util/graphemes.ts';
+
 export const COLUMNS_MAX = 100;
 
 /** Breaks a line at spaces, or within a word that is longer than a line. @param indent of the later lines */
 export function wrap(line: string, indent: number): string[] {
   const lines: string[] = [];
-  let rest = [...line];
-  while (rest.length > COLUMNS_MAX) {
-    const space = rest.lastIndexOf(' ', COLUMNS_MAX);
-    const end = space > indent ? space : COLUMNS_MAX;
+  let rest = graphemesOf(line);
+  for (let fit = overflowAt(rest); fit >= 0; fit = overflowAt(rest)) {
+    const space = rest.lastIndexOf(' ', fit);
+    const end = space > indent ? space : fit;
     lines.push(rest.slice(0, end).join(''));
     rest = [...' '.repeat(indent), ...rest.slice(end === space ? end + 1 : end)];
   }
   return [...lines, rest.join('')];
+}
+
+/** Pads by terminal columns, of which a wide letter takes two. */
+export function padEnd(text: string, columns: number): string {
+  return text + ' '.repeat(Math.max(0, columns - columnsOf(text)));
+}
+
+function overflowAt(letters: readonly string[]): number {
+  let columns = 0;
+  return letters.findIndex((letter) => (columns += columnsOf(letter)) > COLUMNS_MAX);
 }

@@ -12,7 +12,13 @@ interface PrintedSummary {
 
 function printed({ header, cluster }: AuditScene, json: boolean): string {
   let text = '';
-  const report = new RunReport(header, { title: '', json, only: [], expected: null, write: (line) => (text += line) });
+  const report = new RunReport(header, {
+    title: '',
+    json,
+    only: json ? [] : ['decisions'],
+    expected: null,
+    write: (line) => (text += line),
+  });
   report.events(cluster.scheduler.log.since(LOG_START)!);
   report.end({ at: cluster.now, digest: null });
   return text;

@@ -3,7 +3,6 @@ import { wordsOf } from '../../manual/pages.ts';
 import { UsageError } from '#headless/options/values.ts';
 import { commands, helpText, readArguments } from '#cli/arguments.ts';
 import * as codes from '#launch/exit-codes.ts';
-import { logGroups } from '#contract/log.ts';
 import { commandNames } from '#launch/command-names.ts';
 
 const usual = {
@@ -20,7 +19,7 @@ const usual = {
   host: 'threads',
   json: false,
   speed: null,
-  only: logGroups,
+  only: null,
   out: null,
   loss: null,
   latency: null,
@@ -39,7 +38,7 @@ const usualReplay = {
   file: 'a.synod',
   host: 'inline',
   json: false,
-  only: logGroups,
+  only: null,
   untilEvent: null,
   strict: false,
   stderr: null,

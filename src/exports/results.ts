@@ -1,0 +1,34 @@
+import { periodsOf } from '#check/service/account.ts';
+import { periodsCsv, periodsMarkdown } from '#check/service/period-table.ts';
+import { ServiceLog } from '#check/service/service-log.ts';
+import { applyEvent, forkWorld } from '#engine/cluster/world/world.ts';
+import { logGroups, type LogRow } from '#contract/log.ts';
+import type { Exporter } from './format.ts';
+
+export const resultsCsv = results('csv', periodsCsv);
+export const resultsMarkdown = results('md', periodsMarkdown);
+
+/** Writes the table of periods. A period that began before the exported range, and reaches into it, stays whole. */
+function results(extension: string, tableOf: typeof periodsMarkdown): Exporter {
+  return {
+    groups: logGroups,
+    extension,
+    writer({ protocol, from, world: start }) {
+      // The log needs the world after each event, and a writer is shown the one before it.
+      const world = { ...forkWorld(start), attempts: null };
+      const log = new ServiceLog(world);
+      function take({ event }: LogRow): string {
+        log.take(event, world, applyEvent(world, event));
+        return '';
+      }
+      function foot(until: number): string {
+        const periods = periodsOf(world, log.records(), until);
+        return tableOf(
+          periods.filter((period) => period.to > from || period.from >= from),
+          protocol,
+        );
+      }
+      return { write: take, skip: take, foot };
+    },
+  };
+}
