@@ -161,7 +161,9 @@ function startProtocol(): Promise<boolean> {
     paused: paused.value,
     ...(hasClients.value
       ? { clients: clients.value }
-      : { client: { enabled: busyClient.value, ...(timing !== null && { interval: timing.clientTimeout }) } }),
+      : {
+          client: { enabled: busyClient.value, demo: true, ...(timing !== null && { interval: timing.clientTimeout }) },
+        }),
   });
 }
 </script>

@@ -1,22 +1,23 @@
 /** The colours of values, as design tokens, and the words that name them. */
+import { withoutLap } from '#engine/cluster/client/demo-values.ts';
 
 /** Each colour with its other names. Neighbours in the list are similar. */
 const NAMES = {
   grey: 'gray silver slate',
   black: 'onyx sable ebony',
-  brown: 'umber walnut hazel chocolate sienna tan bronze',
+  brown: 'umber walnut hazel chocolate sienna tan bronze cocoa',
   orange: 'amber coral saffron peach apricot',
   yellow: 'gold golden lemon',
   lime: 'chartreuse olive mint',
-  green: 'jade emerald',
+  green: 'jade emerald moss basil clover ivy leaf',
   teal: '',
   cyan: 'aqua turquoise',
-  blue: 'azure sapphire cobalt',
+  blue: 'azure sapphire cobalt denim lapis ocean sky',
   indigo: 'navy',
   purple: 'violet plum lilac lavender mauve',
   magenta: 'fuchsia',
   red: 'ruby crimson scarlet garnet maroon',
-  pink: 'rose salmon',
+  pink: 'rose salmon peony blush candy shrimp',
   white: 'ivory cream beige',
 } as const;
 
@@ -87,7 +88,8 @@ function choicesFor(value: string): Hue[] {
     return HUES.toSorted((a, b) => distance(a) - distance(b));
   }
   // The first choice follows from the text, so that a value looks the same in other slots, branches and clusters.
+  const text = withoutLap(value);
   let first = 0;
-  for (let at = 0; at < value.length; at++) first = (first + value.charCodeAt(at)) % SPARE.length;
+  for (let at = 0; at < text.length; at++) first = (first + text.charCodeAt(at)) % SPARE.length;
   return [...SPARE.slice(first), ...SPARE.slice(0, first), ...RESERVE];
 }

@@ -39,6 +39,7 @@ export function defaultRun(
     nodes: nodes ?? SCENARIO_NODES_DEFAULT,
     seed,
     network,
+    ...(protocol.propose !== null && { client: { demo: true } }),
     ...applyPresets({ ...presets, config: protocol.clients > 0 ? { load } : {} }, roundTrip),
     ...(mutant != null && { mutant }),
     ...(clients != null && protocol.clients > 0 && { clients }),

@@ -38,7 +38,7 @@ function busiestSeed(): number {
     const client = new AutoClient(seed, clientDefaults);
     for (let turn = 0; turn < 5; turn++) {
       client.tick(client.next, [1], () => true);
-      client.nextWord();
+      client.nextWord(1);
     }
     return client.next;
   });

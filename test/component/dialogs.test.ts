@@ -31,6 +31,7 @@ describe('the New run dialog', () => {
     await settled();
     expect(on.run.session!.run).toBe(2);
     expect(on.run.session!.header.seed).toBe(77);
+    expect(on.run.session!.header.client.demo).toBe(true);
     expect(on.run.nodes).toEqual([1, 2, 3]);
     expect(on.run.world!.network).toEqual(presets[1]!.network);
     expect(on.run.frameNow).toBe(0);

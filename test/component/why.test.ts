@@ -313,6 +313,17 @@ describe('export', () => {
     expect(on.bridge.saved('counter.synod.html')).toMatch(/^<!doctype html>/i);
     one('.entry strong', 'Copy as command').click();
     await settled();
+    // Flags alone would give this run the client of a default run.
+    expect(on.bridge.copied).toEqual({ text: expect.stringContaining('client:\n  enabled: true\nuntil: 12 s') });
+  });
+
+  it('a default run is copied as a command with flags alone', async () => {
+    await on.run.newRun({ nodes: 5, seed: 1, client: { demo: true } });
+    await play(on, 12 * SECOND);
+    show(ExportDialog);
+    await settled();
+    one('.entry strong', 'Copy as command').click();
+    await settled();
     expect(on.bridge.copied).toEqual({ text: 'synod run --protocol paxos --nodes 5 --seed 1 --until 12' });
   });
 });

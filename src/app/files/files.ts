@@ -8,12 +8,12 @@ import type { SessionInfo } from '#engine/cluster/events/frames.ts';
 import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { RUN_TITLE_MAX } from '#engine/cluster/run-file/schema.ts';
 import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import { createHeader, type RunPlace } from '#engine/cluster/run.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
 import type { DigestMark } from '#engine/cluster/events/digest.ts';
 import type { ComparisonStart } from '#experiments/compare/run/start.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { sameJson } from '#util/json.ts';
-import { protocolNamed } from '#protocols/kits.ts';
+import { defaultRun } from '#scenario/default-run.ts';
 import { commandOf, goLabOf } from '#protocols/program/go-lab/command.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
@@ -235,7 +235,7 @@ export class Files {
     if (
       journal.length === 0 &&
       programOf(header) === null &&
-      sameJson(header, createHeader(protocolNamed(protocol), { nodes: nodes.length, seed }))
+      sameJson(header, defaultRun({ protocol, nodes: nodes.length }, seed).header)
     ) {
       return `synod run --protocol ${protocol} --nodes ${nodes.length} --seed ${seed} --until ${until / 1_000_000}`;
     }

@@ -10,6 +10,8 @@ export function clientSchemaWith(server: z.ZodType<NodeId>) {
     interval: z.int().min(1000).max(600_000_000),
     /** The proposers to ask, round-robin; empty for all. */
     proposers: z.array(server).max(NODES_MAX),
+    /** Never repeats a value, and asks every island soon after a split. Absent means off, as before engine 10. */
+    demo: z.boolean().optional(),
   });
 }
 

@@ -9,15 +9,18 @@ const REST_INTERVALS = 3;
 export function runClientTurn(cluster: Cluster, at: number): boolean {
   const { client, protocol, servers } = cluster;
   const open = openReservations(cluster);
-  const node = client.tick(at, protocol.proposers(cluster.config, servers), (id) => {
+  const isFree = (id: NodeId): boolean => {
     const state = cluster.stateOf(id);
     return state.up && state.asked.size === 0 && open.every((reservation) => mayPass(cluster, reservation, id, at));
-  });
-  if (node === null || protocol.propose === null) return false;
-  const state = cluster.stateOf(node);
+  };
+  const nodes = client.tick(at, protocol.proposers(cluster.config, servers), isFree, cluster.router.groups);
+  if (nodes.length === 0 || protocol.propose === null) return false;
   let slot = cluster.slotNext;
   while (open.some((reservation) => reservation.slot === slot)) slot++;
-  state.asked.set(slot, cluster.ask(state, 'client', protocol.propose(slot, client.nextWord())));
+  for (const node of nodes) {
+    const state = cluster.stateOf(node);
+    state.asked.set(slot, cluster.ask(state, 'client', protocol.propose(slot, client.nextWord(slot))));
+  }
   return true;
 }
 

@@ -142,7 +142,7 @@ function propose(cluster: Cluster, command: Extract<Command, { type: 'propose' }
   const request = cluster.ask(
     state,
     'you',
-    withCommandErrors(() => requestOf(slot, value ?? cluster.client.nextWord())),
+    withCommandErrors(() => requestOf(slot, value ?? cluster.client.nextWord(slot))),
   );
   state.asked.set(slot, request);
   if (priority) reserve(cluster, node, slot);

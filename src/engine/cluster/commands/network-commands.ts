@@ -4,7 +4,7 @@ import { cutFaults } from '../../network/faults/registry.ts';
 import { directionsBetween } from '../../network/link-ends.ts';
 import { progressAt, type Packet } from '../../network/packet.ts';
 import { completeNetwork } from '../../network/settings.ts';
-import { checkGroups, withClients, type Direction } from '../../network/topology.ts';
+import { checkGroups, cutLinks, withClients, type Direction } from '../../network/topology.ts';
 import { withCommandErrors, CommandError } from './command-error.ts';
 import type { Command, CommandType } from './commands.ts';
 import { withCompanions } from './program-commands.ts';
@@ -35,6 +35,7 @@ function changeNetwork(cluster: Cluster, command: NetworkCommand): void {
       const { actors } = cluster;
       const listed = withCompanions(cluster, command.groups, command.leader);
       const groups = withCommandErrors(() => checkGroups(withClients(listed, actors), actors));
+      if (cutLinks(router.groups, groups).length > 0) cluster.client.noticeSplit(at);
       const caught = router.partition(groups);
       log.write(at, { type: 'partition', groups });
       loseAtCut(cluster, caught);

@@ -26,6 +26,8 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
       return command.priority !== undefined;
     case 'crash':
       return command.power !== undefined || command.orderly !== undefined;
+    case 'client':
+      return command.settings.demo !== undefined;
     case 'hold':
       return command.endTcp !== undefined;
     case 'configure':

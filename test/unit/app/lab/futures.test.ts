@@ -78,8 +78,8 @@ test('a decision point comes with a run that has another outcome', async () => {
   expect(decision.exact).toBe(true);
   const { end } = await service.snapshot();
   expect(decision.at).toBeLessThan(end.at);
-  // The built-in client has proposed a third value, "dune", in this slot.
-  expect(decision).toMatchObject({ otherwise: 'dune', free: false });
+  // The built-in client has proposed a third value, "otter", in this slot.
+  expect(decision).toMatchObject({ otherwise: 'otter', free: false });
   expect(await futures.open({ type: 'otherwise', slot: 1 })).toMatchObject({
     title: `A future in which ${decision.otherwise} is chosen`,
   });

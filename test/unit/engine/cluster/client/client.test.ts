@@ -24,7 +24,7 @@ describe('the built-in client', () => {
 
   it('the built-in client asks proposers in turn and skips busy ones', () => {
     const client = new AutoClient(1, settings);
-    const ask = (free: (node: number) => boolean = everybody) => client.tick(client.next, [1, 2, 5], free);
+    const ask = (free: (node: number) => boolean = everybody) => client.tick(client.next, [1, 2, 5], free)[0] ?? null;
     expect([ask(), ask(), ask(), ask()]).toEqual([1, 2, 5, 1]);
     expect(ask((node) => node === 1)).toBe(1);
     expect(ask()).toBe(2);
@@ -35,7 +35,7 @@ describe('the built-in client', () => {
 
   it('the built-in client asks those configured nodes that are proposers, or all proposers if no configured node is one', () => {
     const client = new AutoClient(1, { ...settings, proposers: [3, 2] });
-    const ask = (proposers: readonly number[]) => client.tick(client.next, proposers, everybody);
+    const ask = (proposers: readonly number[]) => client.tick(client.next, proposers, everybody)[0] ?? null;
     expect([ask([1, 2, 3]), ask([1, 2, 3]), ask([1, 2]), ask([1])]).toEqual([3, 2, 2, 1]);
     expect(ask([])).toBeNull();
   });
@@ -60,7 +60,7 @@ describe('the built-in client', () => {
     for (const word of proposalWords) expect(word.length).toBeLessThan(TEXT_LENGTH_MAX);
     const said = (seed: number) => {
       const client = new AutoClient(seed, settings);
-      return Array.from({ length: 20 }, () => client.nextWord());
+      return Array.from({ length: 20 }, () => client.nextWord(1));
     };
     expect(said(3)).toEqual(said(3));
     expect(said(3)).not.toEqual(said(4));
