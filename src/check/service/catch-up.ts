@@ -46,7 +46,9 @@ export class CatchUpWatch {
     }
   }
 
-  take(event: RunEvent): void {
+  take(event: RunEvent, world: World): void {
+    // To learn a second value of a slot is not to catch up.
+    if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node)) return;
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
     else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);

@@ -46,7 +46,7 @@ export class IslandTally {
     const isTimed = !isEarlier && !request.isRead;
     const isProposal = request.slot !== undefined;
     if (request.isOwn && !(isProposal && record.type === 'answered'))
-      this.#own = withItem(this.#own, { fate: fateOf(record), us, ...toldOf(request) });
+      this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
     if (record.type !== 'answered') {
       counts.failed++;
       if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
@@ -74,7 +74,12 @@ export class IslandTally {
     for (const request of [...earlier, ...own]) {
       if (request.slot !== undefined) pending = withItem(pending, toldOf(request));
       else if (request.isOwn)
-        operations = withItem(operations, { fate: 'waiting', us: now - request.at, ...toldOf(request) });
+        operations = withItem(operations, {
+          node: request.node,
+          fate: 'waiting',
+          us: now - request.at,
+          ...toldOf(request),
+        });
     }
     return {
       ...this.island,

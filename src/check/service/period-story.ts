@@ -1,7 +1,7 @@
 /** Tells a period in a few sentences, for *Story* and the terminal. A sentence about nodes stays within one island. */
 import { slotWord } from '#kit/face/face.ts';
 import { listText, nodeList } from '#kit/face/listing.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
@@ -30,7 +30,7 @@ export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = f
 export function quorumWords(protocol: AnyProtocol): { readonly one: string; readonly none: string } {
   if (faceOf(protocol).isOpaque) return { one: 'a majority', none: 'no majority' };
   return protocol.votes == null
-    ? { one: 'every server', none: 'too few servers' }
+    ? { one: 'every server', none: 'too few servers to commit' }
     : { one: 'a quorum', none: 'no quorum' };
 }
 
@@ -173,11 +173,13 @@ class IslandStory {
   }
 
   #earlier(): string {
-    const { earlier, lateWinners, clients } = this.#row;
+    const { earlier, lateWinners, clients, latency, own } = this.#row;
     if (earlier.answered === 0 || this.#period.isByHand) return '';
     if (clients.length > 0) {
       // Under load, some request is under way at every act.
-      if (earlier.longest! <= (this.#row.latency?.worst.us ?? 0)) return '';
+      const isLate =
+        latency?.median.open === false ? earlier.longest! > 2 * latency.median.us : this.#period.kind === 'repair';
+      if (!isLate || own.some.some(({ fate, us }) => fate === 'answered' && us === earlier.longest)) return '';
       const time = `${earlier.answered > 1 ? ', the slowest' : ''}${this.#after(earlier.longest!)}`;
       return `${plural(earlier.answered, 'earlier request')} ${was(earlier.answered)} answered${time}.`;
     }
@@ -188,9 +190,9 @@ class IslandStory {
 
   #own(): string[] {
     const { count, some } = this.#row.own;
-    const told = some.map(({ value, fate, us }) => {
+    const told = some.map(({ node, value, fate, us }) => {
       const end = fate === 'waiting' ? this.#waits(1) : `was ${fate}${fate === 'answered' ? this.#after(us) : ''}`;
-      return `${capital(valueText(value))} ${end}.`;
+      return `${isClient(node) ? `${nameOf(node)}’s ${valueText(value)}` : capital(valueText(value))} ${end}.`;
     });
     return count > some.length
       ? told.concat(

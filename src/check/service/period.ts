@@ -58,7 +58,7 @@ export interface IslandRow extends Island {
   /** Proposals, of any period, that wait at the end. */
   readonly pending: Sample<ToldValue>;
   /** The operations and failed proposals of the user or the scenario, which no other list names. */
-  readonly own: Sample<ToldValue & { readonly fate: Fate | 'waiting'; readonly us: number }>;
+  readonly own: Sample<ToldValue & { readonly node: NodeId; readonly fate: Fate | 'waiting'; readonly us: number }>;
   readonly candidates: readonly NodeId[];
   /** The most promises that any of the row's ballots received; `null` unless a fixed number makes a quorum. */
   readonly promises: { readonly most: number; readonly needed: number } | null;

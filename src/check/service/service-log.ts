@@ -100,7 +100,7 @@ export class ServiceLog {
     if (event.type === 'start' && event.disk === 'erased' && this.protocol.membership)
       this.erased = new Map(this.erased).set(event.node, world.members?.slot ?? 0);
     if (world.chosenCount > this.chosenCount || chosen.length > 0) this.followDecisions(event, world, chosen);
-    this.catchUps.take(event);
+    this.catchUps.take(event, world);
     // The act comes first, so that the requests that a crash loses are told in the crash's period.
     if (mayBeAct(event)) this.followActs(event, world);
     else if (event.type === 'violation') this.record({ type: 'violation' });

@@ -107,6 +107,14 @@ function kindsOf(protocol: string): Record<string, Fields> {
           { at: `${0.75 * SECONDS * length} s`, type: 'partition', groups: [servers] },
         ],
       }),
+    acts: (length, servers) =>
+      timed(length, {
+        ...loadOf(protocol),
+        commands: Array.from({ length: (SECONDS * length) / 5 - 1 }, (_, at) => ({
+          at: `${5 * (at + 1)} s`,
+          ...(at % 2 === 0 ? cutOff(servers, 1) : { type: 'partition', groups: [servers] }),
+        })),
+      }),
     trace: (length, servers) => traceOf(length, (round) => roundOf(protocol, round, servers)),
     cuts: (length, servers) => traceOf(length, (round) => cutRoundOf(protocol, round, servers)),
     backlog: (length, servers) => {

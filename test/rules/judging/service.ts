@@ -151,9 +151,40 @@ export const service: RuleTable = {
       edit: ['if (this.leadership.until <= at)', 'if (false)'],
       test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
     },
+  ],
+  'src/check/service/account.ts': [
+    {
+      rule: 'an act that undoes another begins a period',
+      edit: ['changes.has(change.key) && undoes', 'false && undoes'],
+      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+    },
+    {
+      rule: 'a request between two acts keeps them apart',
+      edit: ['!isBusy && gap <= QUIET_US', 'gap <= QUIET_US'],
+      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+    },
+    {
+      rule: 'the moves of a slider are one act',
+      edit: ['return isSameSlider &&', 'return false &&'],
+      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+    },
+  ],
+  'src/check/service/island-tally.ts': [
+    {
+      rule: 'a waiting request counts towards the time to answer',
+      edit: ['estimate(0.5, waits)', 'estimate(0.5)'],
+      test: ['unit/check/service/account.test.ts', 'a request is answered only by the node that was asked'],
+    },
+  ],
+  'src/check/service/requests.ts': [
+    {
+      rule: 'to begin a transaction is no answer',
+      edit: ['if (this.#protocol.votes == null) return;', ''],
+      test: ['unit/check/service/account.test.ts', 'a transaction is answered by its commit, and fails by its abort'],
+    },
     {
       rule: "a program's error is no service",
-      edit: ['|| didNotHappen(event.result)', ''],
+      edit: ['didNotHappen(event.result) ?', 'false ?'],
       test: ['unit/check/service/service-log.test.ts', 'an error of a program is no answer'],
     },
   ],

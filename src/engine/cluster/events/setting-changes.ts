@@ -62,7 +62,7 @@ function faultText(fault: LinkFault, before: FaultSettings, after: FaultSettings
   const fields = changed
     .filter(([name]) => !isLatency || ['mean', 'median', 'sigma'].includes(name))
     .map(([name, field]) => {
-      const label = isLatency || field.label === fault.label ? field.label : `${fault.label}: ${lower(field.label)}`;
+      const label = isLatency || field.label === fault.label ? field.label : `${fault.label} ${lower(field.label)}`;
       return `${lower(label)} ${valueText(field, after[name])}`;
     });
   return [...(isLatency ? [`latency ${latencyRange([after])}`] : []), ...fields].join(', ');

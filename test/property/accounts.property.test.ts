@@ -1,0 +1,231 @@
+/**
+ * The law *Accounts*: every request is asked in exactly one row, and is answered, failed or waiting. The rows equal a
+ * count from the exported events, and every way to run a scenario gives the same figures.
+ */
+import { parse } from 'csv-parse/sync';
+import { describe, expect, it } from 'vitest';
+import { runScenario } from '#api/run-scenario.ts';
+import { periodsJson } from '#check/service/period-json.ts';
+import { periodStory } from '#check/service/period-story.ts';
+import { measureRun } from '#experiments/compare/run/repeat.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { Replayer } from '#host/replayer/replayer.ts';
+import { mutantsOf, protocolOf, protocols } from '#protocols/kits.ts';
+import { storyNames } from '#scenario/library.ts';
+import { finish, replay } from '#simulator/replay.ts';
+import { columnsOf } from '#util/graphemes.ts';
+import { createRandom, nextInteger, nextItem, shuffled } from '#util/random.ts';
+import { breadth, sample } from '../support/breadth.ts';
+import { exported } from '../support/exported.ts';
+import { primaryCopy, programRun } from '../support/memory-programs.ts';
+import { reported, reportedJson } from '../support/reported.ts';
+import { MODES, sampleRun } from '../support/sampled-run.ts';
+import { libraryRun, played, runOf } from '../support/scenarios.ts';
+import { SLOW } from '../support/tiers.ts';
+import { campaignsIn, islandsAfter, mostPromises, requestsIn, rowOf } from './accounts/recount.ts';
+
+const SERVERS = [1, 2, 3, 4, 5];
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 2);
+
+/** A scenario whose acts all change something, and are more than two seconds apart. */
+function sampleScenario(protocol: string, seed: number) {
+  const random = createRandom(seed);
+  const hasClients = protocols.find(({ name }) => name === protocol)!.clients > 0;
+  const [a, b, c, d, e] = shuffled(random, [...SERVERS]);
+  const around = SERVERS.filter((node) => node !== c).flatMap((node) => [
+    { from: c, to: node },
+    { from: node, to: c },
+  ]);
+  const faults = [
+    [
+      [
+        [a, b, ...(hasClients ? [16] : [])],
+        [c, d, e],
+      ],
+      [[a, b], [c], [d, e]],
+      [SERVERS],
+    ].map((groups) => ({ type: 'partition', groups })),
+    [
+      { type: 'crash', node: d },
+      { type: 'restart', node: d },
+    ],
+    [{ type: 'cut', links: around }, { type: 'mend' }],
+    ['30 %', '0 %'].map((loss) => ({ type: 'network', settings: { loss } })),
+  ];
+  let at = 0;
+  const acts = faults.flat().map(() => ({
+    at: (at += nextInteger(random, 2_100_000, 9_000_000)),
+    ...nextItem(
+      random,
+      faults.filter(({ length }) => length > 0),
+    ).shift(),
+  }));
+  const proposals = seeds(hasClients ? 0 : 8).map((i) => ({
+    at: nextInteger(random, 0, at),
+    type: 'propose',
+    node: protocol === 'paxos' ? nextItem(random, [a, b, e]) : 1,
+    value: `v${i}`,
+    slot: nextInteger(random, 1, 4),
+  }));
+  const commands = [...acts, ...proposals].sort((one, other) => one.at - other.at);
+  const fields = { ...(!hasClients && { client: {} }), transport: nextItem(random, ['packets', 'tcp']) };
+  return {
+    acts,
+    scenario: { synod: 1, title: 'Accounts', protocol, nodes: 5, seed, ...fields, commands, until: at + 9_000_000 },
+  };
+}
+
+function expectRecount(cluster) {
+  const { protocol, nodes: servers, mutant } = cluster.scheduler.header;
+  const { events, summary } = reportedJson(cluster);
+  const facts = { events, requests: requestsIn(protocol, events), campaigns: campaignsIn(protocol, events) };
+  const { periods, service } = summary;
+  // A server that is a quorum by itself sends no message to count, and a mutant may use a ballot twice.
+  const hasCampaigns =
+    mutant === undefined &&
+    !events.some(({ type, on, node }) => type === 'lead' && on && !facts.campaigns.some((one) => one.node === node));
+  for (const [index, { seq, to, islands }] of periods.entries()) {
+    const end = periods[index + 1]?.seq ?? events.length;
+    const past = events.slice(0, end);
+    expect(to).toBe(events[end]?.at ?? summary.at);
+    expect(
+      islands
+        .map(({ nodes }) => nodes)
+        .filter(({ length }) => length > 0)
+        .sort((a, b) => a[0] - b[0]),
+    ).toEqual(islandsAfter(servers, past));
+    for (const row of islands) {
+      const { ballots, won, latency, ...counts } = rowOf(facts, [...row.nodes, ...row.clients], seq, end, to);
+      expect(row).toMatchObject({
+        ...counts,
+        latency: past.findLast(({ type }) => type === 'byHand')?.on ? null : latency,
+      });
+      expect(row.won ?? 0).toBe(won);
+      if (hasCampaigns) expect(row.ballots ?? 0).toBe(ballots);
+      expect(row.asked).toBe(row.answered + row.waiting + row.failed);
+    }
+  }
+  const sum = (of) => periods.flatMap(({ islands }) => islands).reduce((total, row) => total + of(row), 0);
+  expect(sum((row) => row.asked)).toBe(facts.requests.length);
+  expect(service.answered).toBe(sum((row) => row.answered + row.earlier.answered));
+  expect(service.answered + service.unfinished + (service.aborted ?? 0)).toBe(facts.requests.length);
+  const [story, table] = [reported(cluster), reported(cluster, { only: [] }).split(/^(?=From )/m)[1] ?? ''];
+  const lines = (summary.steps ? table : story + table).split('\n');
+  expect(lines.filter((line) => columnsOf(line) > 100 || /undefined|NaN|Infinity/.test(line))).toEqual([]);
+  return { events, summary };
+}
+
+/** Checks the quorums, and the figures that only sentences give. */
+function expectTrueStory(protocol, periods, events) {
+  for (const [index, period] of periods.entries()) {
+    const own = events.slice(period.seq, periods[index + 1]?.seq);
+    const before = events.slice(0, period.actEnd);
+    const isUp = (node) =>
+      before.findLast((one) => one.node === node && ['crash', 'start'].includes(one.type))?.type !== 'crash';
+    for (const { nodes, quorum, promises, campaigns, catchUps, losers } of period.islands) {
+      expect(quorum).toBe(nodes.filter(isUp).length >= (protocol.name === 'twophase' ? 5 : 3));
+      if (protocol.name === 'paxos' && campaigns > 0)
+        expect(promises).toEqual({ most: mostPromises(own, nodes), needed: 3 });
+      for (const { value, winner } of losers.some)
+        expect(own.some(({ node, reply }) => nodes.includes(node) && reply?.value === winner && winner !== value)).toBe(
+          true,
+        );
+      for (const { node, learned, left, us } of catchUps) {
+        const known = (some, who) => new Set(some.filter((one) => who.includes(one.node)).flatMap(slotsLearnedIn));
+        const had = known(before, [node]);
+        const missed = [...known(before, SERVERS)].filter((slot) => !had.has(slot));
+        const gained = [
+          ...known(
+            own.filter(({ at }) => at <= period.from + us),
+            [node],
+          ),
+        ].filter((slot) => !had.has(slot));
+        // A value can be chosen before anybody knows it, so the events give only bounds.
+        expect(learned + left).toBeGreaterThanOrEqual(missed.length);
+        expect(learned).toBeLessThanOrEqual(gained.length);
+        if (left === 0) expect(gained).toEqual(expect.arrayContaining(missed));
+      }
+    }
+    for (const sentence of periodStory(period, protocol)) {
+      const named = [...sentence.matchAll(/\bn(\d)/g)].map((match) => Number(match[1]));
+      expect(
+        period.islands.some(({ nodes }) => named.every((node) => nodes.includes(node))),
+        sentence,
+      ).toBe(true);
+    }
+  }
+}
+
+function slotsLearnedIn({ type, slot, to }) {
+  if (type === 'apply') return Array.from({ length: to }, (_, i) => i + 1);
+  return type === 'chosen' || type === 'decided' ? [slot] : [];
+}
+
+async function expectLaw(protocol, seed: number) {
+  const { acts, scenario } = sampleScenario(protocol.name, seed);
+  const run = runOf(JSON.stringify(scenario));
+  const cluster = played(run);
+  const { events, summary } = expectRecount(cluster);
+  expect(summary.periods.map(({ from }) => from)).toEqual([0, ...acts.map(({ at }) => at)]);
+
+  const end = { at: cluster.now, seq: events.length };
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(cluster.run(), end, 1, null));
+  const shown = replayer.periods(end, 0);
+  expect(periodsJson(shown, protocol)).toEqual(summary.periods);
+  expect(replayer.periods({ at: shown[4].from, seq: shown[4].seq }, 1)).toEqual(shown.slice(1, 4));
+  // Loading again continues from a checkpoint, as an undo does.
+  finish(replayer.load(cluster.run(), end, 2, null));
+  expect(replayer.periods(end, 0)).toEqual(shown);
+  expectTrueStory(protocol, shown, events);
+
+  expect(await runScenario(scenario)).toMatchObject({ periods: summary.periods, service: summary.service });
+  // Comparisons and sweeps measure each of their runs with this function.
+  expect(measureRun(run, seed, run.until).service).toEqual(summary.service);
+  const { text } = await exported({ run: cluster.run(), end, tree: { branches: [] } }, { format: 'results-csv' });
+  expect(parse(text, { columns: true, cast: true })).toMatchObject(
+    summary.periods.flatMap(({ act, islands }) =>
+      islands.map(({ asked, answered, waiting, failed, ballots, latency }) => ({
+        act,
+        asked,
+        answered,
+        waiting,
+        failed,
+        ballots: ballots ?? '',
+        median_s: latency ? latency.median.us / 1e6 : '',
+      })),
+    ),
+  );
+}
+
+describe.each(protocols)('$name', (protocol) => {
+  const { name } = protocol;
+
+  it('the rows equal a count from the events, wherever they are shown', () => expectLaw(protocol, 1));
+
+  it.each(seeds(breadth(2, 40)))('the law holds with seed %i', SLOW, (seed) => expectLaw(protocol, seed));
+
+  it.each(seeds(breadth(2, 40)))('the rows hold under the faults of fuzz run %i', SLOW, (seed) => {
+    const mutant = seed % 3 === 0 ? (nextItem(createRandom(seed), [null, ...mutantsOf(name)])?.name ?? null) : null;
+    const { run, end } = finish(executing(sampleFuzzRun({ protocol: name, mutant, plan: 'full' }, seed)));
+    expectRecount(replay(run, end.at));
+  });
+
+  it.each(MODES)('the rows hold in a run that is %s', SLOW, (mode) => {
+    for (const seed of seeds(breadth(1, 10))) expectRecount(played(sampleRun(createRandom(seed), name, mode)));
+  });
+});
+
+it.each(sample(storyNames, 1, 30, 50))('the rows hold in the story %s', SLOW, (name) => {
+  expectRecount(played(libraryRun(name)));
+});
+
+it('the rows hold for a program whose clients give up', () => {
+  const { cluster } = programRun('lock-step', primaryCopy());
+  for (const groups of [[[1, 3], [2]], [[1, 2, 3]]]) {
+    cluster.command({ type: 'partition', groups });
+    cluster.runUntil(cluster.now + 6_000_000);
+  }
+  expect(expectRecount(cluster).summary.periods[0].islands[1].failed).toBeGreaterThan(0);
+});

@@ -1,0 +1,115 @@
+/** Counts a run's rows again from its exported events. It imports nothing of the product, and favours clarity over speed. */
+const isServer = (node) => node < 16;
+
+/** Returns each request with the event that made it and, unless it waits, the one that ended it. */
+export function requestsIn(protocol, events) {
+  const ends = events.filter(({ type }) => ['reply', 'return', 'abandon', 'decided', 'crash'].includes(type));
+  const hasClients = protocol !== 'paxos' && protocol !== 'twophase';
+  const asks = events.filter((one) => (hasClients ? one.type === 'invoke' : one.body?.type === 'propose'));
+  return asks.map((ask) => {
+    const reply = ends.find((one) => one.type === 'reply' && one.request === ask.request);
+    const fateAt = (one) => {
+      if (one.seq < ask.seq || one.node !== ask.node) return null;
+      if (one.type === 'crash') return 'unknown';
+      if (hasClients) {
+        if (one.session !== ask.session || one.sequence !== ask.sequence) return null;
+        return one.type === 'abandon' ? 'unknown' : one.result.includes('did-not-happen') ? 'refused' : 'won';
+      }
+      if (reply?.reply.ok === false) return one === reply ? reply.reply.outcome : null;
+      if (protocol === 'paxos') return one === reply ? (one.reply.value === ask.body.value ? 'won' : 'lost') : null;
+      return one.type === 'decided' && one.slot === ask.body.slot
+        ? one.value.startsWith('commit')
+          ? 'won'
+          : 'refused'
+        : null;
+    };
+    const end = ends.find(fateAt);
+    return { ask, end, fate: end && fateAt(end), isRead: hasClients && JSON.parse(ask.operation).type === 'get' };
+  });
+}
+
+/** Returns the first message of each ballot or campaign. */
+export function campaignsIn(protocol, events) {
+  const [seen, lives] = [new Set(), {}];
+  return events.filter(({ type, node, text, kind }) => {
+    if (type === 'crash') lives[node] = (lives[node] ?? 0) + 1;
+    if (type !== 'send' || kind !== ({ raft: 'request-vote', zab: 'vote' }[protocol] ?? 'prepare')) return false;
+    const round = new RegExp(`(?:promise of|vote in term|would follow n${node},.*election) (\\d+)`).exec(text)?.[1];
+    const key = `${node} ${lives[node]} ${round}`;
+    return round !== undefined && !seen.has(key) && seen.add(key);
+  });
+}
+
+/** The product-limit estimate, in exact fractions. */
+export function survivalMedian(times) {
+  const sorted = times.toSorted((a, b) => a.us - b.us || a.open - b.open);
+  let [left, all] = [1n, 1n];
+  const median = sorted.find(({ open }, i) => {
+    if (!open) [left, all] = [left * BigInt(sorted.length - i - 1), all * BigInt(sorted.length - i)];
+    return 2n * left <= all;
+  });
+  return sorted.length === 0 ? null : { median: median ?? sorted.at(-1), worst: sorted.at(-1) };
+}
+
+/** Returns the servers of each island after these events. */
+export function islandsAfter(servers, events) {
+  const groups = events.findLast((one) => one.groups)?.groups ?? [servers];
+  const changes = events.filter((one) => one.links || one.type === 'removed');
+  const isCut = (a, b) =>
+    changes.findLast(
+      ({ links, node }) => links?.some(({ from, to }) => from === a && to === b) ?? [a, b].includes(node),
+    )?.type === 'cut';
+  return groups
+    .flatMap((group) =>
+      group.filter(isServer).reduce((islands, node) => {
+        const near = islands.filter((island) => island.some((other) => !isCut(node, other) || !isCut(other, node)));
+        return [...islands.filter((island) => !near.includes(island)), [...near.flat(), node].sort((a, b) => a - b)];
+      }, []),
+    )
+    .sort((a, b) => a[0] - b[0]);
+}
+
+/** Counts the row of `nodes` from event `first` up to, but without, event `end`, which happens at the time `to`. */
+export function rowOf({ requests, campaigns, events }, nodes, first, end, to) {
+  const isHere = ({ node, seq }) => nodes.includes(node) && seq >= first && seq < end;
+  const fateOf = (one) => (one.end?.seq < end ? one.fate : 'waiting');
+  const count = (some, ...fates) => some.filter((one) => fates.includes(fateOf(one))).length;
+  const counts = (some) => ({
+    answered: count(some, 'won', 'lost'),
+    lost: count(some, 'lost'),
+    waiting: count(some, 'waiting'),
+    failed: count(some, 'refused', 'unknown'),
+  });
+  const asked = requests.filter(({ ask }) => isHere(ask));
+  const earlier = requests.filter(
+    (one) => nodes.includes(one.ask.node) && one.ask.seq < first && !(one.end?.seq < first),
+  );
+  const timeOf = (one) => ({
+    us: (fateOf(one) === 'waiting' ? to : one.end.at) - one.ask.at,
+    open: !['won', 'lost'].includes(fateOf(one)),
+  });
+  return {
+    asked: asked.length,
+    ...counts(asked),
+    latency: survivalMedian(asked.filter((one) => !one.isRead && fateOf(one) !== 'refused').map(timeOf)),
+    ballots: campaigns.filter(isHere).length,
+    won: events.filter((one) => one.type === 'lead' && one.on && isHere(one)).length,
+    earlier: {
+      ...counts(earlier),
+      longest: survivalMedian(earlier.map(timeOf).filter(({ open }) => !open))?.worst.us ?? null,
+    },
+  };
+}
+
+/** Returns the most promises that arrived for one ballot of `nodes`, among the events of a period. */
+export function mostPromises(events, nodes) {
+  const promises = events
+    .filter(({ type }) => type === 'deliver')
+    .flatMap(({ text }) => [/got (.*) promise: promised (\d+\.\d+)/.exec(text) ?? []]);
+  const ballots = campaignsIn('paxos', events)
+    .filter(({ node }) => nodes.includes(node))
+    .map(({ text }) => /of (\d+\.\d+)/.exec(text)[1]);
+  return Math.max(
+    ...ballots.map((ballot) => new Set(promises.filter((one) => one[2] === ballot).map((one) => one[1])).size),
+  );
+}
