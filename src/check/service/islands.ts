@@ -1,7 +1,7 @@
 /** Finds the islands that have a row in the account, whether a partition or single cuts made them. */
 import { readerOf } from '#engine/cluster/world/votes.ts';
 import type { World } from '#engine/cluster/world/world.ts';
-import { connected, directionKey } from '#engine/network/topology.ts';
+import { connected, directionKey, linkedGroups } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import { isQuorum, majorityOf, type Phase } from '#kit/votes/quorum.ts';
 import { faceOf } from '#protocols/kits.ts';
@@ -17,11 +17,7 @@ export function islandsIn(world: World, down: readonly NodeId[], erased: ErasedS
   const actors = [...world.nodes.keys()].sort((a, b) => a - b);
   const servers = actors.filter((node) => !isClient(node));
   const islands: (Island & { readonly clients: NodeId[] })[] = [];
-  for (const first of servers) {
-    if (islands.some(({ nodes }) => nodes.includes(first))) continue;
-    const found = new Set([first]);
-    for (const node of found) for (const other of servers) if (touch(node, other)) found.add(other);
-    const nodes = servers.filter((node) => found.has(node));
+  for (const nodes of linkedGroups(servers, touch)) {
     const voting = nodes.filter((node) => !down.includes(node) && hasVote(world, erased, node));
     islands.push({
       nodes,

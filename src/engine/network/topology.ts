@@ -126,3 +126,17 @@ export function cutOff(groups: Groups, sizeOf = (group: readonly NodeId[]) => gr
   const largest = groups.reduce((best, group) => (sizeOf(group) > sizeOf(best) ? group : best));
   return groups.filter((group) => group !== largest);
 }
+
+/** Groups the nodes between which packets can pass in either direction, if only by way of others. */
+export function linkedGroups(nodes: readonly NodeId[], isOpen: (from: NodeId, to: NodeId) => boolean): Groups {
+  const groups: NodeId[][] = [];
+  for (const first of nodes) {
+    if (groupOf(groups, first) >= 0) continue;
+    const found = new Set([first]);
+    for (const node of found)
+      for (const other of nodes)
+        if (!found.has(other) && (isOpen(node, other) || isOpen(other, node))) found.add(other);
+    groups.push([...found]);
+  }
+  return normalise(groups);
+}

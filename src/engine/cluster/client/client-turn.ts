@@ -1,4 +1,5 @@
 import type { NodeId } from '#kit/protocol.ts';
+import { linkedGroups, type Groups } from '../../network/topology.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Reservation } from './client.ts';
 
@@ -13,7 +14,7 @@ export function runClientTurn(cluster: Cluster, at: number): boolean {
     const state = cluster.stateOf(id);
     return state.up && state.asked.size === 0 && open.every((reservation) => mayPass(cluster, reservation, id, at));
   };
-  const nodes = client.tick(at, protocol.proposers(cluster.config, servers), isFree, cluster.router.groups);
+  const nodes = client.tick(at, protocol.proposers(cluster.config, servers), isFree, islandsOf(cluster));
   if (nodes.length === 0 || protocol.propose === null) return false;
   let slot = cluster.slotNext;
   while (open.some((reservation) => reservation.slot === slot)) slot++;
@@ -22,6 +23,11 @@ export function runClientTurn(cluster: Cluster, at: number): boolean {
     state.asked.set(slot, cluster.ask(state, 'client', protocol.propose(slot, client.nextWord(slot))));
   }
   return true;
+}
+
+/** Returns the servers' islands, whether a partition or single cuts made them. */
+export function islandsOf({ servers, router }: Cluster): Groups {
+  return linkedGroups(servers, (from, to) => router.reach.open(from, to));
 }
 
 /** Keeps the automatic client out of a slot until the node has answered the proposal in it, or has crashed. */

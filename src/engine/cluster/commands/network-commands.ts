@@ -9,6 +9,7 @@ import { withCommandErrors, CommandError } from './command-error.ts';
 import type { Command, CommandType } from './commands.ts';
 import { withCompanions } from './program-commands.ts';
 import { endTcp, logRouterEvents } from '../scheduler/transport.ts';
+import { islandsOf } from '../client/client-turn.ts';
 import type { Cluster } from '../cluster.ts';
 
 const types = ['partition', 'network', 'link', 'cut', 'cut-pattern', 'mend', 'hold', 'packet'] as const;
@@ -144,8 +145,10 @@ function logMotion(cluster: Cluster, { packet, held, gone, due }: Packet): void 
 }
 
 function cut(cluster: Cluster, directions: readonly Direction[]): void {
+  const islands = islandsOf(cluster).length;
   const { links, caught } = cluster.router.cut(directions);
   if (links.length === 0) throw new CommandError('these links are already cut');
+  if (islandsOf(cluster).length > islands) cluster.client.noticeSplit(cluster.now);
   cluster.log.write(cluster.now, { type: 'cut', links });
   loseAtCut(cluster, caught);
 }
