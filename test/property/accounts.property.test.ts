@@ -81,10 +81,10 @@ function expectRecount(cluster) {
   const { events, summary } = reportedJson(cluster);
   const facts = { events, requests: requestsIn(protocol, events), campaigns: campaignsIn(protocol, events) };
   const { periods, service } = summary;
-  // A server that is a quorum by itself sends no message to count, and a mutant may use a ballot twice.
-  const hasCampaigns =
-    mutant === undefined &&
-    !events.some(({ type, on, node }) => type === 'lead' && on && !facts.campaigns.some((one) => one.node === node));
+  // The crash that ends a request's period fails it within that period.
+  for (const one of facts.requests)
+    if (one.end !== undefined && one.end.seq === periods.find(({ seq }) => seq > one.ask.seq)?.seq)
+      one.end = { ...one.end, seq: one.end.seq - 0.5 };
   for (const [index, { seq, to, islands }] of periods.entries()) {
     const end = periods[index + 1]?.seq ?? events.length;
     const past = events.slice(0, end);
@@ -102,7 +102,8 @@ function expectRecount(cluster) {
         latency: past.findLast(({ type }) => type === 'byHand')?.on ? null : latency,
       });
       expect(row.won ?? 0).toBe(won);
-      if (hasCampaigns) expect(row.ballots ?? 0).toBe(ballots);
+      // A mutant may lower its ballot.
+      if (mutant === undefined) expect(row.ballots ?? 0).toBe(ballots);
       expect(row.asked).toBe(row.answered + row.waiting + row.failed);
     }
   }
@@ -174,7 +175,7 @@ async function expectLaw(protocol, seed: number) {
   finish(replayer.load(cluster.run(), end, 1, null));
   const shown = replayer.periods(end, 0);
   expect(periodsJson(shown, protocol)).toEqual(summary.periods);
-  expect(replayer.periods({ at: shown[4].from, seq: shown[4].seq }, 1)).toEqual(shown.slice(1, 4));
+  expect(replayer.periods({ at: shown[4].from, seq: shown[4].actEnd }, 1).slice(0, -1)).toEqual(shown.slice(1, 4));
   // Loading again continues from a checkpoint, as an undo does.
   finish(replayer.load(cluster.run(), end, 2, null));
   expect(replayer.periods(end, 0)).toEqual(shown);
@@ -206,7 +207,7 @@ describe.each(protocols)('$name', (protocol) => {
 
   it.each(seeds(breadth(2, 40)))('the law holds with seed %i', SLOW, (seed) => expectLaw(protocol, seed));
 
-  it.each(seeds(breadth(2, 40)))('the rows hold under the faults of fuzz run %i', SLOW, (seed) => {
+  it.each(sample(seeds(40), 1, 11))('the rows hold under the faults of fuzz run %i', SLOW, (seed) => {
     const mutant = seed % 3 === 0 ? (nextItem(createRandom(seed), [null, ...mutantsOf(name)])?.name ?? null) : null;
     const { run, end } = finish(executing(sampleFuzzRun({ protocol: name, mutant, plan: 'full' }, seed)));
     expectRecount(replay(run, end.at));

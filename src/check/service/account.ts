@@ -66,10 +66,7 @@ export class Account {
       case 'abandoned':
       case 'refused':
       case 'rejected':
-        this.#tallyAt(record.request.node).addEnd(record, this.#waiting.get(record.request) !== this.#closed.length);
-        this.#waiting.delete(record.request);
-        if (!open.isBusy) open.earlyEnds.push(record);
-        return;
+        return this.#addEnd(record);
       case 'decided':
         return record.origin !== 'votes' ? undefined : this.#addChosen(record.node, record.count, record.value);
       case 'conflict':
@@ -117,6 +114,14 @@ export class Account {
     }
   }
 
+  #addEnd(record: EndRecord): void {
+    const period = this.#waiting.get(record.request);
+    if (period === undefined) return;
+    this.#tallyAt(record.request.node).addEnd(record, period !== this.#closed.length);
+    this.#waiting.delete(record.request);
+    if (!this.#open.isBusy) this.#open.earlyEnds.push(record);
+  }
+
   #addChosen(node: NodeId, count: number, value: string | undefined): void {
     const isOwn = value !== undefined && [...this.#waiting.keys()].some((one) => one.isOwn && one.value === value);
     this.#busyAt(node).addChosen(count, value === undefined ? undefined : { value, isOwn });
@@ -141,6 +146,10 @@ export class Account {
   }
 
   #begin(act: Act): void {
+    // A request that is lost in the crash that ends its period has failed, and does not wait.
+    for (const [request, period] of this.#waiting)
+      if (period === this.#closed.length && request.node === act.crashed)
+        this.#addEnd({ type: 'abandoned', seq: act.seq, at: act.at, request });
     if (this.#open !== undefined) this.#closed.push(this.#periodUntil(act.at));
     this.#open = {
       from: act.at,

@@ -58,7 +58,9 @@ export class CampaignWatch {
       case 'lost':
         return void this.#promises.delete(event.packet);
       case 'lead':
-        return event.on ? this.#onElected(event.node) : this.#add({ type: 'resigned', node: event.node });
+        return event.on
+          ? this.#onElected(event.node, event.rank.round)
+          : this.#add({ type: 'resigned', node: event.node });
       case 'crash':
         this.#candidates.delete(event.node);
     }
@@ -100,11 +102,12 @@ export class CampaignWatch {
     this.#add({ type: 'promised', node, since: bid.since, count: bid.voters.length + 1 });
   }
 
-  #onElected(node: NodeId): void {
+  #onElected(node: NodeId, round: number): void {
     const { latest, open } = this.#candidates.get(node) ?? FRESH;
     // The only member of a cluster wins without a message.
     if (open === null && this.#face.elections !== undefined) this.#add({ type: 'campaign', node });
-    this.#candidates.set(node, { latest, open: null });
+    // A leader repeats its request to each new member.
+    this.#candidates.set(node, { latest: { ...latest, vote: round }, open: null });
     this.#add({ type: 'elected', node });
   }
 }

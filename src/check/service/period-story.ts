@@ -210,13 +210,15 @@ class IslandStory {
 
   #waiting(): string {
     const { waiting, earlier, pending, quorum, latency, own } = this.#row;
-    const count = waiting + earlier.waiting;
+    const told = own.some.filter(({ fate }) => fate === 'waiting').length;
+    const count = waiting + earlier.waiting - told;
     if (this.#retriesNameWaiting()) return '';
     // A request that is merely under way is no news.
     const isOverdue = !quorum || earlier.waiting > 0 || (!this.#isCurrent && latency?.worst.open === true);
-    if (count === own.some.filter(({ fate }) => fate === 'waiting').length) return '';
+    if (count === 0) return '';
     if (!isOverdue && !pending.some.some(({ isOwn }) => isOwn)) return '';
-    const what = pending.count > 0 ? capital(valuesText(pending, 'value')) : plural(count, 'request');
+    const what =
+      pending.count > 0 ? capital(valuesText(pending, 'value')) : plural(count, told > 0 ? 'other request' : 'request');
     return `${what}${pending.count > 0 && pending.count <= NAMED_MAX ? '' : this.#askedWhere()} ${this.#waits(count)}.`;
   }
 

@@ -78,7 +78,7 @@ export function periodColumns(periods: readonly Period[], protocol: AnyProtocol)
     count('asked', 'Requests made on this island in this period. Retries do not count.'),
     count('answered', 'Those of them whose asker learned the outcome in this period.'),
     count('waiting', 'Those of them that still wait at the end of this period.'),
-    ...(hasFailures ? [count('failed', 'Those of them that were refused, aborted or given up.')] : []),
+    ...(hasFailures ? [count('failed', 'Those of them that were refused, aborted, given up or lost in a crash.')] : []),
     ...(isTimed ? [time('median', 'Time to answer', 'median'), time('worst', 'Worst', 'longest')] : []),
     { key: 'attempts', ...attemptsColumn(protocol) },
   ];

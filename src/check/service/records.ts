@@ -53,7 +53,7 @@ export type RecordBody =
   /** A server has learned `count` of the decisions that it lacked at the last act. */
   | { readonly type: 'learned'; readonly node: NodeId; readonly count: number }
   | { readonly type: 'dropped' | 'violation' }
-  | ({ readonly type: 'act'; readonly changes: readonly Change[] } & Situation);
+  | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
 
 /** The cluster as an act has left it. */
 export interface Situation {

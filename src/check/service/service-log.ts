@@ -101,7 +101,7 @@ export class ServiceLog {
       this.erased = new Map(this.erased).set(event.node, world.members?.slot ?? 0);
     if (world.chosenCount > this.chosenCount || chosen.length > 0) this.followDecisions(event, world, chosen);
     this.catchUps.take(event, world);
-    // The act comes first, so that the requests that a crash loses are told in the crash's period.
+    // The act comes first, so that older requests that a crash loses are told in the crash's period.
     if (mayBeAct(event)) this.followActs(event, world);
     else if (event.type === 'violation') this.record({ type: 'violation' });
     else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
@@ -131,14 +131,14 @@ export class ServiceLog {
     if (nodes !== null) this.record({ type: 'fault', nodes });
     const changes = withNames(world.names, () => changesOf(this.conditions, event, world));
     this.conditions = conditionsIn(world, this.conditions, event);
-    if (changes.length > 0) this.recordAct(changes, world);
+    if (changes.length > 0) this.recordAct(changes, world, event.type === 'crash' ? event.node : null);
   }
 
-  private recordAct(changes: readonly Change[], world: World): void {
+  private recordAct(changes: readonly Change[], world: World, crashed: NodeId | null = null): void {
     const islands = islandsIn(world, this.conditions.down, this.erased);
     const needed = this.protocol.leaders ? null : promisesNeeded(world);
     const behind = this.catchUps.atAct(world, islands);
-    this.record({ type: 'act', changes, islands, isByHand: world.byHand, needed, behind });
+    this.record({ type: 'act', changes, crashed, islands, isByHand: world.byHand, needed, behind });
   }
 
   private followLeaders(event: RunEvent, world: World): void {

@@ -1,13 +1,16 @@
 import { columnsOf, graphemesOf } from '#util/graphemes.ts';
 
 export const COLUMNS_MAX = 100;
+/** A number stays on the line of its unit. */
+const UNIT = /^\d (?:%|(?:[mµ]?s|min)\b)/;
 
 /** Breaks a line at spaces, or within a word that is longer than a line. @param indent of the later lines */
 export function wrap(line: string, indent: number): string[] {
   const lines: string[] = [];
   let rest = graphemesOf(line);
   for (let fit = overflowAt(rest); fit >= 0; fit = overflowAt(rest)) {
-    const space = rest.lastIndexOf(' ', fit);
+    let space = rest.lastIndexOf(' ', fit);
+    if (UNIT.test(rest.slice(space - 1, space + 5).join(''))) space = rest.lastIndexOf(' ', space - 1);
     const end = space > indent ? space : fit;
     lines.push(rest.slice(0, end).join(''));
     rest = [...' '.repeat(indent), ...rest.slice(end === space ? end + 1 : end)];

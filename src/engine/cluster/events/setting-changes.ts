@@ -78,7 +78,7 @@ function configChanges(declarations: Declarations, old: Values, now: Values, pat
     const text =
       declaration.type === 'custom'
         ? `new ${name}`
-        : `${lower(declaration.label ?? name)}: ${valueText(declaration, after)}`;
+        : `${lower(declaration.label ?? name.replace('.', ' '))}: ${valueText(declaration, after)}`;
     return { name, text, before, after };
   });
 }

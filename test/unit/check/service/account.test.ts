@@ -79,6 +79,27 @@ it.each([
   expect(periodsOf(commands).map(({ act }) => act)).toEqual(['All five together', ...acts]);
 });
 
+it('cuts that split the cluster make islands, and the default client soon asks each', () => {
+  const links = [1, 2, 3, 4].flatMap((node) => [
+    { from: node, to: 5 },
+    { from: 5, to: node },
+  ]);
+  const [, period] = periodsOf([[9, { type: 'cut', links }]], { client: { demo: true }, until: '11.6 s' });
+  expect(period).toMatchObject({ act: 'n1 n2 n3 n4 | n5', islands: [{ asked: 1 }, { asked: 1 }] });
+});
+
+it('a request that is lost in a crash has failed, once', () => {
+  expect(
+    periodsOf([
+      [1, propose(1, 'a')],
+      [2, crash(1)],
+    ]).map(({ islands }) => islands[0]),
+  ).toMatchObject([
+    { asked: 1, waiting: 0, failed: 1, latency: { median: { us: 1_000_000, open: true } } },
+    { failed: 0, earlier: { failed: 0, waiting: 0 } },
+  ]);
+});
+
 it('a bridge is one island', () => {
   const [, { islands }] = periodsOf([[3, { type: 'cut-pattern', pattern: 'bridge', nodes: [3] }]]);
   expect(islands).toMatchObject([{ nodes: [1, 2, 3, 4, 5], quorum: true }]);
