@@ -120,6 +120,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'compare:from-run': true,
   'compare:explain': true,
   'compare:worlds': true,
+  'compare:periods': true,
   'compare:series': true,
   'compare:time': true,
   'compare:notes': true,

@@ -1,15 +1,17 @@
 <script setup lang="ts">
-/** A comparison's metrics: as a table, over time, or across seeds. The leaders' bars, in the slot, come first. */
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { TitledMeasurement, ServiceSeries } from '#contract/index.ts';
+/** A comparison's metrics: as a table, by period, over time, or across seeds. The leaders' bars, in the slot, come first. */
+import { computed, ref, useTemplateRef, watch } from 'vue';
+import type { TitledMeasurement } from '#contract/index.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
 import UiTip from '../components/UiTip.vue';
 import WithheldNote from '../components/WithheldNote.vue';
 import { onDemand } from '../lib/on-demand.ts';
+import ComparePeriods from './ComparePeriods.vue';
 import CompareTable from './CompareTable.vue';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
+import { useAnswer } from './use-answer.ts';
 
 const ServiceChart = onDemand(() => import('../panels/service/ServiceChart.vue'));
 
@@ -25,6 +27,7 @@ const view = ref('table');
 const isFull = ref(false);
 const views = computed(() => [
   { value: 'table', label: 'Table' },
+  { value: 'periods', label: 'By period' },
   { value: 'chart', label: 'Over time' },
   ...(comparison.repeated === null || notes.hidesFuture
     ? []
@@ -37,26 +40,17 @@ watch(
 // The repeats cover the whole run.
 watch([view, () => notes.hidesFuture], ([shown, hides]) => hides && shown === 'seeds' && (view.value = 'table'));
 
-const series = shallowRef<readonly { readonly title: string; readonly series: ServiceSeries }[]>([]);
-/** The rows for which `series` was fetched. */
-let charted: readonly TitledMeasurement[] | null = null;
-let isAsking = false;
-
-// Computing a series reads the whole run, so fetch it only while the chart is shown, one request at a time.
-watch([view, () => props.rows], async () => {
-  if (isAsking) return;
-  isAsking = true;
-  while (view.value === 'chart' && charted !== props.rows) {
-    const rows = (charted = props.rows);
-    const answer = await bridge.request('compare:series', undefined);
-    if (answer.ok) series.value = rows.map(({ title }, i) => ({ title, series: answer.value[i]! }));
-  }
-  isAsking = false;
-});
+const hasColumns = computed(() => view.value === 'table' || view.value === 'seeds');
+const rowsWhile = (shown: string) => () => (view.value === shown ? props.rows : null);
+const periods = useAnswer(rowsWhile('periods'), () => bridge.request('compare:periods', undefined));
+const charted = useAnswer(rowsWhile('chart'), () => bridge.request('compare:series', undefined));
+const series = computed(() =>
+  comparison.headers.flatMap(({ title }, i) => (charted.value?.[i] ? { title, series: charted.value[i] } : [])),
+);
 </script>
 
 <template>
-  <div class="results flex-wrap" :class="{ full: isFull && view !== 'chart' }">
+  <div class="results flex-wrap" :class="{ full: hasColumns ? isFull : view === 'periods' }">
     <div class="leaders">
       <div class="tools flex-wrap"><slot name="faults" /></div>
       <slot v-if="!notes.withholds" />
@@ -64,13 +58,7 @@ watch([view, () => props.rows], async () => {
     <WithheldNote v-if="notes.withholds" class="withheld" />
     <div v-else class="numbers">
       <div class="tools flex-wrap">
-        <button
-          v-if="view !== 'chart'"
-          type="button"
-          class="button ghost"
-          :aria-pressed="isFull"
-          @click="isFull = !isFull"
-        >
+        <button v-if="hasColumns" type="button" class="button ghost" :aria-pressed="isFull" @click="isFull = !isFull">
           All columns and notes
         </button>
         <UiTip
@@ -86,6 +74,7 @@ watch([view, () => props.rows], async () => {
         <UiSegments v-model="view" class="which" label="Results" :choices="views" />
       </div>
       <div v-if="view === 'chart'" class="chart"><ServiceChart v-if="series.length > 0" :clusters="series" /></div>
+      <ComparePeriods v-else-if="view === 'periods'" :periods="periods ?? []" />
       <CompareTable
         v-else
         ref="table"

@@ -3,12 +3,15 @@
 import { ArrowDown, ArrowUp } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
-  countsAborts,
+  columnNamed,
+  figureAt,
   medianText,
+  rangeText,
   singleRunNotes,
   sortedBy,
   tableColumns,
   unchosenSettings,
+  type Figure,
   type MeasureColumn,
   type TitledMeasurement,
   type RepeatedComparison,
@@ -29,7 +32,9 @@ const comparison = useComparison();
 const by = ref<string | null>(null);
 const reversed = ref(false);
 const visible = computed(() =>
-  tableColumns(countsAborts(props.rows)).filter(({ id }) => props.isFull || MAIN_COLUMNS.includes(id)),
+  (props.repeated?.columns.map((id) => columnNamed(id)!) ?? tableColumns(props.rows)).filter(
+    ({ id }) => props.isFull || MAIN_COLUMNS.includes(id),
+  ),
 );
 const faultAt = computed(() => Math.min(...(comparison.status?.faults ?? []).map(({ at }) => at)));
 const column = computed(() => visible.value.find(({ id }) => id === by.value) ?? null);
@@ -49,10 +54,10 @@ function sort(next: MeasureColumn): void {
   else by.value = null;
 }
 
-function sortValue(row: TitledMeasurement): number | null {
-  return props.repeated === null
-    ? tableCell(column.value!, row.measured, faultAt.value).value
-    : (spreadOf(column.value!, row)?.median ?? null);
+function sortValue(row: TitledMeasurement): Figure | null {
+  if (props.repeated === null) return tableCell(column.value!, row.measured, faultAt.value).figure;
+  const spread = spreadOf(column.value!, row);
+  return spread && figureAt(spread, 'median');
 }
 
 function wins(each: MeasureColumn, row: TitledMeasurement): boolean {
@@ -71,12 +76,13 @@ function boxPlotPaths(
   const own = spreadOf(each, row);
   const column = props.repeated?.spreads.flatMap((spreads) => spreads[each.id] ?? []) ?? [];
   const [least, greatest] = [Math.min(...column.map(({ min }) => min)), Math.max(...column.map(({ max }) => max))];
-  if (own === null || greatest === least) return null;
-  const x = (value: number): string => (1 + (98 * (value - least)) / (greatest - least)).toFixed(1);
+  if (own === null || greatest === least || each.isShare) return null;
+  const x = (name: (typeof own.unknown)[number]): string =>
+    (own.unknown.includes(name) ? 99 : 1 + (98 * (own[name] - least)) / (greatest - least)).toFixed(1);
   return {
-    all: `M${x(own.min)} 4H${x(own.max)}`,
-    half: `M${x(own.p25)} 1H${x(own.p75)}V7H${x(own.p25)}Z`,
-    middle: `M${x(own.median)} 0V8`,
+    all: `M${x('min')} 4H${x('max')}`,
+    half: `M${x('p25')} 1H${x('p75')}V7H${x('p25')}Z`,
+    middle: `M${x('median')} 0V8`,
   };
 }
 
@@ -115,7 +121,7 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
             <template v-else-if="spreadOf(each, row) === null">–</template>
             <template v-else>
               {{ medianText(each, spreadOf(each, row)!) }}
-              <small>{{ each.text(spreadOf(each, row)!.p25) }} to {{ each.text(spreadOf(each, row)!.p75) }}</small>
+              <small v-if="!each.isShare">{{ rangeText(each, spreadOf(each, row)!) }}</small>
               <small v-if="spreadOf(each, row)!.of < repeated.seeds"
                 >{{ spreadOf(each, row)!.of }} of {{ repeated.seeds }} seeds</small
               >

@@ -1,6 +1,6 @@
-import { cellText, type MeasureColumn, type TitledMeasurement } from '#contract/index.ts';
+import { cellText, figureOf, type Figure, type MeasureColumn, type TitledMeasurement } from '#contract/index.ts';
 
-export const MAIN_COLUMNS: readonly string[] = ['decisions', 'aborts', 'latency', 'outage', 'messages'];
+export const MAIN_COLUMNS: readonly string[] = ['decided', 'decisions', 'aborts', 'latency', 'outage', 'messages'];
 
 /**
  * Returns a cell of the running comparison. Files count every wait as an outage, even the start-up or one ordinary round
@@ -11,13 +11,13 @@ export function tableCell(
   column: MeasureColumn,
   measured: TitledMeasurement['measured'],
   faultAt: number,
-): { readonly value: number | null; readonly text: string } {
+): { readonly figure: Figure | null; readonly text: string } {
   const { firstAnswer, outage, failover, timedOut, aborted } = measured.service;
   if (column.id === 'outage' && outage !== null && aborted === undefined) {
-    if (firstAnswer === null) return { value: null, text: 'no reply yet' };
+    if (firstAnswer === null) return { figure: null, text: 'no reply yet' };
     const troubleAt = Math.min(faultAt, failover?.from ?? Infinity);
     if (outage.from + outage.us <= troubleAt && (timedOut === 0 || outage.from < firstAnswer))
-      return { value: null, text: '–' };
+      return { figure: null, text: '–' };
   }
-  return { value: column.value(measured), text: cellText(column, measured) };
+  return { figure: figureOf(column, measured), text: cellText(column, measured) };
 }

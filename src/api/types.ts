@@ -347,12 +347,15 @@ export interface RunResult {
     readonly aborted?: number;
     /** Answered, but only after being sent again. */
     readonly timedOut: number;
-    /** Of answered writes. */
+    /** Of writes and proposals. An unanswered one counts as longer than it waited (Kaplan–Meier). */
     readonly latency: {
+      /** The answered ones. */
       readonly samples: number;
       readonly median: number;
       readonly p99: number | null;
       readonly max: number;
+      /** The figures that are only lower bounds; absent if all are exact. */
+      readonly bounds?: readonly ('median' | 'p99' | 'max')[];
     } | null;
     readonly firstAnswer: number | null;
     /** The longest time without service. */

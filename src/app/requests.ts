@@ -197,6 +197,7 @@ export function requestHandlers({
     'compare:from-run': ({ shown, speed }) => comparisons.beginFromRun(shown, speed),
     'compare:explain': (what) => comparisons.state && comparisons.thread.ask('explain', what),
     'compare:worlds': () => comparisons.thread.ask('worlds', null),
+    'compare:periods': () => comparisons.thread.ask('periods', null),
     'compare:series': () => comparisons.thread.ask('series', null),
     'compare:time': (what) => comparisons.thread.ask('time', what),
     'compare:notes': (what) => comparisons.setNotes(what),

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import { commandSchema } from '#engine/cluster/commands/commands.ts';
 import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '#engine/cluster/events/frames.ts';
@@ -24,16 +25,20 @@ export type {
   FrameNumber,
 } from '#experiments/compare/live.ts';
 export type { LeaderlessGap, Measured } from '#experiments/compare/measured.ts';
-export { medianText, type Spread, type Spreads } from '#experiments/compare/spread.ts';
+export { medianText, rangeText, type Spread, type Spreads } from '#experiments/compare/spread.ts';
 export {
   cellText,
-  countsAborts,
+  columnNamed,
+  figureOf,
+  type Figure,
   sortedBy,
   sweepColumns,
   tableColumns,
   type MeasureColumn,
   type TitledMeasurement,
 } from '#experiments/compare/columns.ts';
+export { mergedPeriods } from '#experiments/compare/periods.ts';
+export { figureAt } from '#experiments/compare/ranking.ts';
 export { unchosenSettings } from '#experiments/compare/fairness.ts';
 export { singleRunNotes } from '#experiments/compare/summary.ts';
 export type { ServiceSeries } from '#check/service/series.ts';
@@ -138,6 +143,7 @@ export const compareRequests = {
   'compare:time': z.strictObject({ cluster, seq: z.int().min(0) }),
   /** Returns the clusters' latest state, even while a past moment is shown. */
   'compare:worlds': z.undefined(),
+  'compare:periods': z.undefined(),
   'compare:series': z.undefined(),
   'compare:notes': z.strictObject({ comparison: z.int().min(1), notes: z.array(noteSchema).max(RUN_NOTES_MAX) }),
   /** Saves the comparison. Asks for a file if `as` is set or it has none yet. */
@@ -169,6 +175,7 @@ export interface CompareResults {
   'compare:explain': null;
   'compare:time': number;
   'compare:worlds': readonly World[];
+  'compare:periods': readonly (readonly Period[])[];
   'compare:series': readonly ServiceSeries[];
   'compare:notes': ComparisonDocument;
   /** The file name; `null` if the user cancelled. */

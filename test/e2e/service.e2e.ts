@@ -33,6 +33,9 @@ test('each compared cluster loses its own leader @long', async ({ person }) => {
   await expect(page.getByText('Isolation of the leader 1 s ago, in all three at once.')).toBeVisible();
   await app.advance(30, 'compare');
   await expect(page.getByRole('img', { name: /^Who led when/ })).toContainText(/term 2.*epoch 2/s);
+  await page.getByText('By period').click();
+  const periods = page.getByRole('region', { name: 'Results by period' });
+  await expect(periods.getByRole('row').filter({ hasText: /no (quorum|majority)/ })).toHaveCount(3);
   await page.getByText('Over time').click();
   await expect(page.getByRole('img', { name: /^Latency and decisions.*cut off at 20 s/ }).locator('svg')).toBeVisible();
 });

@@ -27,6 +27,8 @@ const kept: readonly (readonly [file: string, text: string, reason: string])[] =
   ['src/api/types.ts', 'readonly ballots:', 'the same field in the library'],
   ['src/api/types.ts', 'readonly acceptors:', 'a field of --json'],
   ['src/engine/cluster/hand/grammar/forms.ts', 'decided in ballot 1', 'an example of what users write'],
+  ['src/experiments/compare/columns.ts', "id: 'ballots'", 'the name of a measure, as courses know it'],
+  ['src/experiments/compare/columns.ts', 'Ballots per decision', 'its title'],
   ['src/cli/explore/options.ts', "ROUNDS = 'max-ballot'", 'a released option'],
   [
     'renderer/panels/lab/lab-form.ts',

@@ -3,11 +3,14 @@ import { computed } from 'vue';
 import type { SweepReport } from '#experiments/sweep/sweep.ts';
 import {
   besideText,
+  blankText,
   caveatsOf,
   measureOf,
   middleText,
+  middleWord,
   positionText,
   sampleText,
+  typicalWord,
   unfinishedText,
   worstWord,
 } from '#experiments/sweep/text.ts';
@@ -24,9 +27,9 @@ const RUNS = ['typical', 'worst'] as const;
     <thead>
       <tr>
         <th v-for="axis in report.axes" :key="axis.name" scope="col" class="setting">{{ axis.label }}</th>
-        <th scope="col">Median</th>
+        <th scope="col">{{ typicalWord(column) }}</th>
         <th scope="col">{{ worstWord(column) }}</th>
-        <th scope="col">Middle half</th>
+        <th scope="col">{{ middleWord(column) }}</th>
         <th v-if="report.beside" scope="col">{{ measureOf(report.beside).title }}</th>
         <th scope="col" title="The mean number of operations that never finished">Unfinished<br />per run</th>
       </tr>
@@ -46,12 +49,12 @@ const RUNS = ['typical', 'worst'] as const;
               type="button"
               class="bare-button"
               :title="`Open this run (seed ${point.statistics[which].seed})`"
-              :aria-label="`${sampleText(column, point.statistics[which])}: open the ${which} run of ${positionText(report, point)}`"
+              :aria-label="`${sampleText(column, point.statistics, which)}: open the ${which} run of ${positionText(report, point)}`"
               @click="emit('open', i, point.statistics[which].seed)"
             >
-              {{ sampleText(column, point.statistics[which]) }}
+              {{ sampleText(column, point.statistics, which) }}
             </button>
-            <template v-else>–</template>
+            <template v-else>{{ blankText(point) }}</template>
           </td>
           <td>{{ point.statistics ? middleText(column, point.statistics) : '–' }}</td>
           <td v-if="report.beside">{{ besideText(report.beside, i) }}</td>

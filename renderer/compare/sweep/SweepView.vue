@@ -114,7 +114,7 @@ async function saveChart(): Promise<void> {
           <UiEmpty
             v-if="isBlank"
             title="No run has a value for this measure"
-            text="Choose another measure, or make the runs longer."
+            :text="report.lacking[0] ?? 'Choose another measure, or make the runs longer.'"
           />
           <SweepChart v-else :report="report" :kind="kind" @open="open" />
           <SweepChart v-if="report.beside" :report="report.beside" :kind="kind" @open="open" />

@@ -1,12 +1,14 @@
 /** The numbers that describe a cluster's service. Times are virtual µs. */
 import { isClient } from '#kit/protocol.ts';
-import { quantileIndex } from '#util/quantile.ts';
-import { Latencies } from './latencies.ts';
+import { Latencies, type Estimate } from './latencies.ts';
 import type { ServiceRequest, ServiceRecord } from './service-log.ts';
 
 /** With fewer samples, the 99th percentile would be just the maximum. */
 export const P99_SAMPLES_MIN = 100;
 const GAPS_MAX = 50;
+
+const LATENCY_FIGURES = ['median', 'p99', 'max'] as const;
+export type LatencyFigure = (typeof LATENCY_FIGURES)[number];
 
 export interface ServiceSpan {
   readonly from: number;
@@ -18,24 +20,32 @@ export interface ServiceSpan {
 export interface Service {
   /** The number of answered operations, including reads. */
   readonly answered: number;
-  /** Operations that are still waiting, failed, or lost their client to a crash. They have no latency. */
+  /** Operations that still wait, or were refused, given up or lost in a crash. */
   readonly unfinished: number;
   /** Answered operations that took at least the client's timeout, and so were sent again. */
   readonly timedOut: number;
   /** Operations that ended in an abort; absent if none did. They are not answers, have no latency, and end no outage. */
   readonly aborted?: number;
-  /** The latency of answered writes; `null` if there are none. */
+  /** Estimated over all writes, answered or not; `null` if none has a time. */
   readonly latency: {
+    /** The answered writes. */
     readonly samples: number;
     readonly median: number;
     readonly p99: number | null;
     readonly max: number;
+    /** The figures that are only lower bounds; absent if there are none. */
+    readonly bounds?: readonly LatencyFigure[];
   } | null;
   readonly firstAnswer: number | null;
   /** The longest time without service; `null` if no request waited after start-up. */
   readonly outage: ServiceSpan | null;
   /** The longest time from the loss of a leader to the next one; `null` if none was lost. */
   readonly failover: ServiceSpan | null;
+}
+
+export function latencyIn({ latency }: Service, figure: LatencyFigure): Estimate | null {
+  const us = latency?.[figure] ?? null;
+  return us === null ? null : { us, open: latency!.bounds?.includes(figure) === true };
 }
 
 export function serviceOf(records: readonly ServiceRecord[], now: number): Service {
@@ -47,6 +57,9 @@ export function serviceOf(records: readonly ServiceRecord[], now: number): Servi
 export class ServiceTally {
   decisions = 0;
   aborts = 0;
+  campaigns = 0;
+  /** The writes and proposals that were requested. */
+  writes = 0;
   /** Fewer than `aborts` if a coordinator crashed first, which has left its operation unfinished. */
   #rejected = 0;
   readonly #latencies = new Latencies();
@@ -71,22 +84,19 @@ export class ServiceTally {
   add(record: ServiceRecord): void {
     if (record.type === 'decided') this.decisions += record.count;
     else if (record.type === 'aborted') this.aborts += record.count;
+    else if (record.type === 'campaign') this.campaigns++;
     else if (record.type === 'fault') this.#startUpEnd = Math.min(this.#startUpEnd, record.at);
     else if (record.type === 'leader') this.#addLeader(record.at, record.leader !== null);
     else if ('request' in record) this.#addRequest(record);
   }
 
   service(now: number): Service {
-    const { count: samples, max } = this.#latencies;
-    const quantile = (share: number): number => this.#latencies.at(quantileIndex(samples, share));
+    const samples = this.#latencies.count;
     const wait = spanOf(this.#waitFrom, now, true);
     return {
       ...this.#counts,
       ...(this.#rejected > 0 && { aborted: this.#rejected }),
-      latency:
-        samples === 0
-          ? null
-          : { samples, median: quantile(0.5), p99: samples < P99_SAMPLES_MIN ? null : quantile(0.99), max },
+      latency: this.#latencyFigures(now),
       firstAnswer: this.#firstAnswer,
       // If no write was ever answered, the start-up counts as the outage.
       outage:
@@ -95,19 +105,10 @@ export class ServiceTally {
     };
   }
 
-  /** Returns a quantile of write latency, counting each waiting write with its time so far. */
-  waitQuantile(share: number, now: number): Omit<ServiceSpan, 'from'> | null {
-    const { count } = this.#latencies;
-    const waiting = [...this.#waiting.writes].map(({ at }) => ({ us: now - at, open: true }));
-    const index = quantileIndex(count + waiting.length, share);
-    // Adding the waiting writes moves a sample by at most `waiting.length` places in sort order, so only the samples
-    // near the quantile are needed.
-    const first = Math.max(0, index - waiting.length);
-    const near = Array.from({ length: Math.min(count, index + 1) - first }, (_, i) => ({
-      us: this.#latencies.at(first + i),
-      open: false,
-    }));
-    return [...near, ...waiting].sort((a, b) => a.us - b.us)[index - first] ?? null;
+  /** Estimates a quantile of write latency. A write that has not waited yet, as By hand, says nothing about it. */
+  latency(share: number, now: number): Estimate | null {
+    const waits = [...this.#waiting.writes].map(({ at }) => now - at).filter((us) => us > 0);
+    return this.#latencies.estimate(share, waits);
   }
 
   /** Returns the total time without a leader that can reach a quorum, including the first election. */
@@ -118,6 +119,21 @@ export class ServiceTally {
   /** Returns the most recent leaderless periods, oldest first. */
   gaps(now: number): ServiceSpan[] {
     return this.#gaps.concat(spanOf(this.#gapFrom, now, true) ?? []);
+  }
+
+  #latencyFigures(now: number): Service['latency'] {
+    const samples = this.#latencies.count;
+    const median = this.latency(0.5, now);
+    if (median === null) return null;
+    const all = { median, p99: samples < P99_SAMPLES_MIN ? null : this.latency(0.99, now), max: this.latency(1, now)! };
+    const bounds = LATENCY_FIGURES.filter((figure) => all[figure]?.open);
+    return {
+      samples,
+      median: median.us,
+      p99: all.p99?.us ?? null,
+      max: all.max.us,
+      ...(bounds.length > 0 && { bounds }),
+    };
   }
 
   #addLeader(at: number, leads: boolean): void {
@@ -136,6 +152,7 @@ export class ServiceTally {
     this.#waitFrom ??= at;
     if (type === 'asked') {
       waiting.add(request);
+      if (!request.isRead) this.writes++;
       this.#counts.unfinished++;
       return;
     }
@@ -148,6 +165,7 @@ export class ServiceTally {
       return;
     }
     if (type === 'answered') this.#addAnswer(at, request, record.timedOut);
+    if (type === 'abandoned' && !request.isRead && at > request.at) this.#latencies.addBound(at - request.at);
     const isIdle = reads.size + writes.size === 0;
     // While a write waits, an answered read does not count: a server can answer local reads without a quorum.
     const isServed = type === 'answered' && (!request.isRead || writes.size === 0);

@@ -1,6 +1,7 @@
 import { latencyText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import { P99_SAMPLES_MIN, type Service, type ServiceSpan } from './summary.ts';
+import { estimateText } from './latencies.ts';
+import { latencyIn, P99_SAMPLES_MIN, type LatencyFigure, type Service, type ServiceSpan } from './summary.ts';
 
 interface ServiceFact {
   readonly label: string;
@@ -15,16 +16,20 @@ export function serviceFacts(service: Service): ServiceFact[] {
     Operations:
       answered + aborted + unfinished === 0 ? null : `${answered} answered${late}${aborts}, ${unfinished} unfinished`,
     'First answer': firstAnswer === null ? null : `at ${latencyText(firstAnswer)}`,
-    Latency: latency && latencySummary(latency),
+    Latency: latency && latencySummary(service),
     'Longest outage': outage && spanText(outage),
     'Longest failover': failover && spanText(failover),
   };
   return Object.entries(facts).flatMap(([label, text]) => (text === null ? [] : [{ label, text }]));
 }
 
-function latencySummary({ samples, median, p99, max }: NonNullable<Service['latency']>): string {
-  const [tail, caveat] = p99 === null ? ['', `; p99 needs ${P99_SAMPLES_MIN}`] : [`p99 ${latencyText(p99)}, `, ''];
-  return `median ${latencyText(median)}, ${tail}slowest ${latencyText(max)} (${plural(samples, 'write')}${caveat})`;
+function latencySummary(service: Service): string {
+  const { samples, p99, bounds } = service.latency!;
+  const text = (figure: LatencyFigure): string => estimateText(latencyIn(service, figure)!);
+  if (samples === 0) return `${text('max')} (no write was answered)`;
+  const [tail, caveat] = p99 === null ? ['', `; p99 needs ${P99_SAMPLES_MIN}`] : [`p99 ${text('p99')}, `, ''];
+  const writes = plural(samples, bounds ? 'answered write' : 'write');
+  return `median ${text('median')}, ${tail}slowest ${text('max')} (${writes}${caveat})`;
 }
 
 function spanText({ from, us, open }: ServiceSpan): string {

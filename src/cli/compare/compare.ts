@@ -103,6 +103,7 @@ async function once(
       title,
       start,
       measured: run.measured(),
+      periods: run.measures.periods(run.cluster.now),
       digest: run.cluster.digest,
       ...verdict(),
     });

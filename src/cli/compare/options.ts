@@ -1,5 +1,5 @@
 import { comparisonStories } from '#experiments/atlas/stories.ts';
-import { columnNamed, savedColumns } from '#experiments/compare/columns.ts';
+import { columnNamed, measureAlias, savedColumns } from '#experiments/compare/columns.ts';
 import { SEEDS_MAX } from '#scenario/sweep.ts';
 import { choice, count, duration, folder, path, UsageError } from '#headless/options/values.ts';
 import { flag, option, type RequestOf } from '#headless/options/declare.ts';
@@ -22,7 +22,13 @@ export const compareCommand = declareCommand(
       seed: option(seedValue, 'seed of all runs; by default that of FILE, or random'),
       seeds: option(count(2, SEEDS_MAX), 'repeat with N seeds, and print medians and quartiles'),
       until: option(duration, 'virtual time at which the runs end; by default that of FILE, or 60'),
-      sort: option(choice(savedColumns(true).map(({ id }) => id)), 'sort by this column, best first'),
+      sort: option(
+        choice(
+          savedColumns(true).map(({ id }) => id),
+          measureAlias,
+        ),
+        'sort by this column, best first',
+      ),
       csv: flag('print the table as CSV, with times in µs'),
       json: flag('print one line per run or seed, then the summary'),
       svg: option(path, 'save a picture of the table; - is standard output'),

@@ -1,6 +1,11 @@
+import { periodsJson } from '#check/service/period-json.ts';
+import type { Period } from '#check/service/period.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import type { ExpectationState } from '#engine/cluster/timeline.ts';
 import {
+  columnNamed,
   countsAborts,
+  decided,
   savedColumns,
   sorted,
   sortedBy,
@@ -11,13 +16,15 @@ import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
 import type { ComparisonStart } from '#experiments/compare/run/start.ts';
 import {
   medianText,
-  spreadColumns,
+  rangeText,
   WINNER_SEEDS_MIN,
   type SeedResult,
   type Spread,
   type Spreads,
 } from '#experiments/compare/spread.ts';
+import { figureAt, QUARTILES } from '#experiments/compare/ranking.ts';
 import { paddedTitles, tableCsv, tableText } from '#experiments/compare/table.ts';
+import { resultsLines } from '#headless/run/results-table.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { csvOf } from '#util/csv.ts';
 import { latencyText } from '#util/format.ts';
@@ -27,6 +34,7 @@ import { singleRunNotes, type RepeatSummary } from '#experiments/compare/summary
 
 export interface FinishedComparedRun extends TitledMeasurement {
   readonly start: ComparedStart;
+  readonly periods: readonly Period[];
   readonly digest: string;
   readonly expectations: readonly ExpectationState[];
   readonly warnings: readonly string[];
@@ -56,7 +64,13 @@ export function runsText(about: string, runs: readonly FinishedComparedRun[], so
     ),
     'One run names no winner: --seeds 200 shows what is typical.',
   ];
-  return `${about}\n\n${tableText(sorted(runs, sort))}\n${linesOf(notes)}${broken.join('')}${violated.join('')}`;
+  return `${about}\n\n${tableText(sorted(runs, sort))}\n${sorted(runs, sort).map(periodsText).join('')}${linesOf(notes)}${broken.join('')}${violated.join('')}`;
+}
+
+/** A single row would only repeat the totals. */
+function periodsText({ title, start, periods }: FinishedComparedRun): string {
+  if (periods.flatMap(({ islands }) => islands).length < 2) return '';
+  return `${linesOf([`${title}, by period`, ...resultsLines(periods, protocolOf(start.header))])}\n`;
 }
 
 function linesOf(sentences: readonly string[]): string {
@@ -74,21 +88,24 @@ export function runsJson(
   sort: MeasureColumn | null,
 ): string {
   const columns = savedColumns(countsAborts(runs));
-  const lines = sorted(runs, sort).map(({ title: own, start, measured, digest, expectations, warnings, file }) => {
-    const { protocol, mutant = null } = start.header;
-    return {
-      type: 'run',
-      title: own,
-      protocol,
-      mutant,
-      columns: Object.fromEntries(columns.map((column) => [column.id, column.value(measured)])),
-      ...measured,
-      digest,
-      expectations,
-      warnings,
-      file,
-    };
-  });
+  const lines = sorted(runs, sort).map(
+    ({ title: own, start, measured, periods, digest, expectations, warnings, file }) => {
+      const { protocol, mutant = null } = start.header;
+      return {
+        type: 'run',
+        title: own,
+        protocol,
+        mutant,
+        columns: Object.fromEntries(columns.map((column) => [column.id, column.value(measured)])),
+        ...measured,
+        periods: periodsJson(periods, protocolOf(start.header)),
+        digest,
+        expectations,
+        warnings,
+        file,
+      };
+    },
+  );
   return [...lines, { type: 'summary', title, seed, until, runs: runs.length, notes: singleRunNotes(starts, runs) }]
     .map((line) => `${JSON.stringify(line)}\n`)
     .join('');
@@ -102,15 +119,21 @@ export function spreadsText(
   about: string,
   titles: readonly string[],
   seeds: number,
-  { spreads, wins, isContested, notes }: RepeatSummary,
+  { columns, spreads, wins, isContested, notes }: RepeatSummary,
   sort: MeasureColumn | null,
 ): string {
-  const rows = sortedBy([...paddedTitles(titles).entries()], sort, ([i]) => spreads[i]![sort!.id]?.median ?? null);
-  const parts = spreadColumns(spreads).flatMap((column) => {
+  const rows = sortedBy([...paddedTitles(titles).entries()], sort, ([i]) => {
+    const spread = spreads[i]![sort!.id];
+    return spread ? figureAt(spread, 'median') : null;
+  });
+  const parts = columns.flatMap((id) => {
+    const column = columnNamed(id)!;
     if (spreads.every((one) => one[column.id] === null)) return [];
+    const medians = spreads.map((one) => (one[id] ? medianText(column, one[id]) : '–'));
+    const width = Math.max(9, ...medians.map(({ length }) => length));
     const lines = rows.map(([i, title]) => {
       const mark = wins[i]!.includes(column.id) ? '*' : ' ';
-      return `${mark} ${title}  ${spreadText(column, spreads[i]![column.id] ?? null, seeds)}\n`;
+      return `${mark} ${title}  ${medians[i]!.padStart(width)}${spreadText(column, spreads[i]![column.id] ?? null, seeds)}\n`;
     });
     return [`\n${column.title}\n${lines.join('')}`];
   });
@@ -119,11 +142,12 @@ export function spreadsText(
 }
 
 function spreadText(column: MeasureColumn, spread: Spread | null, seeds: number): string {
-  if (spread === null) return '–'.padStart(9);
-  const { of, open, p25, p75, min, max } = spread;
-  const ranges = `half of the seeds: ${column.text(p25)} to ${column.text(p75)}, all: ${column.text(min)} to ${column.text(max)}`;
+  if (spread === null) return '';
+  const { of, open, median } = spread;
+  if (column.isShare) return `   ${Math.round(median * of)} of ${of} seeds`;
+  const ranges = `half of the seeds: ${rangeText(column, spread)}, all: ${rangeText(column, spread, 'min', 'max')}`;
   const some = of < seeds ? `; ${of} of ${seeds} seeds have a value` : '';
-  return `${medianText(column, spread).padStart(9)}   ${ranges}${some}${open > 0 ? `; not over in ${open}` : ''}`;
+  return `   ${ranges}${some}${open > 0 ? `; unfinished in ${open}` : ''}`;
 }
 
 export function repeatWarnings(starts: readonly ComparedStart[]): string[] {
@@ -149,12 +173,15 @@ export function spreadsJson(
 }
 
 export function spreadsCsv(titles: readonly string[], spreads: readonly Spreads[]): string {
-  const quantiles = ['min', 'p25', 'median', 'p75', 'max'] as const;
+  // Old shards do not know all their bounds, and merge to the table that they always gave.
+  const hasBounds = spreads.some((one) => one[decided.id]);
   const rows = titles.flatMap((title, i) =>
     savedColumns(true).flatMap(({ id }) => {
       const spread = spreads[i]![id];
-      return spread == null ? [] : [[title, id, spread.of, ...quantiles.map((name) => spread[name]), spread.open]];
+      if (spread == null) return [];
+      const bounds = hasBounds ? [spread.bounds.join(' ')] : [];
+      return [[title, id, spread.of, ...QUARTILES.map((name) => spread[name]), spread.open, ...bounds]];
     }),
   );
-  return csvOf([['title', 'column', 'seeds', ...quantiles, 'open'], ...rows]);
+  return csvOf([['title', 'column', 'seeds', ...QUARTILES, 'open', ...(hasBounds ? ['bounds'] : [])], ...rows]);
 }

@@ -1,4 +1,4 @@
-import { sweepColumns } from '#experiments/compare/columns.ts';
+import { measureAlias, sweepColumns } from '#experiments/compare/columns.ts';
 import { chartKinds, SEEDS_MAX } from '#scenario/sweep.ts';
 import { experiments } from '#experiments/sweep/experiments.ts';
 import { POINTS_MAX, RUNS_MAX, SEEDS_DEFAULT, VALUES_MAX } from '#experiments/sweep/limits.ts';
@@ -29,7 +29,10 @@ const axisValue: ValueParser<readonly (readonly [string, string[]])[]> = {
   },
 };
 
-const measureValue = choice(sweepColumns.map(({ id }) => id));
+const measureValue = choice(
+  sweepColumns.map(({ id }) => id),
+  measureAlias,
+);
 
 export const sweepCommand = declareCommand(
   {
@@ -44,7 +47,7 @@ export const sweepCommand = declareCommand(
     options: {
       vary: option(
         axisValue,
-        'a setting and its values: loss, latency, election-timeout, servers, quorum, or any other; twice for a grid; by default the "sweep" of FILE',
+        'a setting and its values: loss, latency, election-timeout, servers, proposers, quorum, or any other; twice for a grid; by default the "sweep" of FILE',
       ),
       protocols: option(list(protocolValue), 'run these protocols; by default those of FILE'),
       ...comparedOptions,

@@ -10,6 +10,9 @@ import {
   sampleText,
   scopeText,
   unfinishedText,
+  blankText,
+  middleWord,
+  typicalWord,
   worstWord,
   besideText,
   pointRealityText,
@@ -17,7 +20,7 @@ import {
 
 export function sweepText(reports: readonly SweepReport[]): string {
   const first = reports[0]!;
-  const notes = [...notesOf(first, ['violated', 'skipped', 'aborted']), first.model]
+  const notes = [...notesOf(first, ['violated', 'unanswered', 'skipped', 'aborted']), first.model]
     .map((note) => `${note}\n`)
     .join('');
   return [`${first.title}\n${scopeText(first)}\n`, ...reports.map(tableOf), notes].filter(Boolean).join('\n');
@@ -29,8 +32,8 @@ function tableOf(report: SweepReport): string {
   const head = [
     '',
     ...axes.map(({ label }) => label),
-    'Median',
-    'Middle half',
+    typicalWord(column),
+    middleWord(column),
     worstWord(column),
     'Its seed',
     ...(beside ? [measureOf(beside).title] : []),
@@ -43,11 +46,11 @@ function tableOf(report: SweepReport): string {
       clusters[point.cluster]!,
       ...axes.map(({ values }, i) => values[point.at[i]!]!.label),
       ...(statistics === null
-        ? ['–', '–', '–', '–']
+        ? [blankText(point), '–', '–', '–']
         : [
-            sampleText(column, statistics.typical),
+            sampleText(column, statistics, 'typical'),
             middleText(column, statistics),
-            sampleText(column, statistics.worst),
+            sampleText(column, statistics, 'worst'),
             String(statistics.worst.seed),
           ]),
       ...(beside ? [besideText(beside, index)] : []),
@@ -73,7 +76,11 @@ function tableOf(report: SweepReport): string {
     .join('')}`;
 }
 
-export function sweepJson(results: SweepResults, measures: readonly MeasureColumn[]): string {
+export function sweepJson(
+  results: SweepResults,
+  measures: readonly MeasureColumn[],
+  warnings: readonly string[],
+): string {
   const { title, cells, clusters, axes, seed, seeds, until } = results.sweep;
   const reports = measures.map((column) => results.report(column));
   const lines = reports[0]!.points.map(
@@ -92,13 +99,13 @@ export function sweepJson(results: SweepResults, measures: readonly MeasureColum
       reality,
       columns: Object.fromEntries(
         reports.map(({ measure, points }) => {
-          const { statistics, missing, open } = points[index]!;
-          return [measure, { of: 0, ...statistics, steps: undefined, missing, open }];
+          const { statistics, missing, open, unanswered } = points[index]!;
+          return [measure, { of: 0, ...statistics, steps: undefined, missing, open, unanswered }];
         }),
       ),
     }),
   );
-  const { runs, warnings, model } = results;
+  const { runs, model } = results;
   const violated = lines.reduce((sum, line) => sum + line.violated.runs, 0);
   const summary = {
     type: 'summary',

@@ -56,7 +56,7 @@ export async function sweep(options: SweepOptions): Promise<number> {
   const print = reportWriterFor(svg);
   if (format === 'text') print(sweepText(reports));
   else if (format === 'csv') print(sweepCsv(results, measures));
-  else if (shard === null) print(sweepJson(results, measures));
+  else if (shard === null) print(sweepJson(results, measures, main.warnings));
   else print(runsShardJson('sweep', engine, { shard, complete, job, results: rows }));
   if (format === 'csv')
     for (const warning of main.warnings) process.stderr.write(`synod: warning: ${printable(warning)}\n`);
@@ -124,8 +124,9 @@ async function saveRuns(
   threads: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const wanted = points.flatMap(({ statistics, violated, missing }, point) => {
-    const runs = { typical: statistics?.typical, worst: statistics?.worst, violation: violated, 'no-value': missing };
+  const wanted = points.flatMap(({ statistics, violated, missing, unanswered }, point) => {
+    const empty = missing.runs > 0 ? missing : unanswered;
+    const runs = { typical: statistics?.typical, worst: statistics?.worst, violation: violated, 'no-value': empty };
     return Object.entries(runs).flatMap(([kind, run]) =>
       run?.seed == null
         ? []

@@ -1,8 +1,10 @@
 import { P99_SAMPLES_MIN } from '#check/service/summary.ts';
 import { listText } from '#kit/face/listing.ts';
 import { latencyText } from '#util/format.ts';
-import type { TitledMeasurement } from './columns.ts';
-import { BIASES, type Bias, type Measured } from './measured.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { campaigns, hasCampaigns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
+import type { TitledHeader } from './fairness.ts';
+import { BIASES, isUnanswered, type Bias, type Measured } from './measured.ts';
 import type { SeedResult } from './spread.ts';
 import { plural } from '#util/plural.ts';
 import type { RegionHit } from './targets.ts';
@@ -24,6 +26,20 @@ export function biasNotes(titles: readonly string[], biases: readonly (readonly 
     const affected = titles.filter((_, i) => biases[i]!.includes(bias));
     const isFair = bias === 'no-clients' && affected.length === titles.length;
     return affected.length === 0 || isFair ? [] : `${listText(affected)}: ${BIAS_TEXTS[bias]}`;
+  });
+}
+
+/** Explains the columns that stay empty because a protocol has nothing of the kind. */
+export function lackNotes(clusters: readonly TitledHeader[], columns: readonly MeasureColumn[]): string[] {
+  return [...new Set(clusters.map(({ header }) => protocolOf(header)))].flatMap((protocol) => {
+    const empty = columns.filter(({ lacks }) => lacks?.(protocol));
+    if (empty.length === 0) return [];
+    const needs = [...new Set(empty.map(({ lacks }) => `no ${lacks!(protocol)}`))];
+    const titles = empty.map(({ title }) => `“${title}”`);
+    const hasSubstitute =
+      hasCampaigns(protocol) && !columns.includes(campaigns) && empty.some(({ id }) => id.endsWith('elections'));
+    const hint = hasSubstitute ? ` Measure ${campaigns.id} instead.` : '';
+    return `${protocol.title} has ${listText(needs)}, so it has no value for ${listText(titles)}.${hint}`;
   });
 }
 
@@ -122,6 +138,9 @@ export function repeatNotes(results: readonly SeedResult[], titles: readonly str
     clusters.map((seeds) => seeds.filter(has).length || undefined);
   const violated = seedsWith(({ violations }) => violations > 0);
   if (violated.some(Boolean)) say('A check failed', violated);
+  const unanswered = seedsWith(isUnanswered);
+  if (unanswered.some(Boolean))
+    say('No write was answered', unanswered, 'These count as the worst in latency and in figures per decision.');
   const aborted = seedsWith(({ aborts = 0 }) => aborts > 0);
   if (aborted.some(Boolean)) say('Transactions were aborted', aborted, ABORTS);
   const open = seedsWith(({ service }) => service.outage?.open === true || service.failover?.open === true);

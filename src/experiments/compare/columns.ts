@@ -1,6 +1,18 @@
 import { latencyText } from '#util/format.ts';
-import type { Latency, Measured } from './measured.ts';
-import { P99_SAMPLES_MIN } from '#check/service/summary.ts';
+import type { Measured } from './measured.ts';
+import { latencyIn, P99_SAMPLES_MIN } from '#check/service/summary.ts';
+import { estimateText, type Estimate } from '#check/service/latencies.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { matchName } from '#util/spelling.ts';
+
+export interface Figure {
+  readonly value: number;
+  /** The value is only a lower bound. */
+  readonly open: boolean;
+  /** The run never answered, and `value` only keeps its place after the other runs. */
+  readonly unknown?: true;
+}
 
 export interface MeasureColumn {
   /** The column's name in files and on the command line. */
@@ -15,7 +27,17 @@ export interface MeasureColumn {
   text(value: number): string;
   /** Null if no value is better than another. */
   readonly best: 'lowest' | 'highest' | null;
+  /** A run that was asked and never answered is worse than any other. */
+  readonly needsAnswer?: true;
+  /** A run's value is 1 or 0, and many seeds have one figure: the mean. */
+  readonly isShare?: true;
+  /** Names what a protocol would need for this measure; false if it has it. */
+  lacks?(protocol: AnyProtocol): string | false;
 }
+
+export const hasCampaigns = (protocol: AnyProtocol): boolean => Boolean(faceOf(protocol).elections);
+
+const lacksLeader = ({ leaders }: AnyProtocol) => !leaders && 'elected leader';
 
 const count = (value: number): string => value.toLocaleString('en');
 
@@ -30,17 +52,19 @@ function bytesText(value: number): string {
       : `${short(value / 1_000_000)} MB`;
 }
 
-/** An abort costs messages too, and released files have these figures. */
-const perDecision = (value: number, { decisions, aborts = 0 }: Measured): number | null =>
-  decisions + aborts === 0 ? null : value / (decisions + aborts);
+/** An abort costs messages too, but aborts alone give no figure, except in old shards. */
+const perDecision = (value: number, { decisions, aborts = 0, asked }: Measured): number | null =>
+  decisions + (asked === undefined ? aborts : 0) === 0 ? null : value / (decisions + aborts);
 
 function latencyColumn(
   id: string,
   title: string,
   meaning: string,
-  of: (measured: Measured) => Latency | null,
+  of: (measured: Measured) => Estimate | null,
+  more: Pick<MeasureColumn, 'needsAnswer' | 'lacks'> = {},
 ): MeasureColumn {
   return {
+    ...more,
     id,
     title,
     meaning,
@@ -71,6 +95,7 @@ const fileColumns: readonly MeasureColumn[] = [
     unit: '',
     value: (measured) => perDecision(measured.messages, measured),
     text: short,
+    needsAnswer: true,
     best: 'lowest',
   },
   {
@@ -80,21 +105,22 @@ const fileColumns: readonly MeasureColumn[] = [
     unit: 'bytes',
     value: (measured) => perDecision(measured.bytes, measured),
     text: bytesText,
+    needsAnswer: true,
     best: 'lowest',
   },
-  latencyColumn(
-    'median',
-    'Median wait',
-    'Half of the requests were answered within this time. Reads do not count; a request still waiting counts with its time so far.',
-    ({ median }) => median,
-  ),
-  latencyColumn('p99', 'p99 wait', 'The same for 99 % of the requests, however few there are.', ({ p99 }) => p99),
+  latencyColumn('median', 'Median wait', 'The median latency, under its earlier name.', ({ median }) => median, {
+    needsAnswer: true,
+  }),
+  latencyColumn('p99', 'p99 wait', 'The p99 latency, however few writes there are.', ({ p99 }) => p99, {
+    needsAnswer: true,
+  }),
   {
     id: 'leaderless',
     title: 'No leader',
     meaning: 'Time during which no leader could reach a quorum.',
     unit: 'µs',
     value: ({ leaderless }) => leaderless,
+    lacks: lacksLeader,
     text: latencyText,
     best: 'lowest',
   },
@@ -104,6 +130,7 @@ const fileColumns: readonly MeasureColumn[] = [
     meaning: 'How often a server became leader.',
     unit: '',
     value: ({ elections }) => elections,
+    lacks: lacksLeader,
     text: count,
     best: 'lowest',
   },
@@ -114,6 +141,7 @@ const fileColumns: readonly MeasureColumn[] = [
       'Reads that a deposed leader did not answer, because it could no longer be sure that it had the latest value.',
     unit: '',
     value: ({ staleReads }) => staleReads,
+    lacks: ({ clients }) => clients === 0 && 'reads',
     text: count,
     best: null,
   },
@@ -129,30 +157,26 @@ const fileColumns: readonly MeasureColumn[] = [
   {
     id: 'unfinished',
     title: 'Unfinished',
-    meaning: 'Operations that still wait for an answer, or whose sender has crashed. They are not part of any latency.',
+    meaning: 'Operations that still wait for an answer, or were refused, given up or lost in a crash.',
     unit: '',
     value: ({ service }) => service.unfinished,
     text: count,
     best: null,
   },
-  {
-    id: 'latency',
-    title: 'Median latency',
-    meaning: 'Half of the answered writes took at most this long.',
-    unit: 'µs',
-    value: ({ service }) => service.latency?.median ?? null,
-    text: latencyText,
-    best: 'lowest',
-  },
-  {
-    id: 'latency-p99',
-    title: 'p99 latency',
-    meaning: `99 % of the answered writes took at most this long. It needs ${P99_SAMPLES_MIN} writes.`,
-    unit: 'µs',
-    value: ({ service }) => service.latency?.p99 ?? null,
-    text: latencyText,
-    best: 'lowest',
-  },
+  latencyColumn(
+    'latency',
+    'Median latency',
+    'Half of the writes took at most this long. An unanswered write counts as longer than it has waited.',
+    ({ service }) => latencyIn(service, 'median'),
+    { needsAnswer: true },
+  ),
+  latencyColumn(
+    'latency-p99',
+    'p99 latency',
+    `99 % of the writes took at most this long. It needs ${P99_SAMPLES_MIN} answered writes.`,
+    ({ service }) => latencyIn(service, 'p99'),
+    { needsAnswer: true },
+  ),
   latencyColumn(
     'outage',
     'Longest outage',
@@ -164,6 +188,7 @@ const fileColumns: readonly MeasureColumn[] = [
     'Failover',
     "The longest time from the loss of a leader until it or another could reach a quorum. It does not depend on the clients' timeout.",
     ({ service }) => service.failover,
+    { lacks: lacksLeader },
   ),
 ];
 
@@ -173,6 +198,7 @@ export const needlessElections: MeasureColumn = {
   meaning: 'Elections that replaced a leader which was only slow, or paused and resumed later.',
   unit: '',
   value: (measured) => measured.needlessElections ?? null,
+  lacks: lacksLeader,
   text: count,
   best: 'lowest',
 };
@@ -183,22 +209,53 @@ export const aborts: MeasureColumn = {
   meaning: 'Transactions that were aborted. They are not decisions or answers, have no latency, and end no outage.',
   unit: '',
   value: (measured) => measured.aborts ?? null,
+  lacks: (protocol) => faceOf(protocol).outcome === undefined && 'aborts',
   text: count,
   best: null,
+};
+
+export const campaigns: MeasureColumn = {
+  id: 'ballots',
+  title: 'Ballots per decision',
+  meaning: 'How often a proposer began phase 1, or a server began a campaign, divided by the number of decisions.',
+  unit: '',
+  value: (measured) => (measured.campaigns == null ? null : perDecision(measured.campaigns, measured)),
+  lacks: (protocol) => !hasCampaigns(protocol) && campaigns.id,
+  text: short,
+  needsAnswer: true,
+  best: 'lowest',
+};
+
+export const decided: MeasureColumn = {
+  id: 'decided',
+  title: 'Runs that decided',
+  meaning: 'The share of runs in which a client value was chosen.',
+  unit: 'share',
+  value: ({ decisions, asked }) => (asked === undefined ? null : Number(decisions > 0)),
+  // One failure in 10,000 seeds must not round to 100 %.
+  text: (share) => `${Number((100 * share).toPrecision(share > 0.99 ? 4 : 3))} %`,
+  isShare: true,
+  best: 'highest',
 };
 
 export function countsAborts(all: readonly Pick<TitledMeasurement, 'measured'>[]): boolean {
   return all.some(({ measured }) => measured.aborts !== undefined);
 }
 
-/** Returns the columns of a table, with the aborts beside the decisions if a cluster counts them. */
-export function tableColumns(hasAborts: boolean, group: readonly MeasureColumn[] = columns): MeasureColumn[] {
-  return group.flatMap((column) => (hasAborts && column.id === 'decisions' ? [column, aborts] : column));
+/** Returns the columns of a table, with those that only some protocols have beside the decisions. */
+export function tableColumns(
+  all: readonly Pick<TitledMeasurement, 'measured'>[],
+  group: readonly MeasureColumn[] = columns,
+): MeasureColumn[] {
+  // Where every cluster has a leader, the elections say more.
+  const showsCampaigns = all.some(({ measured }) => measured.elections === null && measured.campaigns != null);
+  const added = [...(countsAborts(all) ? [aborts] : []), ...(showsCampaigns ? [campaigns] : [])];
+  return group.flatMap((column) => (column.id === 'decisions' ? [column, ...added] : column));
 }
 
-/** Returns the columns of a file, with the aborts last if a cluster counts them. */
+/** Returns the columns of a file, in the order in which they were released. */
 export function savedColumns(hasAborts: boolean): readonly MeasureColumn[] {
-  return hasAborts ? [...fileColumns, aborts] : fileColumns;
+  return [...fileColumns, ...(hasAborts ? [aborts] : []), campaigns, decided];
 }
 
 export const columnGroups: readonly (readonly MeasureColumn[])[] = [
@@ -208,45 +265,60 @@ export const columnGroups: readonly (readonly MeasureColumn[])[] = [
 
 export const columns = columnGroups.flat();
 
-/** What a sweep can measure. Those beyond `columns` are reported only on request. */
-export const sweepColumns: readonly MeasureColumn[] = [...columns, needlessElections, aborts];
+/** What a sweep can measure. */
+export const sweepColumns: readonly MeasureColumn[] = [...columns, needlessElections, aborts, campaigns, decided];
+
+/** Returns the ID of the measure that `given` is another name of, such as its title. */
+export function measureAlias(given: string): string | undefined {
+  if (matchName(given, ['rounds', 'rounds-per-decision']) !== undefined) return campaigns.id;
+  return sweepColumns.find(({ title }) => matchName(given, [title]) !== undefined)?.id;
+}
 
 export interface TitledMeasurement {
   readonly title: string;
   readonly measured: Measured;
 }
 
-/** Formats a cell: `1.2 s`, `> 5.4 s` for a lower bound, or `–` for no value. */
-export function cellText(column: MeasureColumn, measured: Measured): string {
-  const value = column.value(measured);
-  if (value === null) return '–';
-  return `${column.isOpen?.(measured) === true ? '> ' : ''}${column.text(value)}`;
+/** Formats a figure: `1.2 s`, `over 5.4 s` for a lower bound, which only a time can be, or `no answer`. */
+export function figureText(column: MeasureColumn, { value, open, unknown }: Figure): string {
+  if (unknown) return 'no answer';
+  return open ? estimateText({ us: value, open }) : column.text(value);
 }
 
-/** Sorts best first, with missing values last. Without a column, keeps the order. */
+export function figureOf(column: MeasureColumn, measured: Measured): Figure | null {
+  const value = column.value(measured);
+  return value === null ? null : { value, open: column.isOpen?.(measured) === true };
+}
+
+export function cellText(column: MeasureColumn, measured: Measured): string {
+  const figure = figureOf(column, measured);
+  return figure === null ? '–' : figureText(column, figure);
+}
+
+/** Sorts best first, then the lower bounds, and missing values last. Without a column, keeps the order. */
 export function sorted<T extends TitledMeasurement>(
   all: readonly T[],
   column: MeasureColumn | null,
   reversed = false,
 ): T[] {
-  return sortedBy(all, column, ({ measured }) => column!.value(measured), reversed);
+  return sortedBy(all, column, ({ measured }) => figureOf(column!, measured), reversed);
 }
 
 export function sortedBy<T>(
   all: readonly T[],
   column: MeasureColumn | null,
-  valueOf: (one: T) => number | null,
+  figureFor: (one: T) => Figure | null,
   reversed = false,
 ): T[] {
   if (column === null) return [...all];
   const sign = (column.best === 'highest' ? -1 : 1) * (reversed ? -1 : 1);
   return [...all].sort((a, b) => {
-    const [one, other] = [valueOf(a), valueOf(b)];
+    const [one, other] = [figureFor(a), figureFor(b)];
     if (one === null || other === null) return Number(one === null) - Number(other === null);
-    return sign * (one - other);
+    return sign * (Number(one.open) - Number(other.open) || one.value - other.value);
   });
 }
 
 export function columnNamed(id: string): MeasureColumn | undefined {
-  return [...fileColumns, needlessElections, aborts].find((column) => column.id === id);
+  return [...savedColumns(true), needlessElections].find((column) => column.id === id);
 }

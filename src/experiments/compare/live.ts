@@ -7,6 +7,7 @@ import type { NodeInspection, RunPlace, Run } from '#engine/cluster/run.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { LeaderlessGap, Measured } from './measured.ts';
+import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 
 /** A fault injected into the clusters; `at` is in virtual µs. */
@@ -106,6 +107,7 @@ export interface LiveRequests {
   };
   /** The live state of the clusters, even while the past is shown. */
   readonly worlds: { readonly argument: null; readonly answer: readonly World[] };
+  readonly periods: { readonly argument: null; readonly answer: readonly (readonly Period[])[] };
   readonly series: { readonly argument: null; readonly answer: readonly ServiceSeries[] };
   readonly runs: { readonly argument: null; readonly answer: readonly LiveRun[] };
 }

@@ -1,12 +1,7 @@
+import type { Estimate } from '#check/service/latencies.ts';
 import type { Service } from '#check/service/summary.ts';
 import type { FaultTarget, RegionHit } from './targets.ts';
 import type { Reality } from '#check/reality/verdict.ts';
-
-export interface Latency {
-  readonly us: number;
-  /** True if the value is only a lower bound. */
-  readonly open: boolean;
-}
 
 /** A period in which no leader could reach a quorum, µs. `until` is null while it lasts. */
 export interface LeaderlessGap {
@@ -30,13 +25,15 @@ export interface Measured {
   readonly messages: number;
   readonly bytes: number;
   /**
-   * The median and 99th percentile of latency: the time from a client's request to its reply or, without clients, until
-   * a server knows the decision. Reads are excluded, and a pending request counts with its time so far. Both are null
-   * if there were no requests.
-   * Only exported files use these two fields; the display uses `service.latency`.
+   * The writes and proposals that were requested. Absent in shards and resume folders up to 1.2, whose figures leave
+   * unanswered requests out.
    */
-  readonly median: Latency | null;
-  readonly p99: Latency | null;
+  readonly asked?: number;
+  /** Ballots or election campaigns begun. Null if the protocol has neither, and absent where `asked` is. */
+  readonly campaigns?: number | null;
+  /** The estimates of `service.latency`, for exported files. This p99 is given however few writes there are. */
+  readonly median: Estimate | null;
+  readonly p99: Estimate | null;
   /**
    * Time without a leader that could reach a quorum (µs), and the number of elections won. Null for leaderless
    * protocols.
@@ -55,4 +52,9 @@ export interface Measured {
   readonly biases: readonly Bias[];
   /** Absent without `like`, and in runs of engine 6. */
   readonly reality?: Reality;
+}
+
+/** Whether the run was asked for a write, and answered none. */
+export function isUnanswered({ asked = 0, service }: Measured): boolean {
+  return asked > 0 && !service.latency?.samples;
 }

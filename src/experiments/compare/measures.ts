@@ -1,3 +1,5 @@
+import { AccountCursor } from '#check/service/account-cursor.ts';
+import type { Period } from '#check/service/period.ts';
 import { ServiceLog, type ServiceRecord } from '#check/service/service-log.ts';
 import { ServiceTally } from '#check/service/summary.ts';
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
@@ -6,6 +8,7 @@ import type { RunHeader } from '#engine/cluster/run.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '#engine/cluster/world/world.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { hasCampaigns } from './columns.ts';
 import type { Bias, LeaderlessGap, Measured } from './measured.ts';
 import { ReadWatch } from './reads.ts';
 import { targetsOf, regionsHitIn } from './targets.ts';
@@ -29,6 +32,7 @@ export class Measures {
   private readonly tally = new ServiceTally();
   private readonly leadersAndFaults: ServiceRecord[] = [];
   private tallied = 0;
+  private account: AccountCursor | null = null;
 
   constructor(header: RunHeader, from?: Measures) {
     this.header = header;
@@ -72,8 +76,10 @@ export class Measures {
       ...((canAbort || tally.aborts > 0) && { aborts: tally.aborts }),
       messages: counts.messages,
       bytes: counts.bytes,
-      median: tally.waitQuantile(0.5, at),
-      p99: tally.waitQuantile(0.99, at),
+      asked: tally.writes,
+      campaigns: hasCampaigns(protocol) ? tally.campaigns : null,
+      median: tally.latency(0.5, at),
+      p99: tally.latency(0.99, at),
       leaderless: protocol.leaders ? tally.leaderless(at) : null,
       elections: protocol.leaders ? counts.elections : null,
       staleReads: protocol.clients > 0 ? this.reads.count(world) : null,
@@ -86,6 +92,11 @@ export class Measures {
         service.answered + tally.aborts + service.unfinished === 0 ? [...this.biases, 'no-load'] : [...this.biases],
       ...(reality && { reality }),
     };
+  }
+
+  /** Returns the account at time `at` (µs), which must not precede the last event. */
+  periods(at: number): Period[] {
+    return (this.account ??= new AccountCursor(this.header, this.service)).periods({ seq: Infinity, at });
   }
 
   get gaps(): readonly LeaderlessGap[] {

@@ -1,6 +1,6 @@
-import { quantile, quantileIndex } from '#util/quantile.ts';
-import { aborts, savedColumns, tableColumns, type MeasureColumn } from './columns.ts';
-import type { Measured } from './measured.ts';
+import { figureText, savedColumns, type MeasureColumn } from './columns.ts';
+import { isUnanswered, type Measured } from './measured.ts';
+import { figureAt, quartilesOf, ranked, type Quartile, type Quartiles } from './ranking.ts';
 
 export interface SeedResult {
   readonly type: 'seed';
@@ -8,15 +8,8 @@ export interface SeedResult {
   readonly measured: readonly Measured[];
 }
 
-export interface Spread {
-  /** The number of seeds that had a value. */
-  readonly of: number;
-  readonly min: number;
-  readonly p25: number;
-  readonly median: number;
-  readonly p75: number;
-  readonly max: number;
-  /** Seeds whose value is only a lower bound, because the run ended first. */
+export interface Spread extends Quartiles {
+  /** Seeds whose value is only a lower bound, because the run ended first or never answered. */
   readonly open: number;
   /** Whether the median is only a lower bound, which longer runs could raise. */
   readonly isMedianOpen: boolean;
@@ -28,58 +21,83 @@ export type Spreads = { readonly [column: string]: Spread | null };
 export function spreadsOf(results: readonly SeedResult[], clusters: number): readonly Spreads[] {
   const columns = savedColumns(results.some(({ measured }) => measured.some((one) => one.aborts !== undefined)));
   return Array.from({ length: clusters }, (_, i) => {
-    return Object.fromEntries(
-      columns.map((column) => {
-        const samples = results.flatMap(({ measured }) => {
-          const value = column.value(measured[i]!);
-          return value === null ? [] : { value, open: column.isOpen?.(measured[i]!) === true };
-        });
-        return [column.id, spreadOf(samples)];
-      }),
-    );
+    const seeds = results.map(({ measured }) => measured[i]!);
+    return Object.fromEntries(columns.map((column) => [column.id, spreadOf(column, seeds)]));
   });
 }
 
-/** Returns the columns of a table of these spreads. */
-export function spreadColumns(spreads: readonly Spreads[]): MeasureColumn[] {
-  return tableColumns(spreads.some((one) => aborts.id in one));
-}
-
-function spreadOf(samples: { readonly value: number; readonly open: boolean }[]): Spread | null {
-  samples.sort((a, b) => a.value - b.value || Number(a.open) - Number(b.open));
-  const values = samples.map(({ value }) => value);
-  if (values.length === 0) return null;
-  const at = (share: number): number => quantile(values, share);
+function spreadOf(column: MeasureColumn, seeds: readonly Measured[]): Spread | null {
+  const runs = ranked(
+    column,
+    seeds.map((one) => ({
+      value: column.value(one),
+      open: column.isOpen?.(one) === true,
+      isUnanswered: isUnanswered(one),
+    })),
+  );
+  if (runs.length === 0) return null;
+  const quartiles = quartilesOf(
+    column,
+    runs.map(({ figure }) => figure),
+  );
   return {
-    of: values.length,
-    min: values[0]!,
-    p25: at(0.25),
-    median: at(0.5),
-    p75: at(0.75),
-    max: values.at(-1)!,
-    open: samples.filter(({ open }) => open).length,
-    isMedianOpen: samples.some(({ open }, i) => open && i <= quantileIndex(values.length, 0.5)),
+    ...quartiles,
+    open: runs.filter(({ run, figure }) => run.open || figure.unknown).length,
+    isMedianOpen: quartiles.bounds.includes('median'),
   };
 }
 
 /** The minimum number of seeds needed to name a winner. */
 export const WINNER_SEEDS_MIN = 10;
 
-/** Returns the index of the cluster whose interquartile range is strictly better than all others, or null. */
-export function winnerOf({ id, best, text }: MeasureColumn, spreads: readonly Spreads[]): number | null {
-  const rivals = spreads.flatMap((one) => one[id] ?? []);
-  if (best === null || rivals.length < 2 || rivals.some(({ of }) => of < WINNER_SEEDS_MIN)) return null;
-  // Ignore differences that vanish when the values are rounded for display.
-  const isBelow = (low: Spread, high: Spread): boolean => low.p75 < high.p25 && text(low.p75) !== text(high.p25);
+/**
+ * Returns the index of the cluster whose interquartile range is strictly better than all others, or null.
+ * @param hasLost for each cluster, whether it loses with or without a value, because it answered in no seed
+ */
+export function winnerOf(
+  column: MeasureColumn,
+  spreads: readonly Spreads[],
+  hasLost: readonly boolean[] = [],
+): number | null {
+  const { id, best } = column;
+  const entrants = spreads.filter((one, i) => one[id] || hasLost[i]);
+  const rivals = spreads.flatMap((one, i) => (hasLost[i] ? [] : (one[id] ?? [])));
+  if (best === null || entrants.length < 2 || rivals.some(({ of }) => of < WINNER_SEEDS_MIN)) return null;
   const beats = (one: Spread, other: Spread): boolean =>
-    best === 'lowest' ? isBelow(one, other) : isBelow(other, one);
-  // If a quarter of the values are lower bounds, the upper quartile is unknown.
+    best === 'lowest' ? isBelow(column, one, other) : isBelow(column, other, one);
   const winner = rivals.find(
-    (one) => one.open < one.of / 4 && rivals.every((other) => other === one || beats(one, other)),
+    (one) => canWin(column, one, rivals) && rivals.every((other) => other === one || beats(one, other)),
   );
   return winner === undefined ? null : spreads.findIndex((one) => one[id] === winner);
 }
 
-export function medianText(column: MeasureColumn, { median, isMedianOpen }: Spread): string {
-  return `${isMedianOpen ? '≥ ' : ''}${column.text(median)}`;
+function isBelow({ text, isShare }: MeasureColumn, low: Spread, high: Spread): boolean {
+  // The middle half of one cluster's runs has only zeros, and that of the other only ones.
+  if (isShare) return low.median <= 0.25 && high.median > 0.75;
+  // Ignore differences that vanish when the values are rounded for display.
+  return high.unknown.includes('p25') || (low.p75 < high.p25 && text(low.p75) !== text(high.p25));
+}
+
+function canWin({ id, needsAnswer }: MeasureColumn, spread: Spread, rivals: readonly Spread[]): boolean {
+  // The seeds without a value may be the slow ones, such as those with too few answers for a p99.
+  if (needsAnswer) return !spread.bounds.includes('p75') && rivals.every(({ of }) => of <= spread.of);
+  // A cluster that never elects a leader has the fewest elections.
+  if (id === 'elections') return spread.p25 > 0;
+  // If a quarter of the values are lower bounds, the upper quartile is unknown.
+  return spread.open < spread.of / 4;
+}
+
+export function medianText(column: MeasureColumn, spread: Quartiles): string {
+  return figureText(column, figureAt(spread, 'median'));
+}
+
+/** Formats a range, by default the middle half: `2 s to 3 s`, `2 s to over 10 s`, or `over 10 s`. */
+export function rangeText(
+  column: MeasureColumn,
+  spread: Quartiles,
+  from: Quartile = 'p25',
+  to: Quartile = 'p75',
+): string {
+  const [low, high] = [from, to].map((name) => figureText(column, figureAt(spread, name)));
+  return low === high && spread.bounds.includes(from) ? low! : `${low} to ${high}`;
 }

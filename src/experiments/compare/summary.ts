@@ -1,13 +1,17 @@
-import { repeatNotes, runCaveats } from './caveats.ts';
-import { columns, type TitledMeasurement } from './columns.ts';
+import { lackNotes, repeatNotes, runCaveats } from './caveats.ts';
+import { isUnanswered } from './measured.ts';
+import { decided, tableColumns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
 import { unchosenSettings, unfairness, type TitledHeader } from './fairness.ts';
 import { modelLine, setupNotes } from './model-notes.ts';
 import { spreadsOf, winnerOf, type SeedResult, type Spreads } from './spread.ts';
 import { mergedReality, realityOf, vouchesFor, type Reality, errorFactors } from '#check/reality/verdict.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import { realityNotes } from '#check/reality/text.ts';
 
 /** The outcome of a comparison over many seeds, as every table, picture and file shows it. */
 export interface RepeatSummary {
+  /** The IDs of the table's columns. */
+  readonly columns: readonly string[];
   readonly spreads: readonly Spreads[];
   /** For each cluster, the IDs of the columns that it wins. */
   readonly wins: readonly (readonly string[])[];
@@ -23,6 +27,13 @@ export interface RepeatSummary {
 
 export function summariseRepeats(clusters: readonly TitledHeader[], results: readonly SeedResult[]): RepeatSummary {
   const spreads = spreadsOf(results, clusters.length);
+  const columns = [
+    decided,
+    ...tableColumns(results.flatMap((seed) => seed.measured.map((measured) => ({ measured })))),
+  ];
+  const neverAnswered = clusters.map((_, i) => results.every(({ measured }) => isUnanswered(measured[i]!)));
+  const losersIn = ({ needsAnswer, lacks }: MeasureColumn): boolean[] =>
+    clusters.map(({ header }, i) => needsAnswer === true && neverAnswered[i]! && !lacks?.(protocolOf(header)));
   const unfair = unfairness(
     clusters,
     clusters.map((_, i) => results.map(({ measured }) => measured[i]!)),
@@ -36,8 +47,11 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
   const widened = spreads.map((own, i) => withErrors(own, reality[i]));
   const contested = unfair.length === 0 ? vouched : [];
   return {
+    columns: columns.map(({ id }) => id),
     spreads,
-    wins: clusters.map((_, i) => contested.filter((column) => winnerOf(column, widened) === i).map(({ id }) => id)),
+    wins: clusters.map((_, i) =>
+      contested.filter((column) => winnerOf(column, widened, losersIn(column)) === i).map(({ id }) => id),
+    ),
     unfair,
     reality,
     isContested: contested.length > 0,
@@ -54,6 +68,7 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
         results,
         clusters.map(({ title }) => title),
       ),
+      ...lackNotes(clusters, columns),
       ...setupNotes(clusters),
       modelLine(clusters),
     ],
@@ -85,6 +100,7 @@ export function singleRunNotes(clusters: readonly TitledHeader[], runs: readonly
   return [
     ...runRealityNotes(clusters, runs),
     ...runCaveats(runs),
+    ...lackNotes(clusters, tableColumns(runs)),
     ...unchosenSettings(clusters),
     ...setupNotes(clusters),
     modelLine(clusters),

@@ -5,13 +5,14 @@ import { columnsOf } from '#util/graphemes.ts';
 import {
   cellText,
   columnGroups,
+  columnNamed,
   countsAborts,
   savedColumns,
   tableColumns,
   type MeasureColumn,
   type TitledMeasurement,
 } from './columns.ts';
-import { medianText, spreadColumns } from './spread.ts';
+import { medianText } from './spread.ts';
 import type { RepeatSummary } from './summary.ts';
 import { noteLines } from '#picture/note-lines.ts';
 
@@ -23,7 +24,7 @@ export function paddedTitles(titles: readonly string[]): string[] {
 
 /** Formats one table per column group, since a single table would be too wide for a terminal. */
 export function tableText(all: readonly TitledMeasurement[]): string {
-  return columnGroups.map((group) => groupText(all, tableColumns(countsAborts(all), group))).join('\n');
+  return columnGroups.map((group) => groupText(all, tableColumns(all, group))).join('\n');
 }
 
 function groupText(all: readonly TitledMeasurement[], group: readonly MeasureColumn[]): string {
@@ -40,23 +41,19 @@ function groupText(all: readonly TitledMeasurement[], group: readonly MeasureCol
 /** Times are in µs and unknown values are empty. The `_open` columns flag lower bounds. */
 export function tableCsv(all: readonly TitledMeasurement[]): string {
   const fileColumns = savedColumns(countsAborts(all));
-  const head = [
-    'title',
-    'at_us',
-    ...fileColumns.flatMap(({ id, unit, isOpen }) => [
-      named(id, unit),
-      ...(isOpen === undefined ? [] : [`${named(id, '')}_open`]),
-    ]),
-  ];
-  const rows = all.map(({ title, measured }) => [
-    title,
-    measured.at,
+  const valueField = ({ id, unit, value }: MeasureColumn) => ({ name: named(id, unit), of: value });
+  const flagFields = ({ id, isOpen }: MeasureColumn) => (isOpen ? [{ name: `${named(id, '')}_open`, of: isOpen }] : []);
+  // The latencies were released without flags, and programs may read columns by position.
+  const flaggedLast = fileColumns.filter(({ id }) => id.startsWith('latency'));
+  const fields = [
     ...fileColumns.flatMap((column) => [
-      column.value(measured) ?? '',
-      ...(column.isOpen === undefined ? [] : [column.isOpen(measured)]),
+      valueField(column),
+      ...(flaggedLast.includes(column) ? [] : flagFields(column)),
     ]),
-  ]);
-  return csvOf([head, ...rows]);
+    ...flaggedLast.flatMap(flagFields),
+  ];
+  const rows = all.map(({ title, measured }) => [title, measured.at, ...fields.map(({ of }) => of(measured) ?? '')]);
+  return csvOf([['title', 'at_us', ...fields.map(({ name }) => name)], ...rows]);
 }
 
 function named(id: string, unit: string): string {
@@ -78,7 +75,7 @@ interface PictureRow {
 
 /** @param about the caption */
 export function tableSvg(all: readonly TitledMeasurement[], about: string, notes: readonly string[] = []): string {
-  const columns = tableColumns(countsAborts(all));
+  const columns = tableColumns(all);
   const rows = all.map((one) => ({
     title: one.title,
     cells: columns.map((column) => ({ text: cellText(column, one.measured) })),
@@ -86,8 +83,9 @@ export function tableSvg(all: readonly TitledMeasurement[], about: string, notes
   return pictureOf(columns, rows, about, noteLines(notes));
 }
 
-export function mediansSvg(titles: readonly string[], { spreads, wins, notes }: RepeatSummary, about: string): string {
-  const columns = spreadColumns(spreads);
+export function mediansSvg(titles: readonly string[], summary: RepeatSummary, about: string): string {
+  const { spreads, wins, notes } = summary;
+  const columns = summary.columns.map((id) => columnNamed(id)!);
   const rows = spreads.map((spread, i) => ({
     title: titles[i]!,
     cells: columns.map((column) => ({

@@ -1,4 +1,4 @@
-import { aborts, columns, sweepColumns, type MeasureColumn } from '../compare/columns.ts';
+import { aborts, campaigns, columns, decided, sweepColumns, type MeasureColumn } from '../compare/columns.ts';
 import { csvOf } from '#util/csv.ts';
 import type { SweepResults } from './results.ts';
 
@@ -6,13 +6,15 @@ const FIGURES = ['min', 'p25', 'median', 'p75', 'max', 'mean'] as const;
 
 /** Returns the usual measures, and any other of those shown. */
 export function measuresWith(results: SweepResults, ...shown: readonly (string | null | undefined)[]): MeasureColumn[] {
-  const usual = results.countsAborts ? [...columns, aborts] : columns;
+  const usual = [...columns, ...[aborts, campaigns, decided].filter((column) => results.has(column))];
   return sweepColumns.filter((column) => usual.includes(column) || shown.includes(column.id));
 }
 
 /** Formats one row per point and measure. Times are in µs, and shares from 0 to 1. */
 export function sweepCsv(results: SweepResults, measures = measuresWith(results)): string {
   const { axes, clusters } = results.sweep;
+  // Old shards do not know all their bounds, and merge to the table that they always gave.
+  const hasBounds = results.has(decided);
   const head = [
     'title',
     ...axes.map(({ name }) => name),
@@ -27,22 +29,26 @@ export function sweepCsv(results: SweepResults, measures = measuresWith(results)
     'typical_seed',
     'worst_seed',
     'hit_leader',
+    ...(hasBounds ? ['unanswered', 'bounds'] : []),
   ];
   const rows = measures.flatMap((column) =>
     results
       .report(column)
-      .points.map(({ cluster, at, runs, missing, open, violated, skipped, named, hitLeader, statistics }) => [
-        clusters[cluster]!,
-        ...axes.map(({ values }, i) => values[at[i]!]!.number ?? values[at[i]!]!.label),
-        column.id,
-        column.unit.replace('µ', 'u'),
-        runs,
-        ...[missing, open, violated, skipped].map((tally) => tally.runs),
-        ...FIGURES.map((figure) => statistics?.[figure] ?? ''),
-        statistics?.typical.seed ?? '',
-        statistics?.worst.seed ?? '',
-        named.runs === 0 ? '' : hitLeader.runs,
-      ]),
+      .points.map(
+        ({ cluster, at, runs, missing, open, violated, skipped, named, hitLeader, unanswered, statistics }) => [
+          clusters[cluster]!,
+          ...axes.map(({ values }, i) => values[at[i]!]!.number ?? values[at[i]!]!.label),
+          column.id,
+          column.unit.replace('µ', 'u'),
+          runs,
+          ...[missing, open, violated, skipped].map((tally) => tally.runs),
+          ...FIGURES.map((figure) => statistics?.[figure] ?? ''),
+          statistics?.typical.seed ?? '',
+          statistics?.worst.seed ?? '',
+          named.runs === 0 ? '' : hitLeader.runs,
+          ...(hasBounds ? [unanswered.runs, statistics?.bounds.join(' ') ?? ''] : []),
+        ],
+      ),
   );
   return csvOf([head, ...rows]);
 }

@@ -12,7 +12,7 @@ import { sameJson } from '#util/json.ts';
 import { Refusal } from '#util/refusal.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { AXES_MAX, POINTS_MAX, RUNS_MAX, VALUES_MAX } from './limits.ts';
-import { SERVERS, variablesOf, type Variable } from './settings.ts';
+import { PROPOSERS, SERVERS, variablesOf, type Variable } from './settings.ts';
 import type { Axis, SweepOutline, SweepStart, Sweep } from './sweep.ts';
 import { countText, positionText, singleLine } from './text.ts';
 import { mixedUnits, type VariedValue } from './values.ts';
@@ -38,6 +38,7 @@ type ReadAxis = Axis & { readonly changes: readonly (readonly SettingChange[])[]
 
 const ALIASES = new Map([
   ['nodes', SERVERS],
+  ['rivals', PROPOSERS],
   ['timeout', 'election-timeout'],
 ]);
 
@@ -80,6 +81,8 @@ export function gridOf(
     for (const name of varied)
       if (!own.has(name))
         warnings.add(`${clusters[cluster]} has no setting ${name}, so its runs do not change with it.`);
+    if (varied.includes(PROPOSERS) && own.has(PROPOSERS) && base.client.enabled)
+      warnings.add('The automatic client proposes too, without rivals. Turn it off to measure only the rivals.');
     if (base.script?.some((one) => 'at' in one && one.at >= until))
       warnings.add(`The runs end at ${timeText(until)}, before some commands of the scenario.`);
     return combinations.map((at) => {
@@ -175,7 +178,7 @@ function applyInOrder(
   changes: readonly SettingChange[],
   variables: ReadonlyMap<string, Variable>,
 ): RunHeader {
-  // Quorum sizes depend on the number of servers.
+  // Quorum sizes and rivals depend on the number of servers.
   const ordered = changes.toSorted((a, b) => Number(b.name === SERVERS) - Number(a.name === SERVERS));
   return ordered.reduce((before, { name, value }) => variables.get(name)?.apply(before, value) ?? before, base);
 }

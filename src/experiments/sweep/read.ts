@@ -1,5 +1,5 @@
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
-import { sweepColumns } from '../compare/columns.ts';
+import { measureAlias, sweepColumns } from '../compare/columns.ts';
 import { parseComparisonFile } from '../compare/run/file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
 import { lineOf, readScenarioSource, ScenarioError } from '#scenario/parse.ts';
@@ -52,7 +52,7 @@ export function sweepIn(text: string, name: string, given: Overrides = {}): File
     const written = spec?.[field];
     if (written === undefined) return undefined;
     return (
-      matchName(written, ids) ??
+      matchName(measureAlias(written) ?? written, ids) ??
       refuse(['sweep', field], `must be one of ${ids.join(', ')}, not ${JSON.stringify(written)}`)
     );
   });

@@ -1,9 +1,11 @@
-/** The measures of every run of a sweep, at about 150 bytes a run, and their statistics. */
-import { biasNotes, regionNotes } from '../compare/caveats.ts';
-import { aborts, columns, needlessElections, type MeasureColumn } from '../compare/columns.ts';
-import { BIASES, type Measured } from '../compare/measured.ts';
+/** The measures of every run of a sweep, at about 200 bytes a run, and their statistics. */
+import { biasNotes, lackNotes, regionNotes } from '../compare/caveats.ts';
+import { aborts, campaigns, columns, decided, needlessElections, type MeasureColumn } from '../compare/columns.ts';
+import { BIASES, isUnanswered, type Measured } from '../compare/measured.ts';
 import { seedAt, type RecordPiece, type RepeatPiece } from '../compare/run/repeat.ts';
 import type { SeedResult } from '../compare/spread.ts';
+import { meanOf, quartilesOf, ranked, type RunValue } from '../compare/ranking.ts';
+import { quantile } from '#util/quantile.ts';
 import { ListPlan, type IndexRange } from '#util/list-plan.ts';
 import type { SweepPoint, Sample, Statistics, Sweep, SweepReport, RunTally } from './sweep.ts';
 import { unchosenSettings } from '../compare/fairness.ts';
@@ -15,9 +17,9 @@ import { pointRealityNotes } from './point-warnings.ts';
 
 /**
  * One run's results: a value per column, a bitmask of lower bounds, the violation count, the counts of commands that
- * were skipped, hit the leader or hit only other servers, and a bitmask of biases. Runs after engine 5 add their needless
- * elections, and a bitmask of the regions that faults aimed at the leader hit. Runs with `like` end with their verdict.
- * Runs of a protocol that can abort have none of these three, and end with their aborts.
+ * were skipped, hit the leader or hit only other servers, and a bitmask of biases. Then follow the needless elections, a
+ * bitmask of the regions that faults aimed at the leader hit, the verdict of `like`, the aborts, the ballots per
+ * decision, and whether the run decided and whether it was left unanswered. The rows of old shards end earlier.
  */
 export type SweepRow = readonly (number | null | Reality)[];
 
@@ -31,9 +33,20 @@ const NEEDLESS = OPEN + 6;
 const REGIONS = OPEN + 7;
 const REALITY = OPEN + 8;
 const ABORTS = OPEN + 9;
-const WIDTH = OPEN + 10;
+const CAMPAIGNS = OPEN + 10;
+const DECIDED = OPEN + 11;
+const UNANSWERED = OPEN + 12;
+const WIDTH = OPEN + 13;
+const LATER_FIELDS = new Map([
+  [needlessElections, NEEDLESS],
+  [aborts, ABORTS],
+  [campaigns, CAMPAIGNS],
+  [decided, DECIDED],
+]);
 const UNFINISHED = columns.findIndex(({ id }) => id === 'unfinished');
 const STEPS_MAX = 100;
+
+const fieldOf = (column: MeasureColumn): number => LATER_FIELDS.get(column) ?? columns.indexOf(column);
 
 function rowOf(measured: Measured, regions: readonly Region[] = []): SweepRow {
   const open = columns.reduce((bits, column, i) => bits | (Number(column.isOpen?.(measured) === true) << i), 0);
@@ -42,11 +55,18 @@ function rowOf(measured: Measured, regions: readonly Region[] = []): SweepRow {
   );
   const biased = measured.biases.reduce((bits, bias) => bits | (1 << BIASES.indexOf(bias)), 0);
   const row = [...columns.map((column) => column.value(measured)), open, measured.violations, ...targets, biased];
-  if (measured.aborts !== undefined) return [...row, null, null, null, measured.aborts];
-  if (measured.needlessElections === undefined) return row;
   const names = (measured.regionsHit ?? []).map(({ region }) => region);
   const hit = regions.reduce((bits, { name }, i) => bits | (Number(names.includes(name)) << i), 0);
-  return [...row, measured.needlessElections, hit, ...(measured.reality ? [measured.reality] : [])];
+  const later = [aborts, campaigns, decided].map((column) => column.value(measured));
+  const needless = needlessElections.value(measured);
+  return [
+    ...row,
+    needless,
+    needless === null ? null : hit,
+    measured.reality ?? null,
+    ...later,
+    Number(isUnanswered(measured)),
+  ];
 }
 
 export const runCount = ({ cells, seeds }: Sweep): number => cells.length * seeds;
@@ -143,8 +163,10 @@ export class SweepResults {
     new Uint8Array(this.#rows.buffer).set(bytes.subarray(0, this.runs * size));
   }
 
-  get countsAborts(): boolean {
-    return this.#rows.some((value, at) => at % WIDTH === ABORTS && !Number.isNaN(value));
+  /** Whether any run has a value in the column. */
+  has(column: MeasureColumn): boolean {
+    for (let at = fieldOf(column); at < this.#rows.length; at += WIDTH) if (!Number.isNaN(this.#rows[at])) return true;
+    return false;
   }
 
   get warnings(): string[] {
@@ -172,7 +194,11 @@ export class SweepResults {
   }
 
   report(column: MeasureColumn, beside?: MeasureColumn): SweepReport {
-    const { title, clusters, axes, seed, seeds, until } = this.sweep;
+    const { title, clusters, axes, seed, seeds, until, cells } = this.sweep;
+    const lacking = lackNotes(
+      cells.map(({ start }) => start),
+      [...new Set([column, beside ?? column])],
+    );
     return {
       title,
       clusters,
@@ -182,7 +208,8 @@ export class SweepResults {
       until,
       model: this.model,
       ...(beside && beside !== column && { beside: this.report(beside) }),
-      warnings: this.warnings,
+      lacking,
+      warnings: [...lacking, ...this.warnings],
       measure: column.id,
       runs: this.runs,
       points: this.#realities().map((reality, i) => ({ ...this.#point(i, column), ...(reality && { reality }) })),
@@ -191,7 +218,7 @@ export class SweepResults {
 
   #point(index: number, column: MeasureColumn): SweepPoint {
     const { cells, seed: first, seeds } = this.sweep;
-    const field = column === needlessElections ? NEEDLESS : column === aborts ? ABORTS : columns.indexOf(column);
+    const field = fieldOf(column);
     const get = (nth: number, at: number): number => this.#rows[(nth * cells.length + index) * WIDTH + at]!;
     const isOpen = (nth: number): boolean => ((get(nth, OPEN) >> field) & 1) === 1;
     const isMissing = (nth: number): boolean => Number.isNaN(get(nth, field));
@@ -200,17 +227,26 @@ export class SweepResults {
       const found = done.filter(test);
       return { runs: found.length, seed: found.length === 0 ? null : seedAt(first, found[0]!) };
     };
-    const samples = done
-      .filter((nth) => !isMissing(nth))
-      .map((nth) => ({ value: get(nth, field), seed: seedAt(first, nth), open: isOpen(nth) }));
+    const hasFailed = (nth: number): boolean => column.needsAnswer === true && get(nth, UNANSWERED) === 1;
+    const statistics = statisticsOf(
+      column,
+      done.map((nth) => ({
+        value: isMissing(nth) ? null : get(nth, field),
+        seed: seedAt(first, nth),
+        open: isOpen(nth),
+        isUnanswered: hasFailed(nth),
+      })),
+    );
+    const isRankedLast = (nth: number): boolean => statistics !== null && hasFailed(nth);
     const { cluster, at } = cells[index]!;
     return {
       cluster,
       at,
       runs: done.length,
-      statistics: statisticsOf(samples, done.length, column),
-      missing: tally(isMissing),
-      open: tally(isOpen),
+      statistics,
+      missing: tally((nth) => isMissing(nth) && !isRankedLast(nth)),
+      open: tally((nth) => isOpen(nth) || isRankedLast(nth)),
+      unanswered: tally(hasFailed),
       violated: tally((nth) => get(nth, VIOLATIONS) > 0),
       aborted: tally((nth) => get(nth, ABORTS) > 0),
       skipped: tally((nth) => get(nth, SKIPPED) > 0),
@@ -221,31 +257,26 @@ export class SweepResults {
   }
 }
 
-/** Quantiles are by nearest rank, so each is the value of a real run. */
-function statisticsOf(samples: Sample[], runs: number, { best }: MeasureColumn): Statistics | null {
-  const { length } = samples.sort((a, b) => a.value - b.value || Number(a.open) - Number(b.open));
-  if (length === 0) return null;
-  // The true value of a sample that is only a lower bound may exceed the larger samples, so every quantile from that
-  // sample on is a lower bound too.
-  const firstOpen = samples.findIndex(({ open }) => open);
-  const ranked = (rank: number): Sample => ({ ...samples[rank - 1]!, open: firstOpen >= 0 && firstOpen < rank });
-  const quantile = (share: number): Sample => ranked(Math.max(1, Math.ceil(length * share)));
+function statisticsOf(
+  column: MeasureColumn,
+  runs: readonly (RunValue & { readonly seed: number })[],
+): Statistics | null {
+  const order = ranked(column, runs);
+  if (order.length === 0) return null;
+  const samples = order.map(({ run, figure }): Sample => ({ ...figure, seed: run.seed }));
+  const quartiles = quartilesOf(column, samples);
   // Leave lower bounds out of the cumulative distribution.
-  const closed = samples.filter(({ open }) => !open);
+  const closed = order.filter(({ run, figure }) => !run.open && !figure.unknown);
   const steps = Math.min(closed.length, STEPS_MAX);
   return {
-    of: length,
-    min: quantile(0).value,
-    p25: quantile(0.25).value,
-    median: quantile(0.5).value,
-    p75: quantile(0.75).value,
-    max: quantile(1).value,
-    mean: samples.reduce((sum, { value }) => sum + value, 0) / length,
-    typical: quantile(0.5),
-    worst: quantile(best === 'highest' ? 0 : 1),
+    ...quartiles,
+    mean: meanOf(samples),
+    typical: { ...quantile(samples, 0.5), value: quartiles.median },
+    worst: quantile(samples, column.best === 'highest' ? 0 : 1),
     steps: Array.from({ length: steps }, (_, i) => {
       const rank = 1 + Math.round((i * (closed.length - 1)) / Math.max(1, steps - 1));
-      return { share: rank / runs, ...closed[rank - 1]! };
+      const { run, figure } = closed[rank - 1]!;
+      return { share: rank / runs.length, value: figure.value, seed: run.seed, open: false };
     }),
   };
 }

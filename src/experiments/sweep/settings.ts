@@ -14,6 +14,7 @@ import { capital } from '#util/format.ts';
 import { Refusal } from '#util/refusal.ts';
 import { kebabCase } from '#util/spelling.ts';
 import { resized } from './resize.ts';
+import { withRivals } from './rivals.ts';
 import {
   choiceReader,
   countReader,
@@ -36,6 +37,7 @@ export interface Variable {
 }
 
 export const SERVERS = 'servers';
+export const PROPOSERS = 'proposers';
 
 const TRANSPORT: Variable = {
   name: 'transport',
@@ -59,6 +61,7 @@ export function variablesOf(header: RunHeader): Variable[] {
     latency!,
     ...electionTimeout(header),
     ...sizes(header),
+    ...rivals(header),
     ...quorumSizes(header),
     ...configFields(header),
     ...nativeSettings(header),
@@ -201,6 +204,21 @@ function sizes({ protocol }: RunHeader): Variable[] {
     apply: (header, { value }) => resized(header, header.nodes.length, Number(value)),
   };
   return protocolNamed(protocol).clients > 0 ? [servers, clients] : [servers];
+}
+
+/** Only servers that take proposals and collect votes for them can be rivals. */
+function rivals({ protocol }: RunHeader): Variable[] {
+  const { propose, votes } = protocolNamed(protocol);
+  if (propose === null || votes === undefined) return [];
+  return [
+    {
+      name: PROPOSERS,
+      label: 'Rival proposers',
+      suggested: ['1', '2', '3'],
+      read: countReader(1, NODES_MAX),
+      apply: (header, { value }) => withRivals(header, Number(value)),
+    },
+  ];
 }
 
 /** A phase without an explicit size gets the smallest quorum that intersects the other phase's. */

@@ -1,5 +1,6 @@
 import type { RunHeader } from '#engine/cluster/run.ts';
-import type { Spread } from '../compare/spread.ts';
+import type { Figure } from '../compare/columns.ts';
+import type { Quartiles } from '../compare/ranking.ts';
 import type { Reality } from '#check/reality/verdict.ts';
 
 export interface SweepStart {
@@ -37,11 +38,8 @@ export interface Sweep extends SweepOutline {
   readonly misread?: readonly string[];
 }
 
-/** A measured value and its seed. `open` marks a lower bound, caused by a run ending first. */
-export interface Sample {
-  readonly value: number;
+export interface Sample extends Figure {
   readonly seed: number;
-  readonly open: boolean;
 }
 
 /** A number of runs, and the seed of the first one. */
@@ -50,7 +48,7 @@ export interface RunTally {
   readonly seed: number | null;
 }
 
-export interface Statistics extends Omit<Spread, 'open' | 'isMedianOpen'> {
+export interface Statistics extends Quartiles {
   readonly mean: number;
   /** The run with the median value. */
   readonly typical: Sample;
@@ -65,6 +63,8 @@ export interface SweepPoint extends GridPosition {
   readonly statistics: Statistics | null;
   readonly missing: RunTally;
   readonly open: RunTally;
+  /** Runs that were asked and never answered, if that makes them the worst in this measure. */
+  readonly unanswered: RunTally;
   readonly violated: RunTally;
   /** Runs in which a command of the scenario could not be carried out. */
   readonly skipped: RunTally;
@@ -86,6 +86,8 @@ export interface SweepReport extends SweepOutline {
   readonly measure: string;
   /** What the model leaves out, in one line. */
   readonly model: string;
+  /** Says which protocols lack the measure. These notes are among the warnings too. */
+  readonly lacking: readonly string[];
   /** The same runs by a second measure. */
   readonly beside?: SweepReport;
   readonly runs: number;

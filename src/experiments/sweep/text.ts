@@ -1,13 +1,16 @@
-import { columnNamed, type MeasureColumn } from '../compare/columns.ts';
+import { columnNamed, figureText, type MeasureColumn } from '../compare/columns.ts';
+import { rangeText } from '../compare/spread.ts';
 import { latencyText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import type { SweepOutline, SweepPoint, GridPosition, Sample, Statistics, SweepReport } from './sweep.ts';
+import type { SweepOutline, SweepPoint, GridPosition, Statistics, SweepReport } from './sweep.ts';
 import { vouchesFor } from '#check/reality/verdict.ts';
 import { STATUS_TEXTS } from '#check/reality/text.ts';
 
 export const countText = (count: number): string => count.toLocaleString('en');
 export const singleLine = (text: string): string => text.replace(/[\s\p{Cc}\p{Bidi_Control}\uFFFE\uFFFF]+/gu, ' ');
 export const measureOf = ({ measure }: SweepReport): MeasureColumn => columnNamed(measure)!;
+export const typicalWord = ({ isShare }: MeasureColumn): string => (isShare ? 'Share' : 'Median');
+export const middleWord = ({ isShare }: MeasureColumn): string => (isShare ? 'Runs' : 'Middle half');
 export const worstWord = ({ best }: MeasureColumn): string => (best === null ? 'Highest' : 'Worst');
 
 export function positionText(
@@ -17,18 +20,25 @@ export function positionText(
   return [clusters[cluster], ...axes.map(({ label, values }, i) => `${label} ${values[at[i]!]!.label}`)].join(', ');
 }
 
-export function sampleText(column: MeasureColumn, { value, open }: Sample): string {
-  return `${open ? '≥ ' : ''}${column.text(value)}`;
+export function sampleText(column: MeasureColumn, statistics: Statistics, which: 'typical' | 'worst'): string {
+  if (column.isShare && which === 'worst') return statistics.worst.value === 1 ? 'decided' : 'undecided';
+  return figureText(column, statistics[which]);
+}
+
+/** Formats a point without statistics. */
+export function blankText({ runs, unanswered }: SweepPoint, otherwise = '–'): string {
+  return runs > 0 && unanswered.runs === runs ? 'no answer' : otherwise;
 }
 
 /** Formats a point's median in the report's second measure. */
 export function besideText(beside: SweepReport, point: number): string {
   const { statistics } = beside.points[point]!;
-  return statistics === null ? '–' : sampleText(measureOf(beside), statistics.typical);
+  return statistics === null ? blankText(beside.points[point]!) : figureText(measureOf(beside), statistics.typical);
 }
 
-export function middleText(column: MeasureColumn, { p25, p75, typical }: Statistics): string {
-  return `${typical.open ? '≥ ' : ''}${column.text(p25)} to ${column.text(p75)}`;
+export function middleText(column: MeasureColumn, statistics: Statistics): string {
+  const { of, mean } = statistics;
+  return column.isShare ? `${Math.round(mean * of)} of ${of}` : rangeText(column, statistics);
 }
 
 /** Formats unfinished operations as a mean per run, like the other figures. */
@@ -47,15 +57,22 @@ export function scopeText({ seeds, seed, until, runs, points }: SweepReport): st
 
 const CAVEATS = [
   { kind: 'violated', short: 'violated a check', long: 'violated a check' },
+  { kind: 'unanswered', short: 'never answered', long: 'never answered, and count as worse than all that did' },
   { kind: 'missing', short: 'without a value', long: 'had no value for this measure; medians cover the others' },
-  { kind: 'open', short: 'ended too soon', long: 'ended too soon, which gives only a lower bound (≥)' },
+  { kind: 'open', short: 'ended too soon', long: 'ended too soon, which gives only a lower bound (“over”)' },
   { kind: 'skipped', short: 'skipped a command', long: 'skipped a command that was not possible at its time' },
   { kind: 'aborted', short: 'had aborts', long: 'had aborts, which are no decisions and end no outage' },
 ] as const;
 
+/** Returns 0 if the caveat about unanswered runs already covers these runs. */
+function runsWith(point: SweepPoint, kind: (typeof CAVEATS)[number]['kind']): number {
+  const { runs } = point[kind];
+  return kind === (point.statistics === null ? 'missing' : 'open') && runs === point.unanswered.runs ? 0 : runs;
+}
+
 export function caveatsOf(point: SweepPoint) {
   const { named, hitLeader, runs } = point;
-  const caveats = CAVEATS.filter(({ kind }) => point[kind].runs > 0).map(({ kind, short }) => ({
+  const caveats = CAVEATS.filter(({ kind }) => runsWith(point, kind) > 0).map(({ kind, short }) => ({
     kind,
     seed: point[kind].seed!,
     text: `${point[kind].runs} of ${runs} ${short}`,
@@ -76,12 +93,11 @@ export function pointRealityText({ measure }: SweepReport, { reality }: SweepPoi
 export function notesOf(report: SweepReport, kinds = CAVEATS.map(({ kind }) => kind)): string[] {
   const { points, runs, warnings } = report;
   const counted = CAVEATS.flatMap(({ kind, long }) => {
-    const count = points.reduce((sum, point) => sum + point[kind].runs, 0);
+    const count = points.reduce((sum, point) => sum + runsWith(point, kind), 0);
     return count === 0 || !kinds.includes(kind) ? [] : [`${countText(count)} of ${countText(runs)} runs ${long}.`];
   });
   const unfinished = points.reduce((sum, point) => sum + point.unfinished, 0);
-  if (unfinished > 0)
-    counted.push(`Unfinished operations in all runs together: ${countText(unfinished)}. No latency includes them.`);
+  if (unfinished > 0) counted.push(`Unfinished operations in all runs together: ${countText(unfinished)}.`);
   return [...counted, ...leaderNotes(report), ...warnings];
 }
 

@@ -1,8 +1,9 @@
 import { hasAbleIsland, headline, canDecideAt } from '#renderer/compare/headline.ts';
-import type { Service } from '#check/service/summary.ts';
+import { latencyIn, type Service } from '#check/service/summary.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { Measures } from '#experiments/compare/measures.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
+import { survivalQuantile } from '#test/support/survival.ts';
 import { configurationsOf } from './islands.ts';
 import { isMembershipChange, type DiskHolder } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
@@ -68,15 +69,15 @@ export class ServiceAudit {
       if (scene.isSound) scene.equal('service: decisions', [decisions, aborts], counts, null);
       return;
     }
-    const { answered, unfinished, latency, outage, failover } = service;
+    const { answered, unfinished, outage, failover } = service;
     scene.equal(
       'service: operations',
       {
         answered,
         unfinished,
-        latency: latency?.median,
-        slowest: latency?.max,
-        wait: median?.us,
+        latency: latencyIn(service, 'median'),
+        slowest: latencyIn(service, 'max'),
+        wait: median,
         outage: outage?.us ?? 0,
       },
       operationNumbers(ledger.events, now),
@@ -151,9 +152,9 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
       };
     });
   const answered = all.filter(({ end }) => end.type === 'return');
-  const durations = (some: typeof all) =>
-    some.flatMap(({ isWrite, at, end }) => (isWrite ? end.at - at : [])).sort((a, b) => a - b);
-  const middle = (values: number[]) => values[(values.length - 1) >> 1];
+  const times = all.flatMap(({ isWrite, at, end }) =>
+    isWrite && (end.type === 'return' || end.at > at) ? { us: end.at - at, open: end.type !== 'return' } : [],
+  );
   const waitingAfter = (seq: number) => all.filter((one) => one.seq <= seq && seq < one.end.seq);
   const reliefs = all
     .filter(({ isWrite, end }) => {
@@ -171,9 +172,9 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
   return {
     answered: answered.length,
     unfinished: all.length - answered.length,
-    latency: middle(durations(answered)),
-    slowest: durations(answered).at(-1),
-    wait: middle(durations(all.filter(({ end }) => end.type !== 'crash'))),
+    latency: survivalQuantile(times, 0.5),
+    slowest: survivalQuantile(times, 1),
+    wait: survivalQuantile(times, 0.5),
     outage: Math.max(0, ...waits),
   };
 }

@@ -188,7 +188,32 @@ export const service: RuleTable = {
       test: ['unit/check/service/service-log.test.ts', 'an error of a program is no answer'],
     },
   ],
+  'src/experiments/compare/ranking.ts': [
+    {
+      rule: 'a run that never answered is worse than any other',
+      edit: ['column.needsAnswer === true && run.isUnanswered', 'false'],
+      test: [
+        'unit/experiments/compare/unanswered.test.ts',
+        'a cluster that answers only in its lucky runs wins nothing',
+      ],
+    },
+  ],
+  'src/experiments/compare/spread.ts': [
+    {
+      rule: 'a bound wins no comparison',
+      edit: ["!spread.bounds.includes('p75') &&", ''],
+      test: [
+        'unit/experiments/compare/unanswered.test.ts',
+        'a bound does not win, even if the run answered another request',
+      ],
+    },
+  ],
   'src/check/service/summary.ts': [
+    {
+      rule: 'a waiting write counts in the latency',
+      edit: ['estimate(share, waits)', 'estimate(share)'],
+      test: ['unit/check/service/summary.test.ts', 'a write that still waits counts as longer than it has waited'],
+    },
     {
       rule: 'a read has no latency',
       edit: ['if (request.isRead) return;', ''],

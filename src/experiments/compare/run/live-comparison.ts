@@ -174,6 +174,8 @@ export class LiveComparison {
         return { runs: this.live.clusters.map(runOf), shown: this.past?.now ?? null };
       case 'worlds':
         return this.live.clusters.map(({ measures }) => measures.world);
+      case 'periods':
+        return this.shown.clusters.map(({ measures }) => measures.periods(this.shown.now));
       case 'series':
         return this.shown.clusters.map(({ measures }) =>
           seriesOf(measures.world, measures.service.records(), this.shown.now),

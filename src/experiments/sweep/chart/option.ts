@@ -1,10 +1,11 @@
 import type { EChartsOption, LineSeriesOption } from 'echarts';
-import type { MeasureColumn } from '../../compare/columns.ts';
+import { figureText, type Figure, type MeasureColumn } from '../../compare/columns.ts';
+import { figureAt } from '../../compare/ranking.ts';
 import { textWidth } from '#picture/shapes.ts';
 import { FONT } from '#picture/svg.ts';
 import type { ChartKind } from '#scenario/sweep.ts';
 import type { Axis, SweepOutline, SweepPoint, Sample, SweepReport } from '../sweep.ts';
-import { measureOf, sampleText, worstWord } from '../text.ts';
+import { measureOf, typicalWord, worstWord } from '../text.ts';
 
 export interface ChartMark {
   readonly point: number;
@@ -30,13 +31,22 @@ const ROW_HEIGHT = 24;
 
 export const defaultChart = ({ axes }: SweepOutline): ChartKind => (axes.length > 1 ? 'heat-map' : 'lines');
 
+const isPartial = ({ statistics, missing }: SweepPoint): boolean => statistics !== null && missing.runs > 0;
+
+/** A point at which no run answered has no statistics, but must not vanish from a chart. */
+function sampleOf({ statistics, unanswered, runs }: SweepPoint, which: 'typical' | 'worst'): Sample | undefined {
+  if (statistics !== null || unanswered.seed === null || unanswered.runs < runs) return statistics?.[which];
+  return { value: 0, open: true, unknown: true, seed: unanswered.seed };
+}
+
 export function keyText(report: SweepReport, kind: ChartKind): string {
-  const has = (caveat: 'missing' | 'violated'): boolean => report.points.some((point) => point[caveat].runs > 0);
-  const star = kind !== 'distribution' && has('missing') ? ' Star: some runs had no value.' : '';
-  return `${marksText(report, kind)}${star}${has('violated') ? ' Red: a check was violated.' : ''}`;
+  const star = kind !== 'distribution' && report.points.some(isPartial) ? ' Star: some runs had no value.' : '';
+  const red = report.points.some(({ violated }) => violated.runs > 0) ? ' Red: a check was violated.' : '';
+  return `${marksText(report, kind)}${star}${red}`;
 }
 
 function marksText(report: SweepReport, kind: ChartKind): string {
+  if (measureOf(report).isShare && kind !== 'distribution') return 'Each figure is a share of all seeds.';
   if (kind === 'heat-map') return 'Each cell is the median over the seeds.';
   if (kind === 'distribution')
     return 'Each curve is the share of runs at or below a value. It stops short where values are missing or only lower bounds.';
@@ -103,7 +113,7 @@ function markOf(report: SweepReport, point: SweepPoint, what: string, sample: Sa
   return {
     point: report.points.indexOf(point),
     seed: sample.seed,
-    text: `${what}: ${sampleText(measureOf(report), sample)}`,
+    text: `${what}: ${figureText(measureOf(report), sample)}`,
   };
 }
 
@@ -128,7 +138,7 @@ const spans = (values: readonly number[], ratio: number): boolean =>
 function measureAxis(report: SweepReport, frame: ChartFrame) {
   const column: MeasureColumn = measureOf(report);
   const values = report.points.flatMap(({ statistics }) => (statistics ? [statistics.min, statistics.max] : []));
-  const isLog = spans(values, LOG_RATIO.measure);
+  const isLog = !column.isShare && spans(values, LOG_RATIO.measure);
   const style = axisStyle(`${column.title}${isLog ? ' (log scale)' : ''}`, frame);
   const axisLabel = { ...style.axisLabel, formatter: (value: number) => (value === 0 ? '0' : column.text(value)) };
   // The cast of `type` below is safe, because logarithmic and linear axes take the same options.
@@ -136,6 +146,7 @@ function measureAxis(report: SweepReport, frame: ChartFrame) {
     ...style,
     axisLabel,
     type: (isLog ? 'log' : 'value') as 'value',
+    ...(column.isShare && { min: 0, max: 1 }),
     minInterval: Number(values.every(Number.isInteger)),
   };
 }
@@ -154,36 +165,49 @@ function lines(report: SweepReport, groups: PointGroups, frame: ChartFrame): ECh
   const { ink, width } = frame;
   const axis = report.axes[0]!;
   const { places, isLog } = placesOf(axis);
+  const column = measureOf(report);
+  // A run without an answer is worse than the runs of every point.
+  const highest = Math.max(0, ...report.points.map(({ statistics }) => statistics?.max ?? 0));
+  const heightOf = ({ value, unknown }: Figure): number => (unknown ? highest : value);
   const series = [...groups].flatMap(([name, points], index): LineSeriesOption[] => {
     const color = ink(COLOURS[index % COLOURS.length]!);
     // Shift the series sideways, so that equal values do not overlap.
     const shift = (index - (groups.size - 1) / 2) * Math.min(13 / width, 0.08 / groups.size);
     const x = ({ at }: SweepPoint): number => places[at[0]!]! + shift;
-    const line = { type: 'line', name, color, emphasis: { scale: 1.4 } } as const;
+    const line = { type: 'line', name, color, emphasis: { scale: 1.4 }, labelLayout: { hideOverlap: true } } as const;
     const bars = (low: 'min' | 'p25', high: 'max' | 'p75', thickness: number, opacity: number): LineSeriesOption => ({
       ...line,
       silent: true,
       symbol: 'none',
       lineStyle: { width: thickness, opacity },
       data: points.flatMap((point) =>
-        [point.statistics?.[low], point.statistics?.[high], undefined].map((y) => [x(point), y ?? '-']),
+        [low, high, null].map((end) => [
+          x(point),
+          end && point.statistics ? heightOf(figureAt(point.statistics, end)) : '-',
+        ]),
       ),
     });
     const marks = (which: 'typical' | 'worst', what: string) =>
       points.map((point) => {
-        const sample = point.statistics?.[which];
+        const sample = which === 'worst' && column.isShare ? undefined : sampleOf(point, which);
         if (sample === undefined) return { value: [x(point), '-'] };
-        const partial = which === 'typical' && point.missing.runs > 0 ? '*' : '';
-        const note = `${sample.open ? '≥ ' : ''}${partial}`;
+        const partial = which === 'typical' && isPartial(point) ? '*' : '';
+        const note = `${sample.open ? figureText(column, sample) : ''}${partial}`;
         return {
-          value: [x(point), sample.value],
+          value: [x(point), heightOf(sample)],
           mark: markOf(report, point, what, sample),
           label: { show: note !== '', formatter: note, position: 'top' as const, color: ink('--text-2') },
           ...(point.violated.runs > 0 && { itemStyle: { color: ink('--danger') } }),
         };
       });
     return [
-      { ...line, z: 5, symbol: SYMBOLS[index % SYMBOLS.length]!, symbolSize: 10, data: marks('typical', 'Median') },
+      {
+        ...line,
+        z: 5,
+        symbol: SYMBOLS[index % SYMBOLS.length]!,
+        symbolSize: 10,
+        data: marks('typical', typicalWord(column)),
+      },
       {
         ...line,
         z: 4,
@@ -263,14 +287,15 @@ function heatMap(report: SweepReport, groups: PointGroups, frame: ChartFrame): E
     points
       .filter(({ runs }) => runs > 0)
       .map((point) => {
-        const sample = point.statistics?.typical;
+        const sample = sampleOf(point, 'typical');
         return {
-          value: [point.at[0]!, row, sample?.value ?? min],
+          // A bound must not look better than a figure.
+          value: [point.at[0]!, row, sample?.open && column.needsAnswer ? max : (sample?.value ?? min)],
           mark: sample
-            ? markOf(report, point, 'Median', sample)
+            ? markOf(report, point, typicalWord(column), sample)
             : { point: report.points.indexOf(point), seed: point.missing.seed!, text: 'No value' },
           label: {
-            formatter: sample ? `${sampleText(column, sample)}${point.missing.runs > 0 ? ' *' : ''}` : 'no value',
+            formatter: sample ? `${figureText(column, sample)}${isPartial(point) ? ' *' : ''}` : 'no value',
             ...(point.violated.runs > 0 && { color: ink('--on-node'), backgroundColor: ink('--danger'), show: true }),
           },
           itemStyle: sample ? {} : { color: ink('--surface') },

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ServiceRecord } from '#check/service/service-log.ts';
 import { P99_SAMPLES_MIN, serviceOf } from '#check/service/summary.ts';
+import { serviceFacts } from '#check/service/text.ts';
 
 const END = 1000;
 
@@ -20,6 +21,20 @@ const leader = (at: number, node: number | null) => ({ type: 'leader', at, leade
 
 it('only writes have a latency', () => {
   expect(serviceIn(operation(0, 10), operation(20, 90, true)).latency).toMatchObject({ samples: 1, max: 10 });
+});
+
+it('a write that still waits counts as longer than it has waited', () => {
+  const waiting = [400, 500].map((at) => operation(at, END)[0]!);
+  const service = serviceIn(operation(0, 10), waiting);
+  expect(service.latency).toEqual({ samples: 1, median: 600, p99: null, max: 600, bounds: ['median', 'max'] });
+  expect(serviceFacts(service)[2]!.text).toContain('median over 600 µs, slowest over 600 µs');
+  expect(serviceIn(operation(END, END)[0]!).latency).toBeNull();
+});
+
+it('a write that was given up has a bound, and a refused or aborted one has no time', () => {
+  const medianWith = (type: string) =>
+    serviceIn(operation(0, 10), operation(0, 30), operation(0, 20, false, { type })).latency!.median;
+  expect(['abandoned', 'refused', 'rejected'].map(medianWith)).toEqual([30, 10, 10]);
 });
 
 it('a 99th percentile needs 100 writes', () => {

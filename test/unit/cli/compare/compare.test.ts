@@ -1,13 +1,15 @@
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { UsageError } from '#headless/options/values.ts';
 import { helpText, readArguments } from '#cli/arguments.ts';
 import { compare } from '#cli/compare/compare.ts';
 import { compareCommand } from '#cli/compare/options.ts';
 import { replay } from '#simulator/replay.ts';
 import { openRunFile } from '#scenario/run-file.ts';
+import { inProcess } from '#test/released/in-process.ts';
+import { jsonLines } from '#test/released/released.ts';
 
 const file = join(import.meta.dirname, '../../experiments/compare/leader-cut-off.yaml');
 const folder = mkdtempSync(join(tmpdir(), 'synod-compare-'));
@@ -30,8 +32,18 @@ test('compare prints a table row for each protocol', async () => {
   const { code, text } = await printed('--until', '40', '--sort', 'leaderless');
   expect(code).toBe(0);
   expect(text).toMatch(/^The leader is cut off: 40 s of virtual time, seed 11\n\n {2,}Decisions {2}/);
+  expect(text.match(/, by period\nFrom +Island +Asked/g)).toHaveLength(3);
   for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
     expect(text).toMatch(new RegExp(`^${title} {2,}\\d`, 'm'));
+});
+
+test('compare gives each cluster the periods that its saved run has', async () => {
+  const out = mkdtempSync(join(tmpdir(), 'synod-compare-'));
+  onTestFinished(() => rmSync(out, { recursive: true }));
+  const runs = jsonLines((await printed('--until', '25', '--json', '--out', out)).text).slice(0, -1);
+  expect(runs.map(({ periods }) => periods.length)).toEqual([2, 2, 2]);
+  for (const { file: saved, periods, service } of runs)
+    expect(jsonLines((await inProcess('replay', saved)).output).at(-1)).toMatchObject({ periods, service });
 });
 
 test('compare --out saves runs that replay to their digests', async () => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { seriesOf } from '#check/service/series.ts';
 import { serviceFacts } from '#check/service/text.ts';
 import { aborts, columnNamed } from '#experiments/compare/columns.ts';
+import { mergedPeriods } from '#experiments/compare/periods.ts';
 import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
 import { comparisonStartOf } from '#experiments/compare/run/start.ts';
 import { summariseRepeats } from '#experiments/compare/summary.ts';
@@ -53,7 +54,7 @@ test('aborts are no decisions or answers, and end no outage', () => {
     service: { answered: 0, unfinished: 0, latency: null, outage: { from: S, us: 39 * S, open: true } },
   });
   expect(serviceFacts(measured.service)[0].text).toBe('0 answered, 3 aborted, 0 unfinished');
-  expect(tableCell(columnNamed('outage'), measured, 0).text).toBe('> 39 s');
+  expect(tableCell(columnNamed('outage'), measured, 0).text).toBe('over 39 s');
   for (const chart of [seriesOf({}, measures.service.records(), 40 * S), leaderTimelineOf(measures.world, [], 30 * S)])
     expect([chart.decisions.length, chart.aborts.length]).toEqual([0, 3]);
 });
@@ -74,14 +75,29 @@ test('under loss, the counts match the outcomes, and the outage outlasts every a
   }
 });
 
-test('tables show aborts only with a protocol that has them, and CSV appends them', () => {
+test('tables show aborts only with a protocol that has them, and CSV keeps their position', () => {
   const runs = played(fileWith([CRASH]));
   const summary = summariseRepeats(runs, [{ type: 'seed', seed: 7, measured: runs.map((run) => run.measured) }]);
   for (const table of [tableText(runs), tableSvg(runs, ''), mediansSvg(['a', 'b'], summary, '')])
     expect(table).toContain('Aborts');
   expect(tableText([runs[0]])).not.toContain('Aborts');
   const [head, , row] = parse(tableCsv(runs));
-  expect([head, row.at(-1)]).toEqual([[...parse(tableCsv([runs[0]]))[0], 'aborts'], '3']);
+  expect([head, row[20]]).toEqual([parse(tableCsv([runs[0]]))[0].toSpliced(20, 0, 'aborts'), '3']);
+});
+
+test('the merged table of periods is in order of time, and keeps each protocol’s own column', () => {
+  const runs = played(fileWith([{ ...CRASH, at: '8 s' }]));
+  const { columns, lines } = mergedPeriods(
+    runs,
+    runs.map(({ measures }) => measures.periods(40 * S)),
+  );
+  const at = ['Answered', 'Ballots', 'Aborts'].map((name) => columns.findIndex(({ title }) => title === name));
+  expect(lines.map(({ from, cells }) => [from, ...at.map((i) => cells[i])].join(' '))).toEqual([
+    '0:00 1 1 –',
+    '0:00 1 – 0',
+    '0:08 2 2 –',
+    '0:08 0 – 2',
+  ]);
 });
 
 test('a sweep measures aborts, and notes them under any other measure', () => {
@@ -89,5 +105,5 @@ test('a sweep measures aborts, and notes them under any other measure', () => {
   played(fileWith([CRASH])).forEach(({ measured }, run) => results.addMeasured(run, measured));
   expect(results.report(aborts).points.map(({ statistics }) => statistics?.median)).toEqual([undefined, 3]);
   expect(notesOf(results.report(columnNamed('outage'))).join()).toContain('1 of 2 runs had aborts');
-  expect(parse(sweepCsv(results), { columns: true }).at(-1)).toMatchObject({ measure: 'aborts', median: '3' });
+  expect(parse(sweepCsv(results), { columns: true })[25]).toMatchObject({ measure: 'aborts', median: '3' });
 });

@@ -17,6 +17,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
+import { survivalQuantile } from '#test/support/survival.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 const S = 1_000_000;
@@ -33,6 +34,7 @@ function operationsOf(events) {
   return events
     .filter(({ type }) => type === 'invoke')
     .map(({ at, node, session, sequence, operation }) => ({
+      node,
       from: at,
       isWrite: JSON.parse(operation).type !== 'get',
       until: events.find(
@@ -52,22 +54,25 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
   );
 
   test.each(breadth([1, 2], [1, 2, 3, 4, 5, 6, 7, 8]))(
-    'seed %i: unfinished operations are counted and excluded from latency',
+    'seed %i: unfinished operations are counted, also in the latency',
     SLOW,
     (seed) => {
       const one = play(headerOf(faulty, seed), 200);
       const { service, targets } = one.measured();
       const operations = operationsOf(eventsOf(one.cluster.scheduler.log));
       const done = operations.filter(({ until }) => until !== undefined);
-      const times = done
+      const times = operations
         .filter(({ isWrite }) => isWrite)
-        .map(({ from, until }) => until - from)
-        .sort((a, b) => a - b);
+        .map(({ node, from, until }) => ({
+          us: (until ?? (node === 17 ? 45 : 200) * S) - from,
+          open: until === undefined,
+        }));
+      const [median, max] = [0.5, 1].map((share) => survivalQuantile(times, share).us);
       const { from } = operations.at(-1);
       expect(service).toMatchObject({
         answered: done.length,
         unfinished: operations.length - done.length,
-        latency: { samples: times.length, median: times[(times.length - 1) >> 1], max: times.at(-1), p99: null },
+        latency: { samples: done.filter(({ isWrite }) => isWrite).length, median, max, p99: null },
         outage: { from, us: 200 * S - from, open: true },
         failover: { from: 100 * S, us: 100 * S, open: true },
       });
@@ -191,7 +196,7 @@ test.each(['paxos', 'twophase'])('%s: a proposal whose server crashes stays unfi
   expect(play(headerOf(text), 20).measured().service).toMatchObject({
     answered: 0,
     unfinished: 1,
-    latency: null,
+    latency: { samples: 0, median: 0.1 * S, bounds: ['median', 'max'] },
     failover: null,
     outage: { us: 19 * S, open: true },
   });

@@ -38,7 +38,7 @@ const all = [paxos, raft, fast];
 
 test('cells mark unknown values and lower bounds', () => {
   expect(columns.map((column) => cellText(column, measured)).join('|')).toBe(
-    '20|25|1|1.08 s|–|> 5.4 s|–|2.9 s|1|12.5|1.21 kB|2',
+    '20|25|1|1.08 s|–|over 5.4 s|–|2.9 s|1|12.5|1.21 kB|2',
   );
   expect(cellText(columnNamed('messages')!, paxos.measured)).toBe('–');
 });
@@ -64,8 +64,8 @@ test.each([
 });
 
 test.each([
-  [1, '≥ 2 s'],
-  [2, '≥ 2 s'],
+  [1, 'over 2 s'],
+  [2, 'over 2 s'],
   [3, '2 s'],
 ])('if the outage of %i s is still open, the median of 1, 2 and 3 s is %s', (open, text) => {
   const seeds = [3, 1, 2].map((seconds) => ({ measured: [withOutage(seconds * 1e6, seconds === open)] }));
@@ -83,9 +83,11 @@ test('the text table has aligned columns', () => {
 test('the CSV table escapes formulas and commas in titles', () => {
   const [head, first] = tableCsv(all).split('\n');
   expect(head).toBe(
-    'title,at_us,decisions,messages,bytes,median_us,median_open,p99_us,p99_open,leaderless_us,elections,stale_reads,answered,unfinished,latency_us,latency_p99_us,outage_us,outage_open,failover_us,failover_open',
+    'title,at_us,decisions,messages,bytes,median_us,median_open,p99_us,p99_open,leaderless_us,elections,stale_reads,answered,unfinished,latency_us,latency_p99_us,outage_us,outage_open,failover_us,failover_open,ballots,decided,latency_open,latency_p99_open',
   );
-  expect(first).toBe('"\'=Paxos, ""plain""",60000000,0,,,,false,5400000,true,,,2,25,1,1080000,,5400000,true,,false');
+  expect(first).toBe(
+    '"\'=Paxos, ""plain""",60000000,0,,,,false,5400000,true,,,2,25,1,1080000,,5400000,true,,false,,,false,false',
+  );
 });
 
 test('the SVG table has every run and column', () => {

@@ -13,27 +13,16 @@ import { sweepCsv } from '#experiments/sweep/csv.ts';
 import { experiments } from '#experiments/sweep/experiments.ts';
 import { gridOf } from '#experiments/sweep/grid.ts';
 import { experimentIn, sweepIn } from '#experiments/sweep/read.ts';
-import { runCount, sweepPlan, SweepResults } from '#experiments/sweep/results.ts';
+import type { SweepResults } from '#experiments/sweep/results.ts';
 import { variablesOf } from '#experiments/sweep/settings.ts';
 import { notesOf, unfinishedText } from '#experiments/sweep/text.ts';
 import { sweepScenario } from '#experiments/sweep/write.ts';
-import { runInline } from '#test/support/inline-jobs.ts';
+import { swept } from '#test/support/swept.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const file = (protocol: string, more = '') => `synod: 1\ntitle: A <b> & c\nprotocol: ${protocol}\n${more}\n`;
 const headerOf = (text: string) => scenarioRun(parseScenario(text, 'a.yaml'), 1).header;
 const split = (groups: string) => `commands: [{ at: 1 s, type: partition, groups: ${groups} }]`;
-
-async function swept(text: string, given: object): Promise<SweepResults> {
-  const results = new SweepResults(sweepIn(text, 'a.yaml', given));
-  const plan = sweepPlan(results.sweep, { from: 0, to: runCount(results.sweep) });
-  await runInline(
-    plan,
-    ({ index, result }) => results.addMeasured(index, result.measured[0]),
-    new AbortController().signal,
-  );
-  return results;
-}
 
 test.each([
   ['raft', '', { loss: ['5%'], latency: ['20ms'] }, 'network: { loss: 5 %, latency: 20 ms }'],
@@ -101,13 +90,17 @@ test('a mistake in a file is reported with its line', () => {
   );
 });
 
-test.each(['election-timeout', 'loss-cost', 'etcd-election-timeout', 'distance-cost', 'rolling-restart'])(
-  '%s is the same sweep after an export',
-  (name) => {
-    const start = experimentIn(experiments[name], name, null);
-    expect(sweepIn(sweepScenario(start, start.sweep, start.until), name)).toEqual(sweepIn(experiments[name], name));
-  },
-);
+test.each([
+  'election-timeout',
+  'loss-cost',
+  'etcd-election-timeout',
+  'distance-cost',
+  'rolling-restart',
+  'rivals-and-loss',
+])('%s is the same sweep after an export', (name) => {
+  const start = experimentIn(experiments[name], name, null);
+  expect(sweepIn(sweepScenario(start, start.sweep, start.until), name)).toEqual(sweepIn(experiments[name], name));
+});
 
 test('a sweep warns if the varied setting has no effect', () => {
   const text = file('raft', 'commands: [{ at: 1 s, type: network, settings: { loss: 0 } }]');
@@ -180,7 +173,11 @@ describe('sweep results', async () => {
 
   test('sweep results count runs without a value, lower bounds and skipped commands', () => {
     const rows = parse(sweepCsv(results), { columns: true }).filter(({ loss }) => loss === '1');
-    expect(rows.find(({ measure }) => measure === 'latency')).toMatchObject({ missing: '5', median: '', skipped: '5' });
+    expect(rows.find(({ measure }) => measure === 'messages')).toMatchObject({
+      missing: '5',
+      median: '',
+      skipped: '5',
+    });
     expect(results.report(columnNamed('outage')).points[1]).toMatchObject({
       open: { runs: 5 },
       statistics: { typical: { open: true } },

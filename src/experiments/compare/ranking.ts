@@ -1,0 +1,72 @@
+/** Orders the runs of many seeds by one measure, so that a run cannot improve a figure by failing. */
+import { quantile } from '#util/quantile.ts';
+import type { Figure, MeasureColumn } from './columns.ts';
+
+export const QUARTILES = ['min', 'p25', 'median', 'p75', 'max'] as const;
+export type Quartile = (typeof QUARTILES)[number];
+
+export interface RunValue {
+  readonly value: number | null;
+  readonly open: boolean;
+  /** The run was asked for a write, and answered none. */
+  readonly isUnanswered: boolean;
+}
+
+/**
+ * Returns the runs that count, ascending; none if no run has a value. Each figure holds for its rank: the true value
+ * behind a lower bound may exceed the later ones, so those are bounds too.
+ */
+export function ranked<Run extends RunValue>(
+  column: MeasureColumn,
+  runs: readonly Run[],
+): { readonly run: Run; readonly figure: Figure }[] {
+  const hasFailed = (run: Run): boolean => column.needsAnswer === true && run.isUnanswered;
+  const valued = runs
+    .filter(({ value }) => value !== null)
+    .sort((a, b) => a.value! - b.value! || Number(a.open) - Number(b.open));
+  if (valued.length === 0) return [];
+  const worstAnswered = valued.findLast((run) => !hasFailed(run))?.value ?? 0;
+  // A failed run comes last. It keeps its own bound only if that bound says so too.
+  const keepsValue = (run: Run): boolean => !hasFailed(run) || (run.open && run.value! >= worstAnswered);
+  const known = valued.filter(keepsValue);
+  const firstOpen = known.findIndex(({ open }) => open);
+  const unknown: Figure = { value: valued.at(-1)!.value!, open: true, unknown: true };
+  return [
+    ...known.map((run, rank) => ({ run, figure: { value: run.value!, open: firstOpen >= 0 && firstOpen <= rank } })),
+    ...runs.filter((run) => !keepsValue(run)).map((run) => ({ run, figure: unknown })),
+  ];
+}
+
+export interface Quartiles extends Readonly<Record<Quartile, number>> {
+  /** The number of runs that count. */
+  readonly of: number;
+  /** The quartiles that are only lower bounds. */
+  readonly bounds: readonly Quartile[];
+  /** Those of them that fall on an unanswered run without a figure. Their number is the highest of the other runs. */
+  readonly unknown: readonly Quartile[];
+}
+
+/** Quartiles are by nearest rank. A share is one figure for all runs, so its quartiles are equal. */
+export function quartilesOf(column: MeasureColumn, figures: readonly Figure[]): Quartiles {
+  const at = (name: Quartile): Figure => quantile(figures, QUARTILES.indexOf(name) / 4);
+  const valueAt = (name: Quartile): number => (column.isShare ? meanOf(figures) : at(name).value);
+  return {
+    of: figures.length,
+    min: valueAt('min'),
+    p25: valueAt('p25'),
+    median: valueAt('median'),
+    p75: valueAt('p75'),
+    max: valueAt('max'),
+    bounds: QUARTILES.filter((name) => at(name).open),
+    unknown: QUARTILES.filter((name) => at(name).unknown),
+  };
+}
+
+export function meanOf(figures: readonly Figure[]): number {
+  return figures.reduce((sum, { value }) => sum + value, 0) / figures.length;
+}
+
+export function figureAt(quartiles: Quartiles, name: Quartile): Figure {
+  const { bounds, unknown } = quartiles;
+  return { value: quartiles[name], open: bounds.includes(name), ...(unknown.includes(name) && { unknown: true }) };
+}

@@ -1,0 +1,16 @@
+interface Time {
+  readonly us: number;
+  /** The request was not answered within `us`. */
+  readonly open: boolean;
+}
+
+/** A quantile of the product-limit curve, computed from its definition. */
+export function survivalQuantile(times: readonly Time[], share: number): Time | null {
+  const sorted = times.toSorted((a, b) => a.us - b.us || Number(a.open) - Number(b.open));
+  let survival = 1;
+  for (const [i, time] of sorted.entries()) {
+    if (!time.open) survival *= 1 - 1 / (sorted.length - i);
+    if (survival <= 1 - share + 1e-12) return time;
+  }
+  return sorted.at(-1) ?? null;
+}
