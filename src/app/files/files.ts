@@ -52,6 +52,8 @@ const EXPORT_FILTER_NAMES: Readonly<Record<ExportFormat, string>> = {
   svg: 'Pictures',
   animation: 'Animated pictures',
   handout: 'Pages',
+  'results-csv': 'Tables',
+  'results-markdown': 'Markdown',
 };
 const ANY_HISTORIES: FileFilter = { name: 'Histories', extensions: ['edn', 'json', 'jsonl', 'ndjson'] };
 const OPEN_FILTERS = [RUN_FILTER, SCENARIOS, ANY_HISTORIES];

@@ -74,7 +74,7 @@ describe('synod export', () => {
     expect(() => readArguments(['export', 'a.synod'])).toThrow(
       '--format is missing: it must be one of jsonl, csv, shiviz, mermaid, plantuml',
     );
-    expect(() => readArguments(['export', 'a.synod', '--format', 'pdf'])).toThrow('handout, page, not "pdf"');
+    expect(() => readArguments(['export', 'a.synod', '--format', 'pdf'])).toThrow('results-markdown, page, not "pdf"');
   });
 
   it('synod export writes the same events as replay --json', SLOW, async () => {
@@ -131,7 +131,7 @@ describe('synod export', () => {
   it.each(formatNames)('synod export produces identical %s output each time', async (format) => {
     const text = await exported('--format', format, '--until-event', '500');
     expect(text).toBe(await exported('--format', format, '--until-event', '500'));
-    expect(text.length).toBeGreaterThan(1000);
+    expect(text.length).toBeGreaterThan(format.startsWith('results-') ? 250 : 1000);
   });
 });
 
