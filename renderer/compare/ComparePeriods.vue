@@ -36,7 +36,7 @@ const table = computed(() =>
       </thead>
       <tbody>
         <tr v-for="(line, i) in table.lines" :key="i" :class="{ opens: line.opensMoment, short: !line.row.quorum }">
-          <td class="muted-text">{{ line.opensMoment ? line.from : '' }}</td>
+          <td class="muted-text">{{ line.isFirst ? line.from : '' }}</td>
           <th scope="row"><span :class="{ 'sr-only': !line.isFirst }">{{ line.cluster }}</span></th>
           <td>{{ line.isFirst ? line.period.act : '' }}</td>
           <td>{{ line.island }}</td>

@@ -50,10 +50,10 @@ const series = computed(() =>
 </script>
 
 <template>
-  <div class="results flex-wrap" :class="{ full: hasColumns ? isFull : view === 'periods' }">
+  <div class="results flex-wrap" :class="{ full: hasColumns ? isFull : view === 'periods', seeds: view === 'seeds' }">
     <div class="leaders">
       <div class="tools flex-wrap"><slot name="faults" /></div>
-      <slot v-if="!notes.withholds" />
+      <slot v-if="!notes.withholds && view !== 'periods'" />
     </div>
     <WithheldNote v-if="notes.withholds" class="withheld" />
     <div v-else class="numbers">
@@ -105,6 +105,10 @@ const series = computed(() =>
   flex-basis: 100%;
   max-width: none;
   padding-block: var(--space-4);
+}
+
+.seeds .numbers {
+  flex-basis: 680px;
 }
 
 .full .numbers {

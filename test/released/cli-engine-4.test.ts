@@ -16,6 +16,11 @@ const lines = [...released.matchAll(/^ +(\d+) {2}synod (.*?)(?: {3}→ (.*))?$/g
 }));
 const flagsIn = (text: string) => [...new Set(text.match(/--[a-z][a-z0-9-]*/g))];
 
+/** Two-phase commit only aborts in one of these runs. As in every run without a decision, these figures are then null. */
+const CORRECTED = ['messages', 'bytes'].map(
+  (id) => `compare: run: columns.${id} was number | whole number and can be null`,
+);
+
 let folder = '';
 beforeAll(() => cpSync(ENGINE_4, (folder = mkdtempSync(join(tmpdir(), 'synod-released-'))), { recursive: true }));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,7 +47,7 @@ it.each(['compare', 'export', 'atlas'])(
       name.startsWith(command),
     );
     expect(fields).not.toEqual([]);
-    expect(changedFields(new Map(fields), found)).toEqual([]);
+    expect(changedFields(new Map(fields), found)).toEqual(command === 'compare' ? CORRECTED : []);
   },
 );
 

@@ -84,7 +84,11 @@ export const useSweep = defineStore('sweep', () => {
 
   async function start(): Promise<void> {
     const vary = Object.fromEntries(
-      axes.value.map(({ name, text }) => [name, hasGroups(name) ? fromFile.value.get(name)! : splitValues(text)]),
+      axes.value.map(({ name, text }) => {
+        // The file's own values are kept until they are edited, since text has neither groups nor numbers.
+        const written = fromFile.value.get(name);
+        return [name, written && (hasGroups(name) || listText(written) === text) ? written : splitValues(text)];
+      }),
     );
     const spec = { vary, seeds: Number(seeds.value), ...shown.value };
     const answer = await run.withErrorToast(

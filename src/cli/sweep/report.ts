@@ -79,7 +79,7 @@ function tableOf(report: SweepReport): string {
 export function sweepJson(
   results: SweepResults,
   measures: readonly MeasureColumn[],
-  warnings: readonly string[],
+  warnings: readonly string[] = results.warnings,
 ): string {
   const { title, cells, clusters, axes, seed, seeds, until } = results.sweep;
   const reports = measures.map((column) => results.report(column));

@@ -1,4 +1,6 @@
 /** The reference for the terminal's summary: each field of its JSON, and each line of its text. */
+import { latencyIn } from '#check/service/summary.ts';
+import { survivalQuantile } from '#test/support/survival.ts';
 import { HistoryRecorder } from '#check/linearizability/history.ts';
 import type { RunReport } from '#headless/run/report.ts';
 import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
@@ -55,44 +57,48 @@ function checkChosen({ chosen }: Summary, history: History, compare: Compare): v
   }
 }
 
-/** The start and end of each operation. Without clients, a slot's first proposal ends when a node learns its value. */
+/** Each request, with the event that ended its wait. A coordinator's reply only says that it has begun. */
 function operationsOf(history: History) {
-  if (history.scene.protocol.propose === null)
-    return history.of('invoke').map(({ at, node, session, sequence, operation }) => ({
-      at,
-      isWrite: JSON.parse(operation).type !== 'get',
-      end: history
-        .of('return')
-        .find((one) => one.node === node && one.session === session && one.sequence === sequence),
-    }));
-  const waiting = new Map<number, { at: number; node: NodeId; isWrite: true; end?: { at: number } }>();
-  return history.events.flatMap((event) => {
-    if (event.type === 'chosen' || event.type === 'decided') {
-      if (waiting.has(event.slot)) waiting.get(event.slot)!.end = event;
-      waiting.delete(event.slot);
-    }
-    if (event.type === 'crash') for (const [slot, { node }] of waiting) if (node === event.node) waiting.delete(slot);
-    if (event.type !== 'request') return [];
-    const { instance, slot = instance } = JSON.parse(event.body) as { instance?: number; slot?: number };
-    const isDecided = [...history.choices, ...history.learnings].some(
-      (one) => one.slot === slot && one.seq < event.seq,
-    );
-    if (slot === undefined || isDecided || waiting.has(slot)) return [];
-    return waiting.set(slot, { at: event.at, node: event.node, isWrite: true }).get(slot)!;
+  const { name, propose } = history.scene.protocol;
+  const requests =
+    propose === null
+      ? history.of('invoke')
+      : history.of('request').filter(({ body }) => JSON.parse(body).type === 'propose');
+  const ends = history.events.filter(({ type }) => ['crash', 'return', 'reply', 'decided'].includes(type));
+  return requests.map(({ seq, at, node, session, sequence, request, operation, body }) => {
+    const { type, slot } = JSON.parse(operation ?? body);
+    const end = ends.find((one) => {
+      if (one.seq < seq || one.node !== node) return false;
+      if (one.type === 'return') return one.session === session && one.sequence === sequence;
+      if (one.type === 'reply') return one.request === request && (name !== 'twophase' || !one.reply.ok);
+      return one.type === 'crash' || one.slot === slot;
+    });
+    return { at, isWrite: type !== 'get', end, fate: fateOf(end) };
   });
 }
 
+function fateOf(end): 'answered' | 'aborted' | 'refused' | 'open' {
+  if (end === undefined || end.type === 'crash' || end.reply?.outcome === 'unknown') return 'open';
+  if (end.reply?.ok === false) return 'refused';
+  return end.value?.startsWith('abort ') ? 'aborted' : 'answered';
+}
+
 /** Outages and failovers are held against claims/service.ts. */
-function checkService({ service }: Summary, history: History, compare: Compare): void {
-  const isAborted = ({ end }) => history.scene.protocol.name === 'twophase' && end?.value.startsWith('abort ');
-  const all = operationsOf(history).filter((one) => !isAborted(one));
-  compare('aborted', service.aborted ?? 0, operationsOf(history).length - all.length);
-  const answered = all.filter(({ end }) => end !== undefined);
-  const times = answered.flatMap(({ isWrite, at, end }) => (isWrite ? end!.at - at : [])).sort((a, b) => a - b);
-  compare('operations', [service.answered, service.unfinished], [answered.length, all.length - answered.length]);
+function checkService({ service, at: now }: Summary, history: History, compare: Compare): void {
+  const all = operationsOf(history);
+  const those = (...fates: string[]) => all.filter(({ fate }) => fates.includes(fate));
+  const answered = those('answered');
+  const times = those('answered', 'open')
+    .flatMap(({ isWrite, at, end, fate }) => (isWrite ? { us: (end?.at ?? now) - at, open: fate === 'open' } : []))
+    .filter(({ us, open }) => us > 0 || !open);
+  compare('aborted', service.aborted ?? 0, those('aborted').length);
+  compare('operations', [service.answered, service.unfinished], [answered.length, those('open', 'refused').length]);
   compare('firstAnswer', service.firstAnswer ?? Infinity, Math.min(...answered.map(({ end }) => end!.at)));
-  const { samples = 0, median, max } = service.latency ?? {};
-  compare('latency', [samples, median, max], [times.length, times[(times.length - 1) >> 1], times.at(-1)]);
+  compare(
+    'latency',
+    [service.latency?.samples ?? 0, latencyIn(service, 'median'), latencyIn(service, 'max')],
+    [times.filter(({ open }) => !open).length, survivalQuantile(times, 0.5), survivalQuantile(times, 1)],
+  );
   if (history.of('configure').length > 0) return;
   const { clientTimeout = Infinity } = history.scene.header.config as { clientTimeout?: number };
   compare('timedOut', service.timedOut, answered.filter(({ at, end }) => end!.at - at >= clientTimeout).length);

@@ -244,7 +244,7 @@ export const service: RuleTable = {
     },
     {
       rule: 'a failed request does not end an outage',
-      edit: ["if ('hasFailed' in record) return;", ''],
+      edit: ["'hasFailed' in record ||", ''],
       test: ['unit/check/service/summary.test.ts', 'a failed request does not end an outage'],
     },
     {

@@ -7,6 +7,7 @@ import {
   VisualMapContinuousComponent,
 } from 'echarts/components';
 import { init, use } from 'echarts/core';
+import { LabelLayout } from 'echarts/features';
 import { SVGRenderer } from 'echarts/renderers';
 
 export function createChart(element: Parameters<typeof init>[0], size: { width: number; height: number }) {
@@ -17,6 +18,7 @@ export function createChart(element: Parameters<typeof init>[0], size: { width: 
     LegendPlainComponent,
     TitleComponent,
     VisualMapContinuousComponent,
+    LabelLayout,
     SVGRenderer,
   ]);
   return init(element, null, { renderer: 'svg', ssr: element === null, ...size });

@@ -46,7 +46,8 @@ export function keyText(report: SweepReport, kind: ChartKind): string {
 }
 
 function marksText(report: SweepReport, kind: ChartKind): string {
-  if (measureOf(report).isShare && kind !== 'distribution') return 'Each figure is a share of all seeds.';
+  if (measureOf(report).isShare && kind !== 'distribution')
+    return report.beside ? marksText(report.beside, kind) : 'Each figure is a share of all seeds.';
   if (kind === 'heat-map') return 'Each cell is the median over the seeds.';
   if (kind === 'distribution')
     return 'Each curve is the share of runs at or below a value. It stops short where values are missing or only lower bounds.';

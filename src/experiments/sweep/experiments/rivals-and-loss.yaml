@@ -2,7 +2,7 @@
 synod: 1
 title: How many ballots does a decision take?
 about: >
-  One, two or three of five nodes propose different values at the same moment. One proposer needs one ballot, and a
+  One, two or three of five nodes each propose a value at the same moment. One proposer needs one ballot, and a
   quorum hides moderate loss. Rivals overtake each other even without loss, until their backoff leaves one enough time.
 protocol: paxos
 nodes: 5

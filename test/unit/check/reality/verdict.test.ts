@@ -238,7 +238,13 @@ test('each point of a sweep has its verdict, also from a shard or the cache', ()
     run.runUntil(sweep.until);
     const row = JSON.parse(JSON.stringify(results.addMeasured(i, run.measured())));
     merged.add(i, row);
-    released.add(i, row.slice(0, -1));
+    released.add(
+      i,
+      row.slice(
+        0,
+        row.findIndex((field) => field?.status),
+      ),
+    );
   }
   cached.restore(results.bytes());
   const failover = columnNamed('failover');
