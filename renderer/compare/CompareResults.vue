@@ -13,7 +13,7 @@ import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 import { useAnswer } from './use-answer.ts';
 
-const ServiceChart = onDemand(() => import('../panels/service/ServiceChart.vue'));
+const ServiceChart = onDemand(() => import('../panels/results/ServiceChart.vue'));
 
 const props = defineProps<{ rows: readonly TitledMeasurement[] }>();
 const bridge = useBridge();

@@ -12,6 +12,7 @@ import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
+import { usePeriods } from '../stores/periods.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
@@ -28,6 +29,7 @@ const ui = useUi();
 const files = useFiles();
 const kinds = usePacketKinds();
 const timeline = useTimeline();
+const periods = usePeriods();
 const lesson = useLesson();
 const selection = useSelection();
 const actions = useActions();
@@ -83,7 +85,8 @@ function onKeydown(event: KeyboardEvent): void {
 
 watch(query, ({ length }) => {
   at.value = 0;
-  if (length >= SENTENCE_QUERY_LENGTH_MIN) sentences.value ??= sentenceEntries(run, timeline, lesson.shown);
+  if (length >= SENTENCE_QUERY_LENGTH_MIN)
+    sentences.value ??= sentenceEntries(run, timeline, periods.shown, lesson.shown);
 });
 onMounted(async () => {
   field.value?.focus();

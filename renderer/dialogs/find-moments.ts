@@ -1,11 +1,12 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times or steps. */
+import type { Period } from '#check/service/period.ts';
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
 import { capital } from '#util/format.ts';
 import { preciseTime } from '#view/model/moment-text.ts';
 import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#engine/cluster/place.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
-import { withoutVerdicts } from '../panels/story/entries.ts';
+import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';
 import type { useRun } from '../stores/run.ts';
@@ -37,12 +38,20 @@ function markEntries(run: RunStore, timeline: TimelineStore): PaletteEntry[] {
 }
 
 /** Returns the story's sentences, newest first. Scans every cached log row. */
-export function sentenceEntries(run: RunStore, timeline: TimelineStore, isLesson: boolean): PaletteEntry[] {
+export function sentenceEntries(
+  run: RunStore,
+  timeline: TimelineStore,
+  periods: readonly Period[],
+  isLesson: boolean,
+): PaletteEntry[] {
   const { rows, session, world } = run;
   if (session === null || world === null) return [];
   const story = new Story(run.protocol, session, isLesson);
   for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
-  const entries = story.entries(world);
+  const entries = story.entries(world, periods);
+  const acts = periods.flatMap(({ actEnd, from, act }): StoryEntry[] =>
+    actEnd === 0 ? [] : [{ seq: actEnd - 1, at: from, title: act, node: null, tone: 'fault' }],
+  );
   // The story folds a log's decisions, but each can be found by its value.
   const decisions = [...(run.hasLogs ? world.chosen.values() : [])].map(({ seq, at, slot, value }) => ({
     seq,
@@ -50,7 +59,7 @@ export function sentenceEntries(run: RunStore, timeline: TimelineStore, isLesson
     title: `${capital(slotWord(run.protocol))} ${slot}`,
     detail: withoutClient(run.face, value),
   }));
-  return (run.withholds ? withoutVerdicts(entries) : [...decisions, ...entries])
+  return (run.withholds ? withoutVerdicts([...acts, ...entries]) : [...decisions, ...acts, ...entries])
     .toReversed()
     .map(({ seq, at, title, detail }, i) => ({
       id: `sentence ${i}`,

@@ -175,6 +175,7 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
     title: labelOfView(tab, run.protocol),
     kind: 'View',
     ...(tab === 'rows' && { about: `rows ${run.face.words.chosen} ${slotWord(run.protocol, 2)}` }),
+    ...(tab === 'results' && { about: 'how long requests took in each period: service, latency, outage, charts' }),
     ...(tab === 'log' && { about: 'Show everything' }),
     ...(tab === 'stderr' && { about: 'standard error output log' }),
     perform: () => ui.showBelow(tab),

@@ -5,6 +5,7 @@ import NodeText from '../components/NodeText.vue';
 import { violationText } from '#kit/proofs/harm.ts';
 import { breachText } from '#view/model/disaster.ts';
 import { headlineOf } from '#view/model/headline.ts';
+import { withRecovery } from '#view/model/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
 import { stepAt } from '#engine/cluster/place.ts';
@@ -17,6 +18,7 @@ import { useStepping } from '../stores/stepping.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import { useSize } from '../lib/use-size.ts';
+import { useRecovery } from './use-recovery.ts';
 import { useSituation } from './use-situation.ts';
 
 /** A generous mean width of a character in the second line, px. */
@@ -41,6 +43,10 @@ const box = ref<HTMLElement | null>(null);
 const size = useSize(box);
 const isMoving = computed(() => run.playing || timeline.replaying);
 const { situation, progress } = useSituation(isMoving);
+const recovery = useRecovery(isMoving);
+const recoveryLine = computed(() =>
+  situation.value && recovery.value?.lead ? withRecovery(situation.value, recovery.value.lead) : null,
+);
 
 const failure = computed(() => {
   const { world, session } = run;
@@ -62,11 +68,24 @@ const failure = computed(() => {
   return { title, facts: steps.map(({ text }) => text) };
 });
 const text = computed(() =>
-  run.withholds ? questionHeadline.rest : failure.value ? `${failure.value.title}.` : (situation.value?.text ?? ''),
+  run.withholds
+    ? questionHeadline.rest
+    : failure.value
+      ? `${failure.value.title}.`
+      : (recoveryLine.value ?? situation.value?.text ?? ''),
 );
+
+function recoverySentences(): readonly string[] {
+  if (recovery.value === null) return [];
+  const { lead, forced, details } = recovery.value;
+  return [...(lead && recoveryLine.value === null ? [lead] : []), ...forced.map((one) => one.text), ...details];
+}
 
 function detailSentences(): readonly string[] {
   if (run.withholds) return [questionHeadline.why];
+  // A selected slot is what the user asks about.
+  const news = failure.value === null && selection.slot === null ? recoverySentences() : [];
+  if (news.length > 0) return news;
   if (isMoving.value) return failure.value === null ? [progress.value] : [];
   if (run.world === null || situation.value === null) return [];
   if (failure.value !== null) return failure.value.facts;

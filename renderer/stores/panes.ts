@@ -6,7 +6,7 @@ import { mediaQuery, persistedRef, readPreference } from './persisted-ref.ts';
 /** `story` means that no panel is open above the story. */
 const sideTabs = ['story', 'chosen', 'node', 'messages', 'checks', 'branches'] as const;
 export type SideTab = (typeof sideTabs)[number];
-const lowerTabs = ['rows', 'diagram', 'log', 'database', 'history', 'service', 'stderr'] as const;
+const lowerTabs = ['rows', 'results', 'diagram', 'log', 'database', 'history', 'stderr'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
 const clientTabs: readonly LowerTab[] = ['database', 'history'];
 
@@ -16,10 +16,16 @@ const isOneOf = (all: readonly unknown[]) => (given: unknown) => all.includes(gi
 const paneSize = (pane: string) =>
   persistedRef<number>(`size.${pane}`, 0, (given) => typeof given === 'number' && given > 0 && given < 2000);
 
+/** Up to version 1.2, Results was called Service. */
+function savedLowerTab(key: string, first: LowerTab): LowerTab {
+  const saved = readPreference<LowerTab | 'service'>(key, first, isOneOf([...lowerTabs, 'service']));
+  return saved === 'service' ? 'results' : saved;
+}
+
 /** Reads the preferences of versions in which the logs and the lower panel opened separately. */
 function legacyLowerPane(): { view: LowerTab; isOpen: boolean } {
   return readPreference('log-open', false, isBoolean)
-    ? { view: readPreference<LowerTab>('lower-tab', 'log', isOneOf(lowerTabs)), isOpen: true }
+    ? { view: savedLowerTab('lower-tab', 'log'), isOpen: true }
     : { view: 'rows', isOpen: readPreference('logs-shown', true, isBoolean) };
 }
 
@@ -39,7 +45,7 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   const runFeatures = shallowRef({ clients: true, program: false, log: false, forks: true });
 
   const legacy = legacyLowerPane();
-  const savedView = persistedRef<LowerTab>('lower-view', legacy.view, isOneOf(lowerTabs));
+  const savedView = persistedRef<LowerTab>('lower-view', savedLowerTab('lower-view', legacy.view), isOneOf(lowerTabs));
   const lowerOpen = persistedRef<boolean>('lower-open', legacy.isOpen, isBoolean);
   const lowerFull = ref(false);
   const views = computed(() => {

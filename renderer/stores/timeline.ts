@@ -8,6 +8,7 @@ import type { Incident } from '#check/incident/incident.ts';
 import { mainMessages } from '#contract/index.ts';
 import { STRETCH_EVENTS } from '#engine/cluster/events/overview.ts';
 import { readEvents } from '#engine/cluster/events/packed-events.ts';
+import type { RunPlace } from '#engine/cluster/run.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#engine/cluster/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { hostHas } from '../lib/host.ts';
@@ -41,7 +42,8 @@ export const useTimeline = defineStore('timeline', () => {
   /** A program's wrong reply or lack of service, from the check of its client history. */
   const incident = shallowRef<Incident | null>(null);
   const version = shallowRef(0);
-  const knownSeq = shallowRef(0);
+  /** How far the replayer has followed the run. */
+  const replayed = shallowRef<RunPlace>({ seq: 0, at: 0 });
   const exactness = shallowRef<Exactness>(unknown);
   const judged = shallowRef<readonly DatedExpectation[]>([]);
   const expectations = computed(() => {
@@ -69,7 +71,7 @@ export const useTimeline = defineStore('timeline', () => {
   let held = false;
   let settling: ReturnType<typeof setTimeout> | null = null;
 
-  const total = computed(() => Math.max(run.liveSeq, knownSeq.value));
+  const total = computed(() => Math.max(run.liveSeq, replayed.value.seq));
   /** The event count that is shown, or being sought. */
   const position = computed(() => seekTarget.value ?? run.past?.seq ?? total.value);
 
@@ -96,7 +98,7 @@ export const useTimeline = defineStore('timeline', () => {
       generation++;
       worlds.clear();
       asking = false;
-      knownSeq.value = 0;
+      replayed.value = { seq: 0, at: 0 };
       marks = [];
       incident.value = null;
       scale.clear();
@@ -137,7 +139,7 @@ export const useTimeline = defineStore('timeline', () => {
       scale.add(mark.seq + 1, mark.at);
     }
     scale.add(news.seq, news.at);
-    knownSeq.value = news.seq;
+    replayed.value = { seq: news.seq, at: news.at };
     const { state, checked, divergence } = exactness.value;
     const told = news.exactness;
     if (told.state === 'diverged' && state !== 'diverged') {
@@ -340,6 +342,7 @@ export const useTimeline = defineStore('timeline', () => {
     exactness,
     expectations,
     conditioned,
+    replayed,
     total,
     position,
     seekTarget,

@@ -38,12 +38,15 @@ it('Find runs an action on a typed node, and finds views', async () => {
   await settled();
   await type('latency');
   expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Latency');
+  expect(one('[role="listbox"]').textContent).toContain('Results');
   await type('crash n3');
   expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Crash n3');
   await enter();
   expect(on.run.world!.nodes.get(3)!.up).toBe(false);
   for (const [typed, title] of [
     ['diagram', 'Diagram'],
+    ['how long', 'Results'],
+    ['service', 'Results'],
     ['show everything', 'Events'],
     ['ballots', 'Ballots'],
     ['help', 'Manual'],

@@ -3,13 +3,16 @@ import { expect } from 'vitest';
 import type { ExportFormat } from '#contract/exports.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { formats } from '#exports/formats.ts';
+import ResultsTable from '#renderer/panels/results/ResultsTable.vue';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
 import { arrowsOf } from '#renderer/stage/paint/paint-arrows.ts';
+import { usePeriods } from '#renderer/stores/periods.ts';
 import { useWhy, type WhyQuestion } from '#renderer/stores/why.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { phaseProgress } from '#view/model/phases.ts';
+import { recoveryOf } from '#view/model/recovery.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { fullHeadline } from './headline.ts';
 import { flushThrottled, settled, show, type TestScene } from './mounting.ts';
@@ -36,9 +39,9 @@ export async function said(on: TestScene, format: ExportFormat) {
   const why = useWhy();
   const slot = Math.max(1, slotInFocus(run.world!, null));
   why.ask({ type: 'slot', slot });
-  const panels = [ServerRows, StoryPanel, WhyPanel].map((panel) => show(panel));
+  const panels = [ServerRows, StoryPanel, ResultsTable, WhyPanel].map((panel) => show(panel));
   await settled();
-  const [rows, story] = panels.map((panel) => panel.text());
+  const [rows, story, results] = panels.map((panel) => panel.text());
   const questions: WhyQuestion[] = [{ type: 'waits' }, { type: 'election' }, { type: 'slot', slot }];
   const explanations = questions.map((question) => {
     why.ask(question);
@@ -57,6 +60,8 @@ export async function said(on: TestScene, format: ExportFormat) {
     playing: [situationOf(run.world!, false, true).text, phaseProgress(run.world!).text],
     rows,
     story,
+    results,
+    recovery: recoveryOf(run.world!, usePeriods().shown.at(-1)!),
     explanations,
     nodes: await Promise.all(run.actors.map((node) => run.inspect(node))),
     outlook: await outlook(on, slot),

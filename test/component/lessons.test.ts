@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '#view/model/headline.ts';
 import { countTexts, islandStatus } from '#view/model/islands.ts';
 import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
-import { ChangeDescriber } from '#renderer/panels/story/changes.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { captionOf } from '#view/stage/captions.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
@@ -12,6 +11,7 @@ import { useSelection } from '#renderer/stores/selection.ts';
 import { tallyIn } from '#service/members/joint.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { unfoldStory } from './unfold-story.ts';
 import { opened, fullHeadline } from './headline.ts';
 import { SLOW } from '../support/tiers.ts';
 
@@ -128,8 +128,8 @@ describe('the story', () => {
     ['majority', 2, 'wants red'],
     ['split-vote', 2, 'n2 is asked to start an election'],
     ['broken-memory', 7, 'restarted'],
-    ['lost-promise', 1, 'Loss: 100 %.'],
-    ['raft-deaf-leader', 21, 'CheckQuorum: on.'],
+    ['lost-promise', 1, 'Loss 100 % on n2 → n1'],
+    ['raft-deaf-leader', 21, 'CheckQuorum: on'],
     ['stale-read', 20, 'That is stale: new was written before the read began.'],
     ['lying-disk', 7, 'went back on its promise'],
     ['broken-memory', 4, 'Red is only believed to be chosen'],
@@ -139,7 +139,8 @@ describe('the story', () => {
   ])('the story describes %s at %i s', async (name, seconds, text) => {
     await playedTo(name, seconds);
     show(StoryPanel);
-    await eventually(() => expect(one('[aria-label="Story"]').textContent).toContain(text));
+    await unfoldStory();
+    expect(one('[aria-label="Story"]').textContent).toContain(text);
   });
 });
 
@@ -213,24 +214,6 @@ it.each([
   ],
 ])('a Raft tally needs a majority of each of %j, given votes %j', (groups, given, tally) => {
   expect(tallyIn(groups, given)).toEqual(tally);
-});
-
-it('a settings change lists no differences when the previous settings are unknown', async () => {
-  const { run } = await playedTo('majority', 0.1);
-  const { header } = run.session!;
-  const changes = new ChangeDescriber(run.protocol, header);
-  const lose = (probability: number) =>
-    changes.describeSettings(
-      {
-        type: 'network',
-        seq: 0,
-        at: 0,
-        settings: { ...header.network, loss: { ...header.network.loss, probability } },
-      },
-      run.nodes,
-    );
-  changes.forget();
-  expect([lose(0.2), lose(0)]).toEqual([[], ['Loss: 0 %']]);
 });
 
 it('expectations show their earlier state at a past moment', async () => {

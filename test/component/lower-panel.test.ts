@@ -54,6 +54,7 @@ describe('lower panel', () => {
     await settled();
     const list = one('[role="tablist"]');
     for (const [key, name] of [
+      ['ArrowRight', 'Results'],
       ['ArrowRight', 'Diagram'],
       ['ArrowRight', 'Events'],
       ['Home', 'Ballots'],

@@ -13,9 +13,10 @@ import { whyChosen } from '#view/model/why/choice.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
 import { eventsOf } from '../support/events.ts';
+import { followPeriods } from '../support/follow-periods.ts';
 import { libraryRun, played, runOf } from '../support/scenarios.ts';
 import { replayed } from '../support/traced.ts';
-import { clear, flushThrottled, one, play, scene, settled, show } from './mounting.ts';
+import { clear, one, play, scene, settled, show } from './mounting.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
@@ -28,14 +29,16 @@ function told(run: ReturnType<typeof runOf>, seconds: number) {
   const known = { ...replayed(run.header, cluster), protocol };
   const session = { header: { ...run.header, script: [] }, proven: proofSummaryOf(protocol.name), title: '' };
   const [story, world] = [new Story(protocol, session), createWorld(run.header)];
+  const account = followPeriods(run.header);
   const prepared = new Set<string>();
   for (const event of eventsOf(cluster.scheduler.log)) {
     story.addRow(logRow(world, event), known.world);
     applyEvent(world, event);
+    account.take(event);
     if (event.type === 'send' && protocol.messages[event.kind]!.name === 'prepare')
       prepared.add(faceOf(protocol).rank(protocol.decode(event.kind, new Reader(event.body)).ballot).text);
   }
-  return { ...known, prepared: [...prepared], entries: story.entries(known.world) };
+  return { ...known, prepared: [...prepared], entries: story.entries(known.world, account.periods()) };
 }
 
 const scenario = (setup: string, ...commands: string[]) =>
@@ -63,16 +66,16 @@ describe('the story of a duel', () => {
     expect([...new Set(namedIn(entries))]).toEqual(prepared);
   });
 
-  it('folds the middle of a long duel, and still counts every ballot', SLOW, () => {
+  it('folds all but the last ballot of a long duel, and still counts every ballot', SLOW, () => {
     const { entries, prepared } = told(
       scenario('protocol: paxos, nodes: 5, network: { latency: 500 ms }, config: { backoff: false }', ...DUEL),
       40,
     );
     const folded = entries.flatMap(({ title }) => /prepares? (\d+) ballots/.exec(title)?.[1] ?? []);
-    expect([namedIn(entries).length, folded.map(Number)]).toEqual([12, [prepared.length - 12]]);
+    expect([namedIn(entries).length, folded.map(Number)]).toEqual([1, [prepared.length - 1]]);
   });
 
-  it('a fold of ballots stands at its first, so that the times of the story never go back', () => {
+  it('a fold of ballots stays within one island and one period, and stands at its first ballot', () => {
     const { entries } = told(
       scenario(
         'protocol: paxos, nodes: 5, network: { latency: 10 ms }, config: { backoff: false }',
@@ -82,9 +85,12 @@ describe('the story of a duel', () => {
       ),
       60,
     );
-    const times = entries.map(({ at, span }) => span?.[0] ?? at);
-    const fold = entries.find(({ title }) => /prepare \d+ ballots/.test(title))!;
-    expect(fold.span!.map(({ at }) => at > 20 * SECOND)).toEqual([false, true]);
+    const times = entries.map(({ at, span }) => span?.[0].at ?? at);
+    const folds = entries.filter(({ title }) => /prepares? \d+ ballots/.test(title));
+    const sides = folds.map(
+      ({ node, span }) => `n${node} ${span!.map(({ at }) => (at > 20 * SECOND ? 'after' : 'before'))}`,
+    );
+    expect(sides.sort()).toEqual(['n1 after,after', 'n1 before,before', 'n5 after,after', 'n5 before,before']);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
@@ -178,17 +184,16 @@ it('a node that is busy with another instance names it', () => {
 });
 
 it('an entry for events at different times shows the first time and the last', async () => {
-  const on = await scene({ seed: 3 });
-  await on.run.command({ type: 'client', settings: { enabled: false } });
+  const on = await scene({ seed: 3, us: SECOND });
+  await play(on, 20 * SECOND);
   show(StoryPanel);
-  for (const node of [1, 2]) {
-    await play(on, SECOND);
-    await on.run.command({ type: 'crash', node, point: 'now' });
-  }
-  await play(on, 1000);
-  await flushThrottled();
   await settled();
-  expect(one('.story li').textContent).toBe('n1 and n2 crashed1.0–\n2.0 s');
+  const times = [1, on.run.world!.chosenCount - 2].map(
+    (slot) => Math.floor(on.run.world!.chosen.get(slot)!.at / 100_000) / 10,
+  );
+  expect(one('.entries li:first-child time').textContent).toBe(
+    times.map((time) => `0:${time.toFixed(1).padStart(4, '0')}`).join('–\n'),
+  );
 });
 
 it('By hand, a proposer counts every promise, only wants its value, and tells heard votes from cast ones', () => {

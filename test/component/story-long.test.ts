@@ -33,8 +33,8 @@ describe('the story', () => {
     expect(on.run.world!.chosenCount).toBeGreaterThan(100);
     show(StoryPanel);
     const folded = expect.stringMatching(`^\\d+ to ${on.run.world!.chosenCount} are committed$`);
-    await eventually(() => expect(texts('.story .title').slice(-2)).toEqual(['n1 crashed', folded]));
-    one('.story .title', 'n1 crashed').click();
+    await eventually(() => expect(texts('.act, .title').slice(-2)).toEqual(['n1 crashed', folded]));
+    one('.story .current .moment').click();
     await eventually(() =>
       expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }),
     );
@@ -51,20 +51,20 @@ describe('the story', () => {
       });
     await play(on, SECOND);
     show(StoryPanel);
-    await eventually(() =>
-      expect(texts('.story .fault .title')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]),
-    );
-    expect(texts('.story .fault .detail')).toEqual([expect.stringContaining('The same applies to n2 and n3.')]);
+    await settled();
+    expect(texts('.story .act')).toEqual([
+      'n1 has a disk that takes 1 s to sync (also n2 and n3); n4 has a disk that takes 2 s to sync',
+    ]);
   });
 
   it('the story reports a fault each time that it hits the same node', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     for (let i = 0; i < 3; i++) {
       await on.run.command({ type: 'fault', node: 1, fault: 'freeze', settings: { duration: SECOND } });
-      await play(on, 2 * SECOND);
+      await play(on, 3 * SECOND);
     }
     show(StoryPanel);
-    await eventually(() => expect(texts('.story .fault .title')).toHaveLength(3));
+    await eventually(() => expect(texts('.story .act')).toHaveLength(3));
   });
 
   it('the story has one entry for a proposal that is retried many times', async () => {
@@ -73,7 +73,7 @@ describe('the story', () => {
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 200 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story .title')).toEqual(['You cut off n1', 'You ask n1 for red']));
+    await eventually(() => expect(texts('.act, .title')).toEqual(['n1 | n2 n3', 'You ask n1 for red']));
     expect(texts('.story .detail')).toEqual(['n1 has 1 of 2 promises, and is cut off from n2 and n3.']);
   });
 
@@ -104,9 +104,9 @@ describe('the order of the story', () => {
     await play(on, 5 * SECOND);
     show(StoryPanel);
     await eventually(() =>
-      expect(texts('.story li').slice(-3)).toEqual([
+      expect(texts('.story .entries li').slice(-3)).toEqual([
         expect.stringMatching(/^You ask n1 for red.*1 of 2 promises/),
-        expect.stringMatching(/^You ask n1 for blue[\d. ]+s$/),
+        expect.stringMatching(/^You ask n1 for blue0:00\.0$/),
         expect.stringMatching(/^n1 refuses.*already proposing "red" in instance 1\.$/),
       ]),
     );

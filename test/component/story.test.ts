@@ -12,6 +12,7 @@ import { faceOf } from '#protocols/kits.ts';
 import { sentencesOf } from '#protocols/paxos/machine/sentences.ts';
 import { eventually } from '../support/eventually.ts';
 import { one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
+import { unfoldStory } from './unfold-story.ts';
 import { opened, fullHeadline } from './headline.ts';
 import { clearStage } from './stage/stage-scene.ts';
 import { SLOW } from '../support/tiers.ts';
@@ -39,8 +40,9 @@ async function twoPhase(): Promise<TestScene> {
 
 const ask = (on: TestScene, node: number, value: string) => on.run.command({ type: 'propose', node, value, slot: 1 });
 const headline = (on: TestScene) => fullHeadline(on, 1);
+const acts = () => [...document.querySelectorAll('.story .act')].map(({ textContent }) => textContent);
 const told = () =>
-  [...document.querySelectorAll('.story li')].map((entry) =>
+  [...document.querySelectorAll('.story .entries li')].map((entry) =>
     [...entry.querySelectorAll('.title, .detail')].map(({ textContent }) => textContent),
   );
 
@@ -241,7 +243,7 @@ describe('the story', () => {
       await play(on, 5 * SECOND);
     }
     await flushThrottled();
-    const groups = [...document.querySelectorAll('.story li')];
+    const groups = [...document.querySelectorAll('.story .entries li')];
     expect(groups.map((group) => group.querySelector('.title')!.textContent)).toEqual(titles);
     expect(groups.map(({ textContent }) => /blue/i.test(textContent))).toEqual([false, false, true, true]);
   });
@@ -250,11 +252,11 @@ describe('the story', () => {
     const on = await opened('zab-new-members');
     show(StoryPanel);
     await play(on, 12 * SECOND);
-    await flushThrottled();
-    const groups = [...document.querySelectorAll('.story li')].map(({ textContent }) => textContent);
+    await unfoldStory();
+    const groups = [...document.querySelectorAll('.act, .entry')].map(({ textContent }) => textContent);
     const placeOf = (words: string): number => groups.findLastIndex((text) => text.includes(words));
-    expect(placeOf('was added')).toBeGreaterThan(0);
-    expect(placeOf('started a membership change')).toBeGreaterThan(placeOf('was added'));
+    expect(placeOf(' added')).toBeGreaterThan(0);
+    expect(placeOf('started a membership change')).toBeGreaterThan(placeOf(' added'));
   });
 
   it('the story lists proposals, faults and decisions, and seeks to a clicked line', async () => {
@@ -271,14 +273,13 @@ describe('the story', () => {
     });
     await on.run.command({ type: 'crash', node: 1, point: 'now' });
     await play(on, SECOND);
-    await flushThrottled();
+    await unfoldStory();
+    expect(acts().at(-1)).toBe('n1 n2 n3 | n4 n5; n1 crashed');
     expect(told()).toEqual([
       ['You ask n1 for red'],
       ['Red is chosen', expect.stringMatching(/^n1, n\d and n\d accepted it in ballot 1\.1\.$/)],
-      ['You cut off n4 and n5'],
-      ['n1 crashed'],
     ]);
-    document.querySelector<HTMLButtonElement>('.story li button')!.click();
+    document.querySelector<HTMLButtonElement>('.story .entries li button')!.click();
     await settled();
     expect(on.run.past).not.toBeNull();
   });
@@ -303,7 +304,7 @@ describe('the story of a log', () => {
     await play(on, 40 * SECOND);
     await flushThrottled();
     expect(about(/c1.* no answer$/)).toHaveLength(1);
-    expect(about(/crashed$/)).toEqual([['n1, n2 and n3 crashed']]);
+    expect(acts().at(-1)).toBe('n1, n2 and n3 crashed');
     for (const node of [1, 2, 3]) await on.run.command({ type: 'restart', node, disk: 'kept' });
     await play(on, 25 * SECOND);
     await flushThrottled();
@@ -335,8 +336,8 @@ describe('the story of a log', () => {
     await play(on, 4 * SECOND);
     await on.run.command({ type: 'remove', node: 3 });
     await play(on, SECOND);
-    await flushThrottled();
+    await unfoldStory();
     expect(about(/^(Members|From)/).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
-    expect(about(/^n3 (crashed|was)/).map(([title]) => title)).toEqual(['n3 was removed']);
+    expect(acts().filter((act) => act.includes('n3'))).toEqual(['n3 removed']);
   });
 });

@@ -117,7 +117,7 @@ for (const { size, theme } of APPEARANCES) {
     await setAppearance(person, size, theme);
     await person.app.advance(15);
     await expect(page.locator('button[data-node]:has(.leader)')).toBeVisible();
-    for (const tab of ['Logs', 'Events', 'Database', 'History', 'Service'] as const) {
+    for (const tab of ['Logs', 'Events', 'Database', 'History', 'Results'] as const) {
       await person.show(tab);
       await expectAccessible(person, `the stage with servers and clients, and ${tab} below it`);
     }

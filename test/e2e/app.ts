@@ -54,7 +54,7 @@ const STRIDES_MAX = 120;
 /** The number of pointer moves that make up one drag. Each costs a frame. */
 const DRAG_MOVES = breadth(4, 12);
 
-const MORE_VIEWS = ['Database', 'History', 'Service', 'Stderr'];
+const MORE_VIEWS = ['Database', 'History', 'Stderr'];
 
 /** The page on a screen of 1366 × 768, px. */
 export const LAPTOP = [1364, 743] as const;

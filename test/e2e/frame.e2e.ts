@@ -55,7 +55,7 @@ test('the lower part is resized, folded and restored, and a presentation keeps t
 const MENUS: [button: string | RegExp, items: string[]][] = [
   [/^Multi-Paxos, 5 nodes/, ['Copy seed 7', 'This run is exact', 'Library', 'Compare protocols']],
   ['Window and help', ['Manual', 'Keyboard shortcuts', 'Show or hide the panels', 'Light', 'Dark']],
-  ['More views', ['Database', 'History', 'Service', 'Full height']],
+  ['More views', ['Database', 'History', 'Full height']],
   ['More panels', ['Slot', 'Node', 'Messages', 'Checks', 'Branches']],
   ['Tools', ['Quorums', 'Knife', 'By hand', 'Members', 'Copy picture', 'Save picture']],
   [

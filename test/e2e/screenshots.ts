@@ -119,6 +119,22 @@ test('pictures: a whole cluster, and a partition', async ({ person }) => {
   await take(person, 'parted');
 });
 
+test('picture: the results of a split in three', async ({ person }) => {
+  const { app } = person;
+  await app.begin(PAXOS);
+  await person.show('Results');
+  await app.advance(9);
+  await person.dragOffIsland(1);
+  await person.dragOntoIsland(2, 1);
+  await app.advance(31);
+  await app.request('session:command', { type: 'partition', groups: [[1, 2], [3, 4], [5]] });
+  await app.advance(80);
+  await click(person, /^Heal/);
+  await app.advance(30);
+  await expect(person.story).toContainText('caught up');
+  await take(person, 'results');
+});
+
 test('pictures: a bad network, the library and the lab, in the dark theme', async ({ person }) => {
   const { app, page } = person;
   await page.emulateMedia({ colorScheme: 'dark' });

@@ -44,7 +44,7 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
 test('the story scrolls with new entries, unless the user has scrolled back @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41 });
-  const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
+  const parts = page.getByRole('list', { name: 'Story' }).locator('.summary, .entry');
   for (let slot = 1; slot <= 12; slot++) {
     await app.request('session:command', { type: 'propose', node: 1, value: `value ${slot}`, slot });
     await app.advance(4);

@@ -30,7 +30,7 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved @
     const elected = 2 + parseFloat(figure) / (figure.endsWith('ms') ? 1000 : 1);
     await person.story
       .getByRole('button', { name: /wins term/ })
-      .nth(1)
+      .last()
       .click();
     await expect.poll(async () => Math.abs((await person.clock()) / 1000 - elected)).toBeLessThan(0.016);
     await button('Back to the comparison').click();

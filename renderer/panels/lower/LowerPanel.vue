@@ -13,7 +13,7 @@ const DatabasePanel = onDemand(() => import('../database/DatabasePanel.vue'));
 const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
 const HistoryPanel = onDemand(() => import('../history/HistoryPanel.vue'));
 const LogPanel = onDemand(() => import('../log/LogPanel.vue'));
-const ServicePanel = onDemand(() => import('../service/ServicePanel.vue'));
+const ResultsPanel = onDemand(() => import('../results/ResultsPanel.vue'));
 const StderrPanel = onDemand(() => import('../program/StderrPanel.vue'));
 
 interface LowerView {
@@ -33,11 +33,11 @@ const views: readonly LowerView[] = [
   { value: 'log', panel: LogPanel, kept: true },
   { value: 'database', panel: DatabasePanel, kept: false },
   { value: 'history', panel: HistoryPanel, kept: false },
-  { value: 'service', panel: ServicePanel, kept: false },
+  { value: 'results', panel: ResultsPanel, kept: false },
   { value: 'stderr', panel: StderrPanel, kept: false },
 ];
 /** Views that judge the run, or count what is chosen. */
-const verdicts: readonly LowerTab[] = ['history', 'service'];
+const verdicts: readonly LowerTab[] = ['history', 'results'];
 const isShown = (view: LowerTab): boolean => ui.lowerOpen && ui.lowerTab === view;
 const seen = reactive(new Set<LowerTab>());
 watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui.lowerTab), { immediate: true });

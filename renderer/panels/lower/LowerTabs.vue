@@ -12,7 +12,7 @@ import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { labelOfView } from './views.ts';
 
-const PINNED: readonly LowerTab[] = ['rows', 'diagram', 'log'];
+const PINNED: readonly LowerTab[] = ['rows', 'results', 'diagram', 'log'];
 
 const run = useRun();
 const ui = useUi();

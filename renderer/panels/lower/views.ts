@@ -11,7 +11,7 @@ export function labelOfView(view: LowerTab, protocol: AnyProtocol): string {
     log: 'Events',
     database: 'Database',
     history: 'History',
-    service: 'Service',
+    results: 'Results',
     stderr: 'Stderr',
   }[view];
 }

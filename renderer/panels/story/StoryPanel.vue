@@ -1,29 +1,42 @@
 <script setup lang="ts">
-/** The run's main events, in order of time. Clicking an entry jumps to its moment. */
-import { onMounted, shallowRef, watch } from 'vue';
-import NodeText from '../../components/NodeText.vue';
+/** The run in words: a chapter for each period. */
+import { computed, onMounted, shallowRef, watch } from 'vue';
+import { groupBy } from '#util/group-by.ts';
+import { sameJson } from '#util/json.ts';
 import { inOwnFrame } from '../../lib/animation-frames.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
-import AgainButton from '../quick/AgainButton.vue';
+import { usePeriods } from '../../stores/periods.ts';
+import { useLatestPeriods } from '../results/use-latest-periods.ts';
+import { isPinned, periodIndexOf } from './chapters.ts';
 import { withIncident, withoutVerdicts, type StoryEntry } from './entries.ts';
 import { Story } from './story.ts';
-import { usePlaces } from '../../stores/places.ts';
-import type { RunPlace } from '#engine/cluster/run.ts';
+import StoryChapter from './StoryChapter.vue';
+import StoryEntries from './StoryEntries.vue';
 
 /** The story's update interval, wall ms. It is longer at speeds too fast to read along. */
 const EVERY_MS = 200;
 const EVERY_FAST_MS = 600;
 
 const run = useRun();
-const places = usePlaces();
+const periods = usePeriods();
+const latest = useLatestPeriods();
 const timeline = useTimeline();
 const lesson = useLesson();
 const entries = shallowRef<readonly StoryEntry[]>([]);
 let story: Story | null = null;
 let read = 0;
+
+const isBusy = computed(() => periods.shown.length > 1 && run.world?.client.enabled === true);
+const byPeriod = computed(() => {
+  const { shown } = periods;
+  const inSight = entries.value.filter(
+    (entry) => isPinned(entry) || periodIndexOf(shown, entry.seq) === shown.length - 1,
+  );
+  return groupBy(inSight, ({ seq }) => periodIndexOf(shown, seq));
+});
 
 function rebuild(): void {
   story = run.session && new Story(run.protocol, run.session, lesson.shown);
@@ -40,23 +53,9 @@ function update(): void {
     if (row.event.seq >= moment) break;
     story.addRow(row, world);
   }
-  const all = withIncident(story.entries(world), timeline.shownIncident);
-  entries.value = run.withholds ? withoutVerdicts(all) : all;
-}
-
-function timeText(us: number): string {
-  const tenths = Math.floor(us / 100_000);
-  const seconds = ((tenths % 600) / 10).toFixed(1);
-  return tenths < 600 ? seconds : `${Math.floor(tenths / 600)}:${seconds.padStart(4, '0')}`;
-}
-
-/**
- * An entry for several events gives the time of the first and of the last, one below the other. Bare seconds would
- * look like a rank.
- */
-function spanText(span: readonly RunPlace[]): string {
-  const text = [...new Set(span.map((event) => places.ofEvent(event, timeText)))].join('–\n');
-  return /:|step \d+$/.test(text) ? text : `${text} s`;
+  const all = withIncident(story.entries(world, periods.shown), timeline.shownIncident);
+  const next = run.withholds ? withoutVerdicts(all) : all;
+  if (!sameJson(next, entries.value)) entries.value = next;
 }
 
 const updateThrottled = throttledTogether<null>(
@@ -64,31 +63,29 @@ const updateThrottled = throttledTogether<null>(
   () => (run.fast ? inOwnFrame(update) : update()),
 );
 watch([() => run.world?.seq, () => run.playing, () => timeline.shownIncident], () => updateThrottled(null));
-watch(() => run.withholds, update);
+watch([() => run.withholds, () => periods.shown.at(-1)?.actEnd], update);
 watch([() => run.session?.run, () => run.past, () => run.backfills, () => lesson.shown], rebuild);
 onMounted(rebuild);
 </script>
 
 <template>
   <div class="story">
-    <p v-if="entries.length === 0">
-      {{ run.program === null ? 'Nothing has happened yet.' : 'No faults or reports yet.' }}
-    </p>
-    <ol v-else aria-label="Story">
-      <li
-        v-for="{ seq, at, span, title, detail, again, node, tone } in entries"
-        :key="`${seq} ${title}`"
-        v-memo="[seq, title, detail, span?.[0].seq, span?.[1].seq, places.record, again?.seq]"
-        :class="tone"
-        :style="node === null ? undefined : { '--of': `var(--node-${node})` }"
-      >
-        <button type="button" class="entry" aria-description="Shows this moment" @click="timeline.seek(seq + 1)">
-          <NodeText class="title" :text="title" /><time>{{ spanText(span ?? [{ at, seq }]) }}</time>
-          <NodeText v-if="detail" class="detail" :text="detail" />
-        </button>
-        <AgainButton v-if="again" class="again" :seq="again.seq" :value="again.value" />
+    <ol v-if="periods.shown.length > 0" :key="run.frameRun" aria-label="Story">
+      <li v-if="latest.offer">
+        <button type="button" class="button ghost word" @click="latest.showEarlier">{{ latest.offer }}</button>
       </li>
+      <StoryChapter
+        v-for="i in latest.indices"
+        :key="i"
+        v-memo="[periods.shown[i], periods.moments[i], periods.shown[i + 1]?.seq, byPeriod.get(i), isBusy]"
+        :period="periods.shown[i]!"
+        :moment="periods.moments[i]!"
+        :end="periods.shown[i + 1]?.seq"
+        :entries="byPeriod.get(i) ?? []"
+        :is-busy="isBusy"
+      />
     </ol>
+    <StoryEntries v-else-if="periods.problem !== ''" :entries="entries" aria-label="Story" />
   </div>
 </template>
 
@@ -100,97 +97,19 @@ onMounted(rebuild);
   flex-direction: column-reverse;
   /* Without containment, any text change above would lay out the whole list twice to measure it. */
   contain: strict;
+  container-type: size;
   height: 100%;
   min-height: 0;
   overflow-y: auto;
-  mask-image: linear-gradient(transparent, black 12px);
-  font-size: 14px;
-  line-height: 21px;
+  mask-image: linear-gradient(transparent, black 6px);
+  font-size: 13px;
+  line-height: 18px;
+  text-wrap: pretty;
 }
 
-ol,
-p {
+ol {
   flex: none;
   margin-bottom: auto;
-  padding: 2px 10px 8px;
-}
-
-p {
-  padding: 10px 20px;
-  color: var(--text-2);
-}
-
-li {
-  --of: var(--text-3);
-}
-
-.entry {
-  display: grid;
-  grid-template-columns: 12px minmax(0, 1fr) auto;
-  column-gap: 8px;
-  width: 100%;
-  padding: 8px 10px;
-  border: 0;
-  border-radius: var(--radius-1);
-  background: none;
-  font: inherit;
-  text-align: left;
-  overflow-wrap: anywhere;
-  user-select: text;
-}
-
-.entry:hover {
-  background: var(--surface-2);
-}
-
-.entry::before {
-  content: '';
-  width: 10px;
-  height: 10px;
-  margin-top: 6px;
-  border-radius: 50%;
-  background: var(--of);
-}
-
-.own .entry::before {
-  outline: 1.5px solid var(--text);
-  outline-offset: 1.5px;
-}
-
-.chosen {
-  --of: var(--chosen);
-}
-
-.aborted {
-  --of: var(--warn);
-}
-
-.broken .entry {
-  --of: var(--danger);
-
-  color: var(--danger);
-}
-
-li:not(.evidence) .title {
-  font-weight: 600;
-}
-
-.detail {
-  grid-column: 2 / -1;
-}
-
-.again {
-  display: block;
-  margin: -6px 0 6px 30px;
-}
-
-time {
-  text-align: right;
-  white-space: pre;
-}
-
-.detail,
-time {
-  color: var(--text-2);
+  padding: 0 10px 4px;
 }
 </style>

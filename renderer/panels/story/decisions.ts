@@ -3,7 +3,6 @@ import { phrase, say, type Statement } from '#kit/face/claim.ts';
 import { inRank, type Face } from '#kit/face/face.ts';
 import { shortList } from '#kit/face/phrases.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { countUpTo } from '#util/bisect.ts';
 import { capital } from '#util/format.ts';
 import { isDecided, onlyBelieved } from '#view/model/chosen.ts';
 import { clusterOf, faceIn } from '#view/model/cluster.ts';
@@ -36,12 +35,12 @@ export function decisionStatement(world: World, chosen: ChosenWorld): Statement 
 /**
  * Returns the decisions' entries. Routine decisions fold into one entry until something else happens, or the
  * outcome changes.
- * @param others the story's other entries
+ * @param stretchOf gives two events the same number if nothing else is told between them
  * @param isAsked whether the user or a script asked for the decision, which then never folds
  */
 export function decisionEntries(
   world: World,
-  others: readonly StoryEntry[],
+  stretchOf: (seq: number) => number,
   isAsked: (chosen: ChosenWorld) => boolean,
 ): StoryEntry[] {
   const isLog = protocolNamed(world.protocol).propose === null;
@@ -51,7 +50,7 @@ export function decisionEntries(
   for (const [i, one] of all.entries()) {
     const isNamed =
       !isDecided(one) || one.sort === 'members' || isAsked(one) || (!isLog && i >= all.length - NAMED_LATEST);
-    const place = isNamed ? null : countUpTo(others, one.seq, ({ seq }) => seq);
+    const place = isNamed ? null : stretchOf(one.seq);
     if (place !== null && stretches.at(-1)?.place === place && hasAborted(one) === hasAborted(all[i - 1]!))
       stretches.at(-1)!.members.push(one);
     else stretches.push({ place, members: [one] });

@@ -21,13 +21,15 @@ export interface StoryEntry {
   readonly claims?: readonly Claim[] | undefined;
   /** A request of the user that only a repetition can get chosen: the `seq` of its event, and its value. */
   readonly again?: { readonly seq: number; readonly value: string } | undefined;
+  /** A node of the island, if the entry is about attempts: ranks or campaigns, begun or given up. */
+  readonly attemptOf?: NodeId;
   /** `null` for a cluster-wide entry. */
   readonly node: NodeId | null;
   readonly tone: 'node' | 'own' | 'fault' | 'chosen' | 'aborted' | 'broken' | 'evidence';
 }
 
-/** Merges neighbours that say the same of different nodes: `n1 and n2 crashed`. */
-export function mergeAlike(entries: readonly StoryEntry[]): StoryEntry[] {
+/** Merges neighbours that say the same of different nodes of one island: `n1 and n2 follow n3`. */
+export function mergeAlike(entries: readonly StoryEntry[], islandOf: (entry: StoryEntry) => string): StoryEntry[] {
   const runs: { first: StoryEntry; predicate: string | null; nodes: NodeId[]; until: RunPlace }[] = [];
   for (const entry of entries) {
     const { node, title, detail } = entry;
@@ -38,6 +40,7 @@ export function mergeAlike(entries: readonly StoryEntry[]): StoryEntry[] {
       last?.predicate === predicate &&
       last.first.detail === detail &&
       entry.claims === undefined &&
+      islandOf(last.first) === islandOf(entry) &&
       !last.nodes.includes(node!)
     ) {
       last.nodes.push(node!);

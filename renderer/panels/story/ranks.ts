@@ -1,4 +1,5 @@
 /** The story's entries about ranks: every rank of a duel, and each value that an earlier vote forced. */
+import type { Period } from '#check/service/period.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
@@ -6,29 +7,23 @@ import type { Face } from '#kit/face/face.ts';
 import type { PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
 import { shortList, wantedValue } from '#kit/face/phrases.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import { Reader } from '#util/codec.ts';
+import { groupBy } from '#util/group-by.ts';
 import { pluralOf } from '#util/plural.ts';
 import { forcingOf, mustPropose, reportedItsVote, slotSuffix, valueInSentence } from '#view/model/phases.ts';
 import { AttemptList } from '#view/model/attempt-list.ts';
+import { islandKey } from './chapters.ts';
 import type { StoryEntry } from './entries.ts';
 
-/** A duel keeps an entry for this many of its first ranks and of its latest. Those between fold into one. */
-const FIRST_MAX = 4;
-const LATEST_MAX = 8;
-/** From this many retries of one node in a row, they share an entry. */
-const RETRIES_FOLDED_MIN = 3;
+/** Up to this many ranks of one slot, period and island have an entry each. Of more, only the latest has. */
+const NAMED_MAX = 8;
+/** The same for a node that has no rival there. */
+const NAMED_ALONE_MAX = 3;
 const DUELS_MAX = 30;
+const RANKS_PER_DUEL_MAX = 500;
 /** A new leader may have to repeat many slots. Its note says up to which. */
 const FORCED_PER_RANK_MAX = 3;
-
-/** Consecutive ranks of one slot, which share an entry. */
-interface Stretch {
-  readonly first: Start;
-  readonly last: Start;
-  readonly count: number;
-  readonly nodes: readonly NodeId[];
-}
 
 interface Start {
   readonly seq: number;
@@ -51,7 +46,7 @@ export class RankTeller {
   private readonly face: Face;
   private readonly phases: PhaseReader;
   /** By slot or, if phase 1 is shared, by the number of elections won before. */
-  private readonly duels = new Map<number, Stretch[]>();
+  private readonly duels = new Map<number, Start[]>();
   /** Each node's latest request of each phase, to skip its other copies. */
   private readonly told = new Map<string, { readonly rank: Rank; slot: number; forced: number }>();
 
@@ -88,14 +83,7 @@ export class RankTeller {
     this.duels.delete(slot);
     this.duels.set(slot, all);
     if (this.duels.size > DUELS_MAX) this.forgetOne();
-    all.push({ first: start, last: start, count: 1, nodes: [rank.node] });
-    const own = all.slice(all.findLastIndex(({ nodes }) => String(nodes) !== String(rank.node)) + 1);
-    // A node's first rank after a rival's keeps its entry, which says who overtook it. So does its latest, which may
-    // be the one that gets through.
-    const retries = own.slice(1, -1);
-    if (retries.reduce((sum, { count }) => sum + count, 0) >= RETRIES_FOLDED_MIN)
-      all.splice(-retries.length - 1, retries.length, retries.reduce(merged));
-    if (all.length > FIRST_MAX + 1 + LATEST_MAX) all.splice(FIRST_MAX, 2, merged(all[FIRST_MAX]!, all[FIRST_MAX + 1]!));
+    if (all.push(start) > RANKS_PER_DUEL_MAX) all.shift();
   }
 
   /** Says whose vote forced the value of a request of phase 2; `null` if the proposer wanted that value anyway. */
@@ -115,18 +103,22 @@ export class RankTeller {
   }
 
   /** A lone proposer's request shows its progress instead, and a lone candidate's victory names its rank. */
-  entries(world: World, hasWon: (rank: Rank) => boolean): StoryEntry[] {
-    const isNeeded = ({ count, last }: Stretch): boolean => this.phases.isShared && (count > 1 || !hasWon(last.rank));
-    return [...this.duels].flatMap(([slot, all]) =>
-      (isContested(all) ? all : all.filter(isNeeded)).map((one) =>
-        this.entryOf(world, this.phases.isShared ? 0 : slot, one),
-      ),
-    );
+  entries(world: World, periods: readonly Period[], from: number): StoryEntry[] {
+    const { isShared } = this.phases;
+    const isNeeded = ({ rank }: Start): boolean => isShared && !world.terms.some((term) => sameRank(term.rank, rank));
+    return [...this.duels].flatMap(([slot, all]) => {
+      const told = (isContested(all) ? all : all.filter(isNeeded)).filter(({ seq }) => seq >= from);
+      return [...groupBy(told, ({ seq, rank }) => islandKey(periods, seq, rank.node)).values()]
+        .flatMap(folded)
+        .map((starts) => this.entryOf(world, isShared ? 0 : slot, starts));
+    });
   }
 
-  private entryOf(world: World, slot: number, { first, last, count, nodes }: Stretch): StoryEntry {
+  private entryOf(world: World, slot: number, starts: readonly Start[]): StoryEntry {
+    const [first, last, count, nodes] = [starts[0]!, starts.at(-1)!, starts.length, nodesOf(starts)];
+    const ranks = starts.map(({ rank }) => rank).sort(compareRanks);
     const place = this.phases.isShared ? '' : slotSuffix(world, slot);
-    const claim = { slot, nodes, from: first.rank, rank: last.rank, count, since: first.seq, until: last.seq };
+    const claim = { slot, nodes, from: ranks[0]!, rank: ranks.at(-1)!, count, since: first.seq, until: last.seq };
     const { text, claims }: Statement = say`${prepares(claim, this.face)}${place}`;
     // Other entries may fall within a fold. It stands at its first rank, so that the story's times never go back.
     return {
@@ -135,6 +127,7 @@ export class RankTeller {
       title: text,
       claims,
       node: nodes.length === 1 ? nodes[0]! : null,
+      attemptOf: nodes[0]!,
       tone: 'node',
       ...(count === 1 ? { detail: last.cause } : { span: [first, last] }),
     };
@@ -147,11 +140,16 @@ export class RankTeller {
   }
 }
 
-function isContested(all: readonly Stretch[]): boolean {
-  return new Set(all.flatMap(({ nodes }) => nodes)).size > 1 || all.some(({ last }) => last.cause !== undefined);
+function isContested(all: readonly Start[]): boolean {
+  return all.some(({ rank, cause }) => rank.node !== all[0]!.rank.node || cause !== undefined);
 }
 
-function merged(a: Stretch, b: Stretch): Stretch {
-  const nodes = [...new Set([...a.nodes, ...b.nodes])].sort((x, y) => x - y);
-  return { first: a.first, last: b.last, count: a.count + b.count, nodes };
+/** The latest rank keeps its entry, since it may be the one that gets through. */
+function folded(starts: readonly Start[]): Start[][] {
+  const most = nodesOf(starts).length > 1 ? NAMED_MAX : NAMED_ALONE_MAX;
+  return starts.length > most ? [starts.slice(0, -1), starts.slice(-1)] : starts.map((one) => [one]);
+}
+
+function nodesOf(starts: readonly Start[]): NodeId[] {
+  return [...new Set(starts.map(({ rank }) => rank.node))].sort((a, b) => a - b);
 }

@@ -1,5 +1,8 @@
-/** Turns log rows into the story: short entries about requests, elections, faults and decisions. */
-import { nodeChanges } from '#engine/cluster/events/fault-text.ts';
+/**
+ * Turns log rows into the story's entries about requests, elections and decisions. An act has an entry only if there is
+ * more to say than the heading of its period does.
+ */
+import type { Period } from '#check/service/period.ts';
 import { sentence, type LogRow } from '#contract/index.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { SessionInfo } from '#engine/cluster/events/frames.ts';
@@ -8,21 +11,20 @@ import { operationKey, type ChosenWorld, type World } from '#engine/cluster/worl
 import { phrase } from '#kit/face/claim.ts';
 import type { Face } from '#kit/face/face.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { sameRank } from '#kit/votes/rank.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { describeResult, isUserSession } from '#service/operation.ts';
+import { countUpTo } from '#util/bisect.ts';
 import { Reader } from '#util/codec.ts';
 import { capital } from '#util/format.ts';
 import { breachText, isHarm } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
-import { votersOf } from '#view/model/voters.ts';
 import { fateOf, readable, slotWord } from '#view/model/words.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
 import { namedText } from '#kit/named-text.ts';
 import { operationsOf } from '../database/operations.ts';
 import { valueMissedByRead } from '#service/stale-reads.ts';
-import { ChangeDescriber } from './changes.ts';
+import { islandKey, periodIndexOf } from './chapters.ts';
 import { decisionEntries } from './decisions.ts';
 import { mergeAlike, type StoryEntry } from './entries.ts';
 import { OverwriteTracker } from './overwrites.ts';
@@ -40,7 +42,6 @@ interface Draft extends StoryEntry {
 }
 
 const ENTRIES_MAX = 60;
-const CHANGES_MAX = 3;
 const DROPPED = 'Dropped by hand';
 /** Housekeeping, which would split the folded decisions every few entries. */
 const ROUTINE_NOTE = /^(took|takes) a snapshot/;
@@ -58,10 +59,11 @@ const hasLearned = phrase(
 export class Story {
   private readonly protocol: AnyProtocol;
   private readonly face: Face;
-  private readonly session: Pick<SessionInfo, 'header' | 'proven' | 'title'>;
+  private readonly session: Pick<SessionInfo, 'header' | 'proven'>;
   /** Events do not tell a lesson's requests from the user's. */
   private readonly isLesson: boolean;
-  private readonly changes: ChangeDescriber;
+  /** The number of latest entries that are kept. */
+  private readonly most: number;
   private readonly overwrites: OverwriteTracker;
   private readonly voters: ReturnType<typeof trackVoters> | undefined;
   private readonly ranks: RankTeller | undefined;
@@ -72,9 +74,9 @@ export class Story {
   private readonly campaigns = new Map<NodeId, string>();
   /** Servers that have written a note since they last began to follow. */
   private readonly noted = new Set<NodeId>();
-  /** The times of the requests that proposed a value, and whether the user made them, by request number. */
   /** The event that began the latest step By hand. */
   private stepStart = 0;
+  /** The times of the requests that proposed a value, and whether the user made them, by request number. */
   private readonly proposals = new Map<number, RunPlace & { readonly isUsers: boolean }>();
   /** The number of elections won so far. */
   private wins = 0;
@@ -82,40 +84,42 @@ export class Story {
   /** The next expected event number, to detect gaps. */
   private next = 0;
 
-  constructor(protocol: AnyProtocol, session: Story['session'], isLesson = false) {
+  constructor(protocol: AnyProtocol, session: Story['session'], isLesson = false, most = ENTRIES_MAX) {
     this.protocol = protocol;
     this.face = faceOf(protocol);
     this.session = session;
     this.isLesson = isLesson;
-    this.changes = new ChangeDescriber(protocol, session.header);
+    this.most = most;
     this.overwrites = new OverwriteTracker(protocol);
     this.ranks = this.face.phases && new RankTeller(protocol, this.face, this.face.phases);
     this.voters = protocol.leaders && this.face.elections ? trackVoters(protocol, this.face.elections) : undefined;
   }
 
-  /** Returns the latest entries in order of time. */
-  entries(world: World): readonly StoryEntry[] {
+  /** Returns the latest entries from event `from` on, in order of time. None spans two periods or two islands. */
+  entries(world: World, periods: readonly Period[], from = 0): readonly StoryEntry[] {
     const drafts = this.drafts.flatMap((draft) => {
       const revision = draft.revise?.(world);
       return revision === null ? [] : { ...draft, ...revision };
     });
-    const ranks = this.ranks?.entries(world, (rank) => world.terms.some((term) => sameRank(term.rank, rank))) ?? [];
+    const ranks = this.ranks?.entries(world, periods, from) ?? [];
     const told = [...drafts, ...ranks].sort((a, b) => a.seq - b.seq);
     const isAsked = ({ slot, value }: ChosenWorld): boolean =>
       this.asked.size > 0 && (this.asked.has(slot) || this.asked.has(value.split(' ', 1)[0]!));
-    const all = [...told, ...decisionEntries(world, told, isAsked), ...this.defeats(world)].sort(
+    const stretchOf = (seq: number): number =>
+      seq < from ? -1 : countUpTo(told, seq, (one) => one.seq) + periodIndexOf(periods, seq);
+    const all = [...told, ...decisionEntries(world, stretchOf, isAsked), ...this.defeats(world)].sort(
       (a, b) => a.seq - b.seq,
     );
-    return mergeAlike(all).slice(-ENTRIES_MAX);
+    return mergeAlike(
+      all.filter(({ seq }) => seq >= from),
+      ({ seq, node }) => islandKey(periods, seq, node),
+    ).slice(-this.most);
   }
 
   /** @param world the world at this row's event or later */
   addRow(row: LogRow, world: World): void {
     const { event } = row;
-    if (event.seq !== this.next) {
-      this.changes.forget();
-      this.saves = createSaves();
-    }
+    if (event.seq !== this.next) this.saves = createSaves();
     this.next = event.seq + 1;
     if (event.type === 'handStep') this.stepStart = event.seq;
     const losesSave = event.type === 'crash' && this.saves.waiting.has(event.node);
@@ -123,7 +127,7 @@ export class Story {
     this.voters?.take(event);
     switch (event.type) {
       case 'request':
-        // Requests that need no telling must not push faults out of a long story.
+        // Requests that need no telling must not push others out of a long story.
         if (this.drafts.length > ENTRIES_MAX) this.drafts = this.drafts.filter((one) => one.revise?.(world) !== null);
         return this.onRequest(event);
       case 'invoke':
@@ -157,43 +161,22 @@ export class Story {
       case 'synced':
         return this.face.entries && records ? this.onSave({ ...event, type: 'save', records }) : undefined;
       case 'crash':
+        if (!losesSave && event.error === '' && (event.point === 'now' || event.point === 'orderly')) return;
         return this.add(event, this.textOf({ ...row, event: { ...event, error: event.error.split('\n')[0]! } }), {
           detail: losesSave ? 'It lost what its disk had not synced.' : undefined,
         });
       case 'start':
         if (event.disk !== 'kept' && event.incarnation > 1) this.overwrites.forget(event.node);
-        if (event.disk === 'new') return;
-        if (event.disk === 'kept') return this.add(event, nodeChanges.restarted(event.node));
         // A log server whose disk was erased returns as a new member, which is safe.
-        return event.disk === 'erased' && this.protocol.leaders
-          ? this.add(event, `${nameOf(event.node)} restarted with an erased disk`)
-          : this.add(event, this.textOf(row));
+        if (event.disk === 'new' || event.disk === 'kept' || (event.disk === 'erased' && this.protocol.leaders)) return;
+        return this.add(event, this.textOf(row));
       case 'violation':
         return this.onViolation(event, world);
       case 'waiting':
       case 'lost':
         return event.cause === 'dropped' ? this.onDrop(row) : undefined;
-      case 'partition': {
-        // In a scenario or a finding, the faults are not the user's.
-        const isUsers = this.session.header.script === undefined && this.session.title === '';
-        return this.add(event, this.changes.partition(event.groups, isUsers), { tone: 'fault' });
-      }
-      case 'powerCut':
-      case 'stopping':
-      case 'fault':
-      case 'tcpEnded':
-      case 'cut':
-      case 'mend':
-      case 'added':
-      case 'removed':
       case 'retiring':
-        // The crash that a removal causes is no fault.
-        if (event.type === 'removed') this.takeBackStep(event);
         return this.add(event, this.textOf(row), { tone: 'fault' });
-      case 'network':
-      case 'link':
-      case 'configure':
-        return this.onSettings(row, this.changes.describeSettings(event, votersOf(world)));
       case 'members': {
         const topic = `members ${event.slot}`;
         // Every server reports the change. If it applies from its own slot, that slot's decision tells it.
@@ -289,7 +272,7 @@ export class Story {
     const text = this.face.storyPhrases?.[name]?.(this.protocol.decode(kind, new Reader(body)) as never);
     if (text === undefined || this.campaigns.get(node) === text) return;
     this.campaigns.set(node, text);
-    this.add(event, `${nameOf(node)} ${text}`, { topic: `${node} campaigns` });
+    this.add(event, `${nameOf(node)} ${text}`, { topic: `${node} campaigns`, attemptOf: node });
   }
 
   private onNote(event: Event<'note'>): void {
@@ -311,7 +294,12 @@ export class Story {
       const slot = Number(/ (\d+)\)$/.exec(event.text)?.[1] ?? 0);
       const title = `${nameOf(node)} gave up ${this.face.words.rank} ${rank}`;
       const revise = (now: World) => ({ title: `${title}${slot === 0 ? '' : slotSuffix(now, slot, 'of')}` });
-      return this.add(event, title, { detail: `Overtaken by ${rival}.`, topic: preemptionTopic(node, slot), revise });
+      return this.add(event, title, {
+        detail: `Overtaken by ${rival}.`,
+        topic: preemptionTopic(node, slot),
+        attemptOf: node,
+        revise,
+      });
     }
     const [action = '', reason] = text.split(/: (.*)/s);
     const detail = reason && `${capital(reason)}.`;
@@ -352,17 +340,6 @@ export class Story {
     this.add(row.event, DROPPED, { tone: 'fault', detail: `${before}${this.textOf(row).replace(/^.*?: /, '')}.` });
   }
 
-  private onSettings(row: LogRow, changed: readonly string[]): void {
-    const title = this.textOf(row);
-    const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
-    const detail = changed.length === 0 ? '' : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`;
-    const last = this.drafts.at(-1);
-    // A slider sends many values in one drag.
-    const isSameDrag = last?.title === title && row.event.at - last.at < 500_000;
-    if (isSameDrag && withoutNumbers(last.detail!) === withoutNumbers(detail)) this.drafts.pop();
-    this.add(row.event, title, { tone: 'fault', detail });
-  }
-
   private onSave(event: Event<'save'>): void {
     const gone = this.overwrites.onSave(event);
     if (gone.length === 0) return;
@@ -379,7 +356,7 @@ export class Story {
     if (more.topic !== undefined) this.retract(more.topic);
     const node = 'node' in event ? event.node : null;
     this.drafts.push({ seq: event.seq, at: event.at, title, node, tone: 'node', ...more });
-    if (this.drafts.length > 3 * ENTRIES_MAX) this.drafts.splice(0, ENTRIES_MAX);
+    if (this.drafts.length > 3 * this.most) this.drafts.splice(0, this.most);
   }
 
   private retract(topic: string): Draft | undefined {
@@ -388,7 +365,7 @@ export class Story {
   }
 
   /** Removes and returns the last entry, if it is about the same node and moment. */
-  private takeBackStep(event: Event<'lead' | 'removed'>): Draft | undefined {
+  private takeBackStep(event: Event<'lead'>): Draft | undefined {
     const last = this.drafts.at(-1);
     return last?.node === event.node && this.isSameMoment(last, event) ? this.drafts.pop() : undefined;
   }

@@ -9,6 +9,7 @@ import { useColumn } from '../../stores/column.ts';
 import { useDecisions } from '../../stores/decisions.ts';
 import { useLecture } from '../../stores/lecture.ts';
 import { useNotes } from '../../stores/notes.ts';
+import { usePeriods } from '../../stores/periods.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
@@ -32,6 +33,7 @@ const column = useColumn();
 const checks = useChecks();
 const decisions = useDecisions();
 const lecture = useLecture();
+const periods = usePeriods();
 const notes = useNotes();
 const shown = shallowRef({ total: timeline.total, position: timeline.position });
 const past = computed(() => timeline.isPast);
@@ -88,6 +90,7 @@ watch(
       <TimelineTrack
         v-slot="{ width }"
         label="Moment of the run"
+        :periods="periods.all"
         :step-at="places.stepAt"
         :snap="places.toStepEnd"
         v-bind="{ timeline, notes, text, forks, marked, decided, ...shown }"
@@ -138,10 +141,11 @@ watch(
 .run {
   flex: 1 1 200px;
   min-width: 0;
+  padding-bottom: 1px;
 }
 
 .terms {
-  margin-bottom: -4px;
+  margin-block: -1px -4px;
 }
 
 .moment,

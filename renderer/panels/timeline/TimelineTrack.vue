@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
+import type { Period } from '#check/service/period.ts';
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
 import { countText, preciseTime } from '#view/model/moment-text.ts';
 import type { TimeScale } from '../../run/time-scale.ts';
@@ -7,6 +8,7 @@ import type { Notes } from '../../stores/notebook.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
 import { onResize } from '../../lib/use-size.ts';
 import NoteMarks from './NoteMarks.vue';
+import { placeBands } from './bands.ts';
 import { clusterMarks, clusterNear, momentAt, trackXOf, notePositionsOf, type MarkCluster } from './mark-clusters.ts';
 import { placeMarkLabels } from './labels.ts';
 import { markStyles } from './mark-styles.ts';
@@ -43,6 +45,7 @@ const props = withDefaults(
     stepAt?: (position: number) => number | null;
     /** Returns the position to show when the pointer is at another. */
     snap?: (position: number) => number;
+    periods?: readonly Period[];
     /** Whether the future is hidden. */
     veiled?: boolean;
     /** The positions of forks, of the events behind a violation, and of the slot's marks, which labels avoid. */
@@ -50,7 +53,7 @@ const props = withDefaults(
     marked?: readonly number[];
     decided?: readonly number[];
   }>(),
-  { snap: (position: number) => position, forks: () => [], marked: () => [], decided: () => [] },
+  { snap: (position: number) => position, periods: () => [], forks: () => [], marked: () => [], decided: () => [] },
 );
 
 const TOOLTIP_MARKS_MAX = 4;
@@ -81,6 +84,7 @@ const hover = computed(() => {
     x: cluster?.x ?? trackXOf(seq, props.total, width.value),
     head: step !== null ? `step ${step}` : `${told.length === 0 ? 'about ' : ''}${preciseTime(at)}`,
     event: unit === 1 ? `event ${countText((told[0]?.seq ?? seq - 1) + 1)}` : '',
+    period: props.veiled || told.length > 0 ? undefined : props.periods.findLast((one) => one.seq < seq)?.act,
     told: told.slice(0, TOOLTIP_MARKS_MAX),
     more: Math.max(0, (cluster?.count ?? 0) - TOOLTIP_MARKS_MAX),
   };
@@ -105,7 +109,7 @@ function paint(): void {
   notePlaces.value = notePositionsOf(notes.moments(), props.total, width.value, clusters.value);
   const context = scaledContextOf(canvas.value, width.value, TRACK_HEIGHT);
   if (context === null) return;
-  const { total, position, forks, marked, decided } = props;
+  const { total, position, forks, marked, decided, periods } = props;
   const others = [...notePlaces.value, ...decided.map((seq) => trackXOf(Math.min(seq, total), total, width.value))];
   const labels = placeMarkLabels(timeline.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
   paintTrack(context, {
@@ -113,7 +117,9 @@ function paint(): void {
     total,
     position,
     clusters: clusters.value,
-    labels,
+    // The bands name the acts.
+    labels: labels.filter(({ cluster }) => cluster.lane === 'above' || periods.length === 0),
+    bands: placeBands(periods, { total, position, isVeiled: props.veiled, width: width.value, size: LABEL_SIZE }),
     forks,
     marked,
     colour,
@@ -178,7 +184,7 @@ watch(
   { flush: 'post' },
 );
 const noteMoments = () => notes.moments().map((seq) => Math.min(seq, props.total));
-watch([() => timeline.version, () => noteMoments().join()], paintSoon);
+watch([() => timeline.version, () => noteMoments().join(), () => props.periods.at(-1)?.actEnd], paintSoon);
 </script>
 
 <template>
@@ -216,6 +222,7 @@ watch([() => timeline.version, () => noteMoments().join()], paintSoon);
       >
         <div class="bubble">
           <p class="when"><span>{{ hover.head }}</span><span>{{ hover.event }}</span></p>
+          <p v-if="hover.period" class="told">{{ hover.period }}</p>
           <p v-for="mark in hover.told" :key="`${mark.seq} ${mark.text}`" class="told">{{ mark.text }}</p>
           <p v-if="hover.more > 0" class="when">and {{ countText(hover.more) }} more here</p>
         </div>

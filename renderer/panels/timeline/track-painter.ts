@@ -1,5 +1,6 @@
 import { markStyles, type MarkShape } from './mark-styles.ts';
 import { trackXOf, TRACK_PAD, type MarkCluster } from './mark-clusters.ts';
+import type { PeriodBand } from './bands.ts';
 import type { MarkLabel } from './labels.ts';
 
 export const TRACK_HEIGHT = 34;
@@ -7,7 +8,9 @@ export const LABEL_SIZE = 12;
 const MIDDLE = TRACK_HEIGHT / 2;
 /** The y centres of the two lanes. */
 const ABOVE = 9;
-const BELOW = 25;
+const BELOW = 27;
+const BAND_HEIGHT = 14;
+const BAND_COLOURS = { start: '--text-3', setting: '--text-3', fault: '--warn', repair: '--ok' } as const;
 const TAU = 2 * Math.PI;
 const CROWN = [
   [-1.1, -0.7],
@@ -25,6 +28,7 @@ interface TrackPicture {
   readonly position: number;
   readonly clusters: readonly MarkCluster[];
   readonly labels: readonly MarkLabel[];
+  readonly bands: readonly PeriodBand[];
   readonly forks: readonly number[];
   readonly marked: readonly number[];
   readonly colour: (token: string) => string;
@@ -32,9 +36,10 @@ interface TrackPicture {
 }
 
 export function paintTrack(context: CanvasRenderingContext2D, picture: TrackPicture): void {
-  const { width, total, position, clusters, labels, forks, marked, colour, past } = picture;
+  const { width, total, position, clusters, labels, bands, forks, marked, colour, past } = picture;
   context.clearRect(0, 0, width, TRACK_HEIGHT);
   const here = trackXOf(position, total, width);
+  paintBands(context, bands, here, colour);
   bar(context, TRACK_PAD, width - TRACK_PAD, colour('--line-strong'));
   bar(context, TRACK_PAD, here, colour(past ? '--past' : '--accent'));
   for (const seq of marked) paintMarked(context, trackXOf(seq + 1, total, width), colour('--danger'));
@@ -44,11 +49,36 @@ export function paintTrack(context: CanvasRenderingContext2D, picture: TrackPict
     context.globalAlpha = past && cluster.x > here + 1 ? 0.4 : 1;
     context.fillStyle = context.strokeStyle = colour(look.colour);
     if (look.shape === 'dot') paintDots(context, cluster);
+    // A request begins no period, so its tick would strike through a band's label.
+    else if (look.shape === 'tick' && bands.length > 0)
+      paintShape(context, 'tick', cluster.x, MIDDLE, cluster.count > 1);
     else paintShape(context, look.shape, cluster.x, look.lane === 'above' ? ABOVE : BELOW, cluster.count > 1);
   }
   context.globalAlpha = 1;
   // When viewing the past, hide the labels of later marks, which would reveal what happens.
   paintLabels(context, past ? labels.filter(({ cluster }) => cluster.x <= here + 1) : labels, colour);
+}
+
+function paintBands(
+  context: CanvasRenderingContext2D,
+  bands: readonly PeriodBand[],
+  here: number,
+  colour: TrackPicture['colour'],
+): void {
+  if (bands.length === 0) return;
+  context.font = `${LABEL_SIZE}px ${colour('--font-sans')}`;
+  context.textBaseline = 'middle';
+  context.textAlign = 'start';
+  for (const { left, right, kind, label, labelX } of bands) {
+    context.globalAlpha = left > here + 1 ? 0.08 : 0.18;
+    context.fillStyle = colour(BAND_COLOURS[kind]);
+    context.beginPath();
+    context.roundRect(left, BELOW - BAND_HEIGHT / 2, right - left - 1, BAND_HEIGHT, 3);
+    context.fill();
+    context.globalAlpha = 1;
+    context.fillStyle = colour('--text');
+    context.fillText(label, labelX, BELOW + 0.5);
+  }
 }
 
 function paintLabels(
@@ -62,7 +92,7 @@ function paintLabels(
   for (const { cluster, text, x, align } of labels) {
     context.fillStyle = colour(cluster.kind === 'chosen' ? '--chosen-text' : '--text-2');
     context.textAlign = align;
-    context.fillText(text, x, cluster.lane === 'above' ? ABOVE - 1 : BELOW + 2);
+    context.fillText(text, x, cluster.lane === 'above' ? ABOVE - 1 : BELOW);
   }
 }
 

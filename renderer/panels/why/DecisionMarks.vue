@@ -56,7 +56,7 @@ const marks = computed(() =>
   margin-left: -6px;
   padding: 0;
   border: 0;
-  background: linear-gradient(var(--chosen), var(--chosen)) center / 2px 100% no-repeat;
+  background: linear-gradient(var(--chosen), var(--chosen)) top / 2px 18px no-repeat;
 }
 
 .decision::before {

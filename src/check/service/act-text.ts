@@ -25,7 +25,7 @@ export function actText(changes: readonly Change[], before: readonly Island[], i
     alike.set(key, [...(alike.get(key) ?? []), change]);
   }
   for (const group of alike.values()) {
-    const { text, node, link } = group[0]!;
+    const { text, node, link, isSingular } = group[0]!;
     const links =
       link &&
       linksText(
@@ -33,6 +33,8 @@ export function actText(changes: readonly Change[], before: readonly Island[], i
         servers,
       );
     if (links !== undefined) parts.push(isCutOrMend(group[0]!) ? `${text} ${links}` : `${text} on ${links}`);
+    else if (isSingular && group.length > 1)
+      parts.push(`${nameOf(node!)} ${text} (also ${nodeList(group.slice(1).map((change) => change.node!))})`);
     else parts.push(node === undefined ? text : `${nodeList(group.map((change) => change.node!))} ${text}`);
   }
   return capital(parts.join('; '));

@@ -16,6 +16,8 @@ export interface Change {
   /** With `node` or `link`, the words for what happened to it, so that several can share them. */
   readonly text: string;
   readonly node?: NodeId;
+  /** Whether the verb of `text` fits one node only. */
+  readonly isSingular?: boolean;
   readonly link?: Direction;
   /** Only where more than two states are possible. */
   readonly before?: unknown;
@@ -96,7 +98,17 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     case 'fault': {
       const fault = nodeFaultNamed(event.fault);
       const kind = fault?.active(event.settings) === false ? 'repair' : 'fault';
-      return [{ key: `${event.fault} ${event.node}`, kind, text: faultSentence(event), isGradual: !fault?.freeze }];
+      const text = faultSentence(event).slice(`${nameOf(event.node)} `.length);
+      return [
+        {
+          key: `${event.fault} ${event.node}`,
+          kind,
+          text,
+          node: event.node,
+          isSingular: true,
+          isGradual: !fault?.freeze,
+        },
+      ];
     }
     case 'stopping':
       return ofNode(event.node, 'fault', 'began to shut down');

@@ -26,6 +26,25 @@ export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = f
   ].filter((sentence) => sentence !== '');
 }
 
+/** Like `periodStory`, but sums up a split into three or more islands in which nothing was decided. */
+export function briefStory(period: Period, protocol: AnyProtocol): string[] {
+  const { islands, violations } = period;
+  const story = periodStory(period, protocol);
+  const isIdle = ({ quorum, chosen, won, aborts, answered, own }: IslandRow): boolean =>
+    !quorum && chosen.count + won + aborts + answered + own.count === 0;
+  if (islands.length < 3 || violations > 0 || !islands.every(isIdle)) return story;
+  const sum = (count: (row: IslandRow) => number): number => islands.reduce((all, row) => all + count(row), 0);
+  const [tried, waiting] = [sum((row) => row.campaigns), sum((row) => row.waiting + row.earlier.waiting)];
+  const [noun, outcome] = protocol.leaders
+    ? ['campaign', 'elected nobody']
+    : [faceOf(protocol).words.rank, 'chose nothing'];
+  return [
+    story[0]!,
+    ...(tried > 0 ? [`${plural(tried, noun)} ${outcome}.`] : []),
+    ...(waiting > 0 ? [`${plural(waiting, 'request')} ${was(waiting)} still waiting.`] : []),
+  ];
+}
+
 /** What an island needs in order to decide. A program's quorums are unknown, and a transaction needs every server. */
 export function quorumWords(protocol: AnyProtocol): { readonly one: string; readonly none: string } {
   if (faceOf(protocol).isOpaque) return { one: 'a majority', none: 'no majority' };

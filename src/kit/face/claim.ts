@@ -154,7 +154,7 @@ export interface ClaimFields {
   forced: { slot: number; rank: Rank; value: string; node: NodeId; vote: Rank };
   /** The latest request of `rank.node` in the slot is of this rank and phase, and in phase 2 for `value`. */
   phase: { slot: number; rank: Rank; phase: 1 | 2; value: string | null };
-  /** The nodes began `count` ranks in the slot, the first (`from`) at event `since` and the last (`rank`) at `until`. */
+  /** The nodes began `count` ranks in the slot, from event `since` to `until`. `from` is the lowest, `rank` the highest. */
   prepared: { slot: number; nodes: Nodes; from: Rank; rank: Rank; count: number; since: number; until: number };
   /** These nodes have sent a message of this kind for the slot. */
   sent: { slot: number; nodes: Nodes; to: Nodes; kind: string };

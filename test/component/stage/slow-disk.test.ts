@@ -9,6 +9,7 @@ import { slotReaderOf } from '#engine/cluster/world/votes.ts';
 import type { NodeView } from '#kit/protocol.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, play, scene, show, type TestScene } from '../mounting.ts';
+import { unfoldStory } from '../unfold-story.ts';
 import { fullHeadline } from '../headline.ts';
 import { SLOW } from '../../support/tiers.ts';
 
@@ -58,6 +59,7 @@ it('a coordinator shows no outcome that a crash could still undo', async () => {
   await play(on, 10 * SECOND);
   expect(fullHeadline(on)).toMatch(/^Red is aborted\..*it had crashed and forgotten the votes of n2 and n3/);
   show(StoryPanel);
+  await unfoldStory();
   await eventually(() => expect(document.body.textContent).toContain('lost what its disk had not synced'));
 });
 

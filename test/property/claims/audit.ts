@@ -11,6 +11,8 @@ import { checkLogs } from './logs.ts';
 import { checkNodes } from './nodes.ts';
 import { checkCells, checkChosen } from './panels.ts';
 import { checkOverlooking, reportsInFlight } from './phases.ts';
+import { checkOneIsland, checkRecovery } from './recovery.ts';
+import { followPeriods } from '../../support/follow-periods.ts';
 import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
 import { checkComparePane, checkDatabasePanel, checkNodePanel } from './servers.ts';
@@ -38,10 +40,12 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
   const scene = new AuditScene(header);
   const { world, ledger } = scene;
   const service = new ServiceAudit(scene);
-  const story = new Story(scene.protocol, { header, proven: proofSummaryOf(header.protocol), title: '' });
+  const story = new Story(scene.protocol, { header, proven: proofSummaryOf(header.protocol) });
+  const account = followPeriods(header);
   const random = createRandom(header.seed);
   const take = (event, row): void => {
     service.take(event);
+    account.take(event);
     story.addRow(row, world);
   };
   for (let continues = true; continues && (world.byHand || world.seq < eventsMax);) {
@@ -52,7 +56,10 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
     const slots = [...new Set([focus || 1, latest, nextInteger(random, 1, focus + 1)])];
     checkHeadline(scene, focus, false);
     checkSituation(scene);
-    checkStory(scene, story.entries(world));
+    const periods = account.periods();
+    checkStory(scene, story.entries(world, periods));
+    checkOneIsland(scene, periods.at(-1)!);
+    checkRecovery(scene, periods.at(-1)!);
     checkEndings(scene);
     for (const report of reportsInFlight(scene)) checkStatement(scene, 'packet', report);
     checkOverlooking(scene);

@@ -25,7 +25,8 @@ const QUORUMS = [
   ...at('compare', 'accepted', 'chosen'),
   ...at('headline', 'quorum', 'final', 'tally', 'campaigning'),
   ...at('panel', 'voters'),
-  ...at('story', 'quorum'),
+  ...at('story', 'quorum', 'one island'),
+  'recovery: caught up',
   ...at('summary', 'decision', 'voters'),
   ...at('tooltip', 'vote', 'holders'),
   ...at('why', 'quorum', 'decider', 'every follower', 'enough', 'reply answered', 'reply cut off'),
@@ -57,6 +58,7 @@ export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
   paxos: [
     ...QUORUMS,
     'node: conflict',
+    'recovery: lost',
     'future: exact',
     'why: overlooked',
     'step: overlooks',

@@ -93,11 +93,13 @@ export function werePrepared(
   const firsts = all.filter((one, i) => all.findIndex(({ ballot }) => sameRank(ballot, one.ballot)) === i);
   // A proposer that has lost its round repeats ballots.
   const pool = scene.isSound && !scene.ledger.events.some(({ disk }) => disk === 'erased') ? firsts : all;
-  const inside = pool.filter(({ seq }) => seq >= since && seq <= until);
+  const inside = pool.filter(({ seq, ballot }) => seq >= since && seq <= until && nodes.includes(ballot.node));
+  const ballots = inside.map(({ ballot }) => ballot).sort((a, b) => a.round - b.round || a.node - b.node);
+  const groups = scene.ledger.events.findLast((event) => 'groups' in event && event.seq < until)?.groups ?? [nodes];
   return (
-    sameRank(inside[0]?.ballot, from) &&
-    sameRank(inside.at(-1).ballot, rank) &&
-    inside.every(({ ballot }) => nodes.includes(ballot.node)) &&
+    sameRank(ballots[0], from) &&
+    sameRank(ballots.at(-1), rank) &&
+    groups.some((group) => nodes.every((node) => group.includes(node))) &&
     (pool === all || inside.length === count)
   );
 }

@@ -1,6 +1,6 @@
 import type { EChartsOption, LineSeriesOption } from 'echarts';
 import type { ServiceSeries } from '#check/service/series.ts';
-import { fitted } from '#picture/shapes.ts';
+import { fitted, textWidth } from '#picture/shapes.ts';
 import { latencyText } from '#util/format.ts';
 import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from './option.ts';
 
@@ -11,7 +11,9 @@ export interface NamedSeries {
 
 const [LATENCY, DECISIONS] = [0, 1];
 /** Pixels left and right of each plot. */
-const MARGIN = { left: 76, right: 20 };
+const MARGIN = { left: 96, right: 20 };
+const LINE_HEIGHT = 15;
+const LINES_MAX = 4;
 const CROSS = 'path://M1 0 4 3 7 0 8 1 5 4 8 7 7 8 4 5 1 8 0 7 3 4 0 1Z';
 
 export function serviceKey(all: readonly NamedSeries[]): string {
@@ -19,15 +21,21 @@ export function serviceKey(all: readonly NamedSeries[]): string {
   return `Crosses mark when unfinished operations were sent.${rings} A bar spans the longest outage.`;
 }
 
-export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame): EChartsOption {
+/** @param height if given, the plots share it one above the other, which leaves room for the faults' whole names */
+export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame, height?: number): EChartsOption {
   const { ink, width } = frame;
   const until = Math.max(1000, ...all.map(({ series }) => series.until));
   const latencies = all.flatMap(({ series }) => series.latencies.map(([, us]) => us));
   const isLog = Math.min(...latencies) > 0 && Math.max(...latencies) >= 20 * Math.min(...latencies);
   const style = axisStyle('', frame);
   const times = { ...style.axisLabel, formatter: (us: number) => (us === 0 ? '0' : latencyText(us)) };
-  const plotWidth = width / 2 - MARGIN.left - MARGIN.right;
+  const isStacked = height !== undefined;
+  const plotWidth = (isStacked ? width : width / 2) - MARGIN.left - MARGIN.right;
   const plots = [LATENCY, DECISIONS];
+  const faults = faultMarkers(all, (at) => (at / until) * plotWidth);
+  const labelled = isStacked ? inLines(faults, plotWidth) : inOneLine(faults, plotWidth);
+  const top = 22 + LINE_HEIGHT * Math.max(0, ...labelled.map(({ line }) => line));
+  const pitch = ((height ?? 0) - top) / plots.length;
   return {
     animation: false,
     textStyle: textStyle(frame),
@@ -40,10 +48,10 @@ export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame): E
       textStyle: { color: ink('--text') },
     },
     grid: plots.map((plot) => ({
-      left: (plot * width) / 2 + MARGIN.left,
+      ...(isStacked
+        ? { left: MARGIN.left, top: top + plot * pitch, height: pitch - 36 }
+        : { left: (plot * width) / 2 + MARGIN.left, top, bottom: all.length > 1 ? 42 : 22 }),
       width: plotWidth,
-      top: 22,
-      bottom: all.length > 1 ? 42 : 22,
       outerBoundsMode: 'none',
     })),
     xAxis: plots.map((gridIndex) => ({
@@ -72,7 +80,7 @@ export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame): E
     ],
     series: [
       ...all.flatMap((one, index) => clusterSeries(one, index, frame)),
-      ...plots.map((plot) => faultSeries(all, plot, (at) => (at / until) * plotWidth, until, frame)),
+      ...plots.map((plot) => faultSeries(labelled, plot, !isStacked || plot === LATENCY, frame)),
     ],
   };
 }
@@ -135,24 +143,55 @@ function clusterSeries({ title, series }: NamedSeries, index: number, { ink }: C
   ];
 }
 
+interface FaultMarker {
+  readonly at: number;
+  readonly x: number;
+  readonly text: string;
+  /** The label's line, counted upwards from the plot, and its shift from the marker, px. */
+  readonly line: number;
+  readonly shift: number;
+}
+
+function faultMarkers(all: readonly NamedSeries[], xOf: (at: number) => number): FaultMarker[] {
+  const texts = new Map<number, Set<string>>();
+  for (const { at, text } of all.flatMap(({ series }) => series.faults))
+    texts.set(at, (texts.get(at) ?? new Set<string>()).add(text));
+  return [...texts]
+    .sort(([a], [b]) => a - b)
+    .map(([at, names]) => ({ at, x: xOf(at), text: [...names].join(' / '), line: 0, shift: 0 }));
+}
+
+function inOneLine(markers: readonly FaultMarker[], width: number): FaultMarker[] {
+  return markers.map((one, i) => ({ ...one, text: fitted(one.text, 12, (markers[i + 1]?.x ?? width) - one.x) }));
+}
+
+/** Puts each label on the lowest line that is free. Where none is, the marker has no label. */
+function inLines(markers: readonly FaultMarker[], width: number): FaultMarker[] {
+  const ends = Array.from({ length: LINES_MAX }, () => -Infinity);
+  return markers.map((one) => {
+    const text = fitted(one.text, 12, width);
+    const left = Math.min(one.x, width - textWidth(text, 12));
+    const line = ends.findIndex((end) => end + 12 <= left);
+    if (line < 0) return { ...one, text: '' };
+    ends[line] = left + textWidth(text, 12);
+    return { ...one, text, line, shift: left - one.x };
+  });
+}
+
 function faultSeries(
-  all: readonly NamedSeries[],
+  markers: readonly FaultMarker[],
   plot: number,
-  x: (at: number) => number,
-  until: number,
+  show: boolean,
   { ink }: ChartFrame,
 ): LineSeriesOption {
-  const faults = all.flatMap(({ series }) => series.faults);
-  const times = [...new Set(faults.map(({ at }) => at))].sort((a, b) => a - b);
   return {
     ...marksOn(plot),
     color: ink('--text-3'),
     symbolSize: 1,
     lineStyle: { width: 1, type: [2, 3] },
-    data: times.flatMap((at, i) => {
-      const texts = new Set(faults.filter((fault) => fault.at === at).map(({ text }) => text));
-      const text = fitted([...texts].join(' / '), 12, x(times[i + 1] ?? until) - x(at));
-      const label = { show: true, formatter: () => text, align: 'left', color: ink('--text-2') } as const;
+    data: markers.flatMap(({ at, text, line, shift }) => {
+      const offset = [shift, -line * LINE_HEIGHT];
+      const label = { show, formatter: () => text, align: 'left', offset, color: ink('--text-2') } as const;
       return [{ value: [at, 0] }, { value: [at, 1], label }, { value: [at, '-'] }];
     }),
   };

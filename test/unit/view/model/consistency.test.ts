@@ -34,7 +34,7 @@ function moment(setup: string, commands: readonly string[], seconds: number) {
       story.addRow(logRow(world, event), known.world);
       applyEvent(world, event);
     }
-    return story.entries(known.world);
+    return story.entries(known.world, []);
   }
   return { ...known, told, titles: (isLesson = false) => told(isLesson).map(({ title }) => title) };
 }
@@ -97,7 +97,13 @@ it('aborts and commits differ in the rows and in the story', () => {
     ['--chosen', '--chosen'],
     ['--warn', '--warn'],
   ]);
-  expect(decisionEntries(run.world, [], () => false).slice(0, 2)).toMatchObject([
+  expect(
+    decisionEntries(
+      run.world,
+      () => 0,
+      () => false,
+    ).slice(0, 2),
+  ).toMatchObject([
     { title: 'Transactions 1 and 2 are committed', tone: 'chosen' },
     { title: 'Transactions 3 and 4 are aborted', tone: 'aborted' },
   ]);

@@ -1,11 +1,14 @@
+import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
+import { expectReadable, FRAME } from './readable/index.ts';
 
-test('the Service view shows the failover after a crash of the leader @slow', async ({ person }) => {
+test('Results shows the failover after a crash of the leader @slow', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'raft', seed: 1 });
-  await person.show('Service');
+  await person.show('Results');
+  await page.getByRole('button', { name: 'Over time' }).click();
   await app.advance(30);
-  const view = page.getByRole('group', { name: 'Service' });
+  const view = page.getByRole('group', { name: 'Results' });
   await expect(view).toContainText('p99 needs 100');
   await expect(view).not.toContainText('Longest failover');
   await page.getByRole('button', { name: 'Crash the leader' }).click();
@@ -13,7 +16,12 @@ test('the Service view shows the failover after a crash of the leader @slow', as
   await expect(view).toContainText(/Longest failover\s*2 s and not over, starting at 30 s/);
   await app.advance(30);
   await expect(view).toContainText(/Longest failover\s*[\d.]+ s, starting at 30 s/);
-  await expect(view.locator('svg')).toContainText(/n\d down/);
+  await expect(view.locator('svg')).toContainText(/n\d crashed/);
+  await page.getByRole('button', { name: 'Table' }).click();
+  await expect(app.node(1)).toBeVisible();
+  await expect(view.getByRole('row').last()).toContainText(/0:30\s*n\d crashed.*1 won/);
+  await expectReadable(person, 'the results', [...FRAME, '[aria-label="Results"]', '[aria-label="Story"]']);
+  await expectAccessible(person, 'the results');
 });
 
 test('each compared cluster loses its own leader @long', async ({ person }) => {

@@ -8,7 +8,7 @@ import { throttled } from '../../lib/throttle.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { useSize } from '../../lib/use-size.ts';
 
-const props = defineProps<{ clusters: readonly NamedSeries[] }>();
+const props = defineProps<{ clusters: readonly NamedSeries[]; stacked?: boolean }>();
 
 const REDRAW_MS = 500;
 
@@ -33,7 +33,10 @@ function draw(): void {
   if (element.value === null || width === 0 || height === 0) return;
   chart ??= createChart(element.value, { width, height });
   if (chart.getWidth() !== width || chart.getHeight() !== height) chart.resize({ width, height });
-  chart.setOption(serviceOption(props.clusters, { ink, width, top: 0, bottom: 0 }), true);
+  chart.setOption(
+    serviceOption(props.clusters, { ink, width, top: 0, bottom: 0 }, props.stacked ? height : undefined),
+    true,
+  );
 }
 </script>
 

@@ -1,0 +1,66 @@
+<script setup lang="ts">
+/** The figures and charts of the whole run, up to the displayed moment. */
+import { computed, shallowRef, watch } from 'vue';
+import { serviceFacts, type ServiceSeries } from '#contract/index.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { useRun } from '../../stores/run.ts';
+import { useShownPlace } from '../../stores/shown-place.ts';
+import ServiceChart from './ServiceChart.vue';
+
+const run = useRun();
+const bridge = useBridge();
+const series = shallowRef<ServiceSeries | null>(null);
+const problem = shallowRef('');
+const clusters = computed(() => (series.value === null ? [] : [{ title: '', series: series.value }]));
+const facts = computed(() => (series.value === null ? [] : serviceFacts(series.value.service)));
+
+useShownPlace(async (place) => {
+  const answer = await bridge.request('timeline:service', place);
+  if (place.run !== run.session?.run) return false;
+  series.value = answer.ok ? answer.value : null;
+  problem.value = answer.ok ? '' : `The service could not be measured: ${answer.error}.`;
+  return answer.ok;
+});
+watch(
+  () => run.session?.run,
+  () => (series.value = null),
+);
+</script>
+
+<template>
+  <div class="service" role="group" aria-label="Over time" tabindex="0">
+    <dl v-if="facts.length > 0" class="flex-wrap">
+      <div v-for="{ label, text } in facts" :key="label">
+        <dt class="muted-text">{{ label }}</dt>
+        <dd>{{ text }}</dd>
+      </div>
+    </dl>
+    <p v-else class="muted-text">{{ series === null ? problem : 'The cluster has received no requests yet.' }}</p>
+    <ServiceChart stacked :clusters="clusters" />
+  </div>
+</template>
+
+<style scoped>
+.service {
+  display: grid;
+  grid-template: auto minmax(300px, 1fr) / minmax(0, 1fr);
+  height: 100%;
+  padding: var(--space-2) var(--space-4);
+  overflow-y: auto;
+}
+
+dl {
+  gap: 0 var(--space-5);
+  margin: 0;
+}
+
+dl div {
+  display: flex;
+  gap: var(--space-2);
+}
+
+dd {
+  margin: 0;
+  font-variant-numeric: tabular-nums;
+}
+</style>

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+/** What each act did, up to the shown moment: as a table by period and island, or as charts. */
+import { DropdownMenuItem } from 'reka-ui';
+import { computed, onUnmounted, ref, watch } from 'vue';
+import { periodsMarkdown, periodsTsv } from '#check/service/period-table.ts';
+import { useFindable } from '../../actions/findable.ts';
+import ActionButton from '../../components/ActionButton.vue';
+import TextMenu from '../../components/TextMenu.vue';
+import { onDemand } from '../../lib/on-demand.ts';
+import { useFiles } from '../../stores/files.ts';
+import { usePeriods } from '../../stores/periods.ts';
+import { useRun } from '../../stores/run.ts';
+import { useUi } from '../../stores/ui.ts';
+import LowerTools from '../lower/LowerTools.vue';
+import ResultsTable from './ResultsTable.vue';
+
+const OverTime = onDemand(() => import('./OverTime.vue'));
+
+defineProps<{ shown: boolean }>();
+
+const run = useRun();
+const ui = useUi();
+const files = useFiles();
+const periods = usePeriods();
+const wantsCharts = ref(false);
+const hasTime = computed(() => run.world?.byHand !== true || run.frameNow > 0);
+const showsCharts = computed(() => wantsCharts.value && hasTime.value);
+const copies = [
+  { title: 'Copy for a spreadsheet', write: periodsTsv },
+  { title: 'Copy for a report (Markdown)', write: periodsMarkdown },
+].map(({ title, write }) => ({
+  title,
+  about: 'results table',
+  perform: () => files.copy(write(periods.shown, run.protocol)),
+}));
+
+// The charts borrow the stage's room while they are shown.
+let wasFull = false;
+const giveBack = (): void => void (ui.lowerFull &&= wasFull);
+watch(showsCharts, (shows) => {
+  if (!shows) return giveBack();
+  wasFull = ui.lowerFull;
+  ui.lowerFull = true;
+});
+onUnmounted(() => showsCharts.value && giveBack());
+
+useFindable(() => [
+  ...copies,
+  ...(hasTime.value
+    ? [{ title: 'Over time', about: 'charts of the results', perform: () => (wantsCharts.value = true) }]
+    : []),
+]);
+</script>
+
+<template>
+  <div class="results" role="group" aria-label="Results">
+    <LowerTools>
+      <template v-if="run.hasLeaders">
+        <ActionButton name="leader-crash" look="ghost" side="top" />
+        <ActionButton name="leader-isolate" look="ghost" side="top" />
+      </template>
+      <button v-if="hasTime" type="button" class="button ghost word" @click="wantsCharts = !wantsCharts">
+        {{ showsCharts ? 'Table' : 'Over time' }}
+      </button>
+      <TextMenu text="Copy" aria-label="Copy the results">
+        <DropdownMenuItem v-for="{ title, perform } in copies" :key="title" class="menu-item" @select="perform">
+          {{ title }}
+        </DropdownMenuItem>
+      </TextMenu>
+    </LowerTools>
+    <OverTime v-if="showsCharts" />
+    <p v-else-if="periods.problem !== ''" class="muted-text">
+      The results could not be counted: {{ periods.problem }}.
+    </p>
+    <ResultsTable v-else-if="periods.shown.length > 0" />
+  </div>
+</template>
+
+<style scoped>
+.results {
+  height: 100%;
+}
+
+p {
+  padding: var(--space-2) 24px;
+}
+</style>

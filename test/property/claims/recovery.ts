@@ -1,0 +1,44 @@
+import { periodStory } from '#check/service/period-story.ts';
+import type { Period } from '#check/service/period.ts';
+import { recoveryOf } from '#view/model/recovery.ts';
+import { situationOf } from '#view/model/situation.ts';
+import type { AuditScene } from './scene.ts';
+import { checkStatement, chosenIn } from './truth.ts';
+
+const serversIn = (text: string): number[] =>
+  [...text.replaceAll(/“.*?”/g, '').matchAll(/\bn(\d+)\b/g)].map(([, id]) => Number(id));
+
+/** Checks that a duel, and each sentence about the current period, names the servers of one island only. */
+export function checkOneIsland(scene: AuditScene, period: Period): void {
+  const { groups } = scene.cluster.scheduler.router;
+  const duels = [...situationOf(scene.world).truths].filter((text) => text.includes('overtaking'));
+  for (const text of [...periodStory(period, scene.protocol, true), ...duels]) {
+    const touched = groups.filter((group) => serversIn(text).some((node) => group.includes(node)));
+    scene.recordClaim('story: one island', touched.length <= 1, { text, groups });
+  }
+}
+
+/** Checks the headline after a heal against the events. */
+export function checkRecovery(scene: AuditScene, period: Period): void {
+  const recovery = recoveryOf(scene.world, period);
+  if (recovery === null || !scene.isSound) return;
+  const { events } = scene.ledger;
+  for (const forced of recovery.forced) checkStatement(scene, 'recovery', forced);
+  const hasLearned = (node: number): boolean =>
+    events
+      .slice(period.seq)
+      .some((event) => event.node === node && ['chosen', 'decided', 'apply'].includes(event.type));
+  if (recovery.lead.includes('caught up'))
+    scene.recordClaim('recovery: caught up', serversIn(recovery.lead).every(hasLearned), recovery);
+  const proposals = events.filter(({ type }) => type === 'request').map(({ body }) => JSON.parse(body));
+  for (const [, loser, winner] of recovery.details.join(' ').matchAll(/(\w+)”? lost to “?(?!others)(\w+)/g)) {
+    const slots = proposals
+      .filter(({ value }) => value?.toLowerCase().endsWith(loser!.toLowerCase()))
+      .map((one) => one.slot ?? one.instance);
+    scene.recordClaim(
+      'recovery: lost',
+      slots.some((slot) => chosenIn(scene, slot)[0]?.startsWith(winner!)),
+      recovery,
+    );
+  }
+}
