@@ -45,5 +45,5 @@ test('each compared cluster loses its own leader @long', async ({ person }) => {
   const periods = page.getByRole('region', { name: 'Results by period' });
   await expect(periods.getByRole('row').filter({ hasText: /no (quorum|majority)/ })).toHaveCount(3);
   await page.getByText('Over time').click();
-  await expect(page.getByRole('img', { name: /^Latency and decisions.*cut off at 20 s/ }).locator('svg')).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Latency and decisions.*\| n\d at 20 s/ }).locator('svg')).toBeVisible();
 });
