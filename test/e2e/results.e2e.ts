@@ -1,6 +1,6 @@
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
-import { expectReadable, FRAME } from './readable/index.ts';
+import { expectReadable } from './readable/index.ts';
 
 test('Results shows the failover after a crash of the leader @slow', async ({ person }) => {
   const { app, page } = person;
@@ -20,7 +20,7 @@ test('Results shows the failover after a crash of the leader @slow', async ({ pe
   await page.getByRole('button', { name: 'Table' }).click();
   await expect(app.node(1)).toBeVisible();
   await expect(view.getByRole('row').last()).toContainText(/0:30\s*n\d crashed.*1 won/);
-  await expectReadable(person, 'the results', [...FRAME, '[aria-label="Results"]', '[aria-label="Story"]']);
+  await expectReadable(person, 'the results', ['[aria-label="Results"]', '[aria-label="Story"]']);
   await expectAccessible(person, 'the results');
 });
 
