@@ -77,12 +77,14 @@ async function watch(program: string, args: readonly string[]): Promise<WindowLo
   }
 }
 
-/** Replicated logs cost more: they have clients and more packets. */
-async function coresOfLog(protocol: string): Promise<number> {
+/** @param view the view of the lower panel */
+async function coresWith(protocol: string, view = 'rows'): Promise<number> {
   const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
   const electron = await Electron.launch(SYNOD, userData, ['--protocol', protocol, '--nodes', '5', '--seed', '1']);
   try {
     await wait(WARM_UP_MS);
+    await electron.evaluate((id) => document.getElementById(id)!.click(), `view-${view}`);
+    await wait(SAMPLE_INTERVAL_MS);
     return await coresOf(electron);
   } finally {
     await electron.close();
@@ -94,8 +96,10 @@ async function run(): Promise<BenchRow[]> {
   // Run one at a time: a covered window draws nothing, and shared memory would be split between the two.
   const bare = await watch(BARE, []);
   const ours = await watch(SYNOD, ['--nodes', '5', '--seed', '1']);
+  const withResults = await coresWith('paxos', 'results');
+  // Replicated logs cost more: they have clients and more packets.
   const logs = new Map<string, number>();
-  for (const { name, title } of protocols.filter(({ clients }) => clients > 0)) logs.set(title, await coresOfLog(name));
+  for (const { name, title } of protocols.filter(({ clients }) => clients > 0)) logs.set(title, await coresWith(name));
   const row = (metric: string, value: number, unit: string, reference: number, aim?: string): BenchRow => ({
     ...{ bench: 'window', metric, value, unit, reference, referenceName: BARE_NAME },
     ...(aim !== undefined && { aim }),
@@ -103,6 +107,7 @@ async function run(): Promise<BenchRow[]> {
   return [
     row('Paxos, 5 nodes at 1×: processor', ours.playing, 'cores', bare.playing, '<= 0.26'),
     row('Paxos, 5 nodes at 1×: frames', ours.frames, 'a second', bare.frames, '>= 59'),
+    row('Paxos, with Results open: processor', withResults, 'cores', bare.playing, '<= 0.26'),
     row('Paxos, paused for 10 seconds: processor', ours.paused[0], 'cores', bare.paused[0], '<= 0.01'),
     row('Paxos, paused for 40 seconds: processor', ours.paused[1], 'cores', bare.paused[1], '<= 0.01'),
     ...[...logs].map(([title, cores]) =>

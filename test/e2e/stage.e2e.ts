@@ -44,7 +44,7 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
 test('the story scrolls with new entries, unless the user has scrolled back @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41 });
-  const parts = page.getByRole('list', { name: 'Story' }).locator('.summary, .entry');
+  const parts = page.getByRole('list', { name: 'Story' }).locator('.entry');
   for (let slot = 1; slot <= 12; slot++) {
     await app.request('session:command', { type: 'propose', node: 1, value: `value ${slot}`, slot });
     await app.advance(4);
@@ -52,15 +52,11 @@ test('the story scrolls with new entries, unless the user has scrolled back @lon
   await expect(parts.last()).toContainText(/value 12/i);
   await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
   await expect(parts.first()).not.toBeInViewport();
+  await expect(person.story.getByRole('heading')).toBeInViewport();
   await parts.nth(1).scrollIntoViewIfNeeded();
-  await app.request('session:command', {
-    type: 'partition',
-    groups: [
-      [1, 2, 3],
-      [4, 5],
-    ],
-  });
-  await expect(parts.last()).toContainText('n4 and n5');
+  await app.request('session:command', { type: 'propose', node: 1, value: 'value 13', slot: 13 });
+  await app.advance(1);
+  await expect(parts.last()).toContainText('value 13');
   await expect(parts.last()).not.toBeInViewport();
   await expect(parts.nth(1)).toBeInViewport();
 });

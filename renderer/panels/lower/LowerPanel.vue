@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { provide, reactive, ref, watch, type Component } from 'vue';
+import { computed, provide, reactive, ref, watch, type Component } from 'vue';
 import WithheldNote from '../../components/WithheldNote.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import type { LowerTab } from '../../stores/panes.ts';
@@ -38,6 +38,7 @@ const views: readonly LowerView[] = [
 ];
 /** Views that judge the run, or count what is chosen. */
 const verdicts: readonly LowerTab[] = ['history', 'results'];
+const hasWideTools = computed(() => (ui.lowerTab === 'results' ? run.hasLeaders : ui.lowerTab !== 'rows'));
 const isShown = (view: LowerTab): boolean => ui.lowerOpen && ui.lowerTab === view;
 const seen = reactive(new Set<LowerTab>());
 watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui.lowerTab), { immediate: true });
@@ -47,7 +48,7 @@ watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui
   <section id="lower" class="lower flex-column">
     <header v-show="!ui.presenting">
       <LowerTabs />
-      <div ref="tools" class="tools flex-row" :class="{ wide: ui.lowerOpen && ui.lowerTab !== 'rows' }" />
+      <div ref="tools" class="tools flex-row" :class="{ wide: ui.lowerOpen && hasWideTools }" />
     </header>
     <div v-show="ui.lowerOpen" id="lower-view" class="body" role="tabpanel" :aria-labelledby="`view-${ui.lowerTab}`">
       <div v-if="isShown('rows')" class="content rows"><ServerRows /></div>

@@ -146,4 +146,14 @@ tbody {
 .short td {
   background: var(--sea);
 }
+
+@container (max-width: 920px) {
+  table {
+    font-size: var(--size-s);
+  }
+
+  :is(th, td, .remark) {
+    padding-inline: 4px;
+  }
+}
 </style>

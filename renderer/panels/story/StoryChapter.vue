@@ -118,10 +118,12 @@ watch([isUnfolded, () => props.end], async ([isOpen, end], [wasOpen]) => {
 
 /* The entries scroll below the current period's summary, unless that would leave them no room. */
 @container (min-height: 240px) {
-  .current .summary {
+  .current .summary:not(:last-child) {
     position: sticky;
     top: 0;
     z-index: 1;
+    max-height: 80cqh;
+    overflow-y: auto;
   }
 }
 
