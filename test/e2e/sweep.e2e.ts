@@ -29,8 +29,10 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved @
     await expect(view).toBeHidden();
     const elected = 2 + parseFloat(figure) / (figure.endsWith('ms') ? 1000 : 1);
     await person.story
+      .getByRole('listitem')
+      .filter({ hasText: 'crashed' })
       .getByRole('button', { name: /wins term/ })
-      .last()
+      .first()
       .click();
     await expect.poll(async () => Math.abs((await person.clock()) / 1000 - elected)).toBeLessThan(0.016);
     await button('Back to the comparison').click();
