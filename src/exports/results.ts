@@ -13,7 +13,7 @@ function results(extension: string, tableOf: typeof periodsMarkdown): Exporter {
   return {
     groups: logGroups,
     extension,
-    writer({ protocol, from, world: start }) {
+    writer({ protocol, from, warn, world: start }) {
       // The log needs the world after each event, and a writer is shown the one before it.
       const world = { ...forkWorld(start), attempts: null };
       const log = new ServiceLog(world);
@@ -22,11 +22,10 @@ function results(extension: string, tableOf: typeof periodsMarkdown): Exporter {
         return '';
       }
       function foot(until: number): string {
-        const periods = periodsOf(world, log.records(), until);
-        return tableOf(
-          periods.filter((period) => period.to > from || period.from >= from),
-          protocol,
-        );
+        const periods = periodsOf(world, log.records(), until).filter((one) => one.to > from || one.from >= from);
+        const first = periods[0]?.from ?? from;
+        if (first < from) warn(`The results begin at ${first / 1e6} s, because a period is counted whole.`);
+        return tableOf(periods, protocol);
       }
       return { write: take, skip: take, foot };
     },

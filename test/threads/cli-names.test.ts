@@ -36,12 +36,14 @@ test('every command that reads a run calls its nodes by their names', SLOW, asyn
   }
 });
 
-test('names only add to the fields of --json', SLOW, async () => {
+test('names only add to the fields of --json, and word the periods', SLOW, async () => {
   const [plain, named] = await Promise.all(
     ['plain', 'named'].map((name) => printed(`run ${name}.yaml --json --host inline`)),
   );
   expect(named).toContain('"text":"n2 crashed","namedText":"N1 crashed"');
-  expect(named!.replace(/,"namedText":.*/g, '}').replace(',"names":["N0","N1","N2"]', '')).toBe(plain);
+  expect(named!.replace(/,"namedText":.*/g, '}').replace(',"names":["N0","N1","N2"]', '')).toBe(
+    plain!.replace('"act":"n2 crashed"', '"act":"N1 crashed"'),
+  );
 });
 
 test('a diagram says what each promise reported', SLOW, async () => {

@@ -75,7 +75,9 @@ it.runIf(POSIX)('SIGINT ends the run with its summary', SLOW, async () => {
   await expect.poll(() => output).toContain('n5 started');
   child.kill('SIGINT');
   const [code] = (await once(child, 'close')) as [number | null];
-  expect(output).toMatch(/Ended at \d\d:\d\d\.\d{3} of virtual time, after \d+ events\n[^]*digest {3}[0-9a-f]+\n$/);
+  expect(output).toMatch(
+    /Ended at \d\d:\d\d\.\d{3} of virtual time, after \d+ events\n[^]*digest {3}[0-9a-f]+\n(\nFrom .*\n0:00 .*\n)?$/,
+  );
   expect(code).toBe(0);
 });
 

@@ -53,7 +53,7 @@ describe.runIf(LINUX)('in a terminal', () => {
   ])('%s prints the summary and saves the run', SLOW, async (_name, before) => {
     const path = join(scratch(), 'a.synod');
     const child = inTerminal([process.execPath, ...before, cli, 'run', '--seed', '1', '--out', path]);
-    const output = await outputUntil(child, /n5 started/);
+    const output = await outputUntil(child, /All five together/);
     child.stdin!.write(CTRL_C);
     const [code] = (await once(child, 'close')) as [number | null];
     expect(output()).toMatch(SUMMARY);
@@ -64,7 +64,7 @@ describe.runIf(LINUX)('in a terminal', () => {
   test('closing the terminal saves the run', SLOW, async () => {
     const path = join(scratch(), 'a.synod');
     const child = inTerminal([process.execPath, cli, 'run', '--seed', '1', '--out', path]);
-    await outputUntil(child, /n5 started/);
+    await outputUntil(child, /All five together/);
     child.kill('SIGKILL');
     await expect.poll(() => existsSync(path)).toBe(true);
     expect(saved(path).end.seq).toBeGreaterThan(0);

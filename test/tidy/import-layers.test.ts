@@ -93,6 +93,7 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/launch': [...ENGINE, 'src/scenario', 'src/experiments', 'src/host', 'node:path'],
   'src/exports': [
     ...ENGINE,
+    'src/check',
     'src/scenario',
     'src/simulator',
     'src/picture',

@@ -45,10 +45,11 @@ function startText(servers: readonly NodeId[]): string {
   return servers.length === 2 ? 'Both together' : `All ${NUMBERS[servers.length - 3] ?? servers.length} together`;
 }
 
-/** Clients are named only where they are not with a quorum. */
+/** Clients are named unless all of them are with the quorum. */
 function splitText(islands: readonly Island[]): string {
+  const areServed = islands.every(({ clients, quorum }, index) => clients.length === 0 || (quorum && index === 0));
   return islands
-    .map(({ nodes, clients, quorum }) => (quorum ? nodes : [...nodes, ...clients]))
+    .map(({ nodes, clients }) => (areServed ? nodes : [...nodes, ...clients]))
     .sort((a, b) => a[0]! - b[0]!)
     .map((nodes) => nodes.map(nameOf).join(' '))
     .join(' | ');

@@ -1,4 +1,5 @@
 import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { leaderOf } from '#engine/cluster/world/leader.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { learns } from '#kit/face/face.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
@@ -37,18 +38,21 @@ export class CatchUpWatch {
   /** Call it before `take`, for each slot that an event at the node `by` has decided. */
   decided(slot: number, by: NodeId, world: World): void {
     this.#highest = Math.max(this.#highest, slot);
+    // A follower learns from its leader, whoever cast the deciding vote.
+    const source = leaderOf(world)?.node ?? by;
     for (const { node, up, incarnation } of world.nodes.values()) {
       if (isClient(node)) continue;
       let learner = this.#learners.get(node);
       if (learner === undefined) this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false }));
       learner.missing = withSlot(learner.missing, slot);
-      learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, by, node));
+      learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, source, node));
     }
   }
 
   take(event: RunEvent, world: World): void {
-    // To learn a second value of a slot is not to catch up.
-    if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node)) return;
+    // A server that learns a second value of a slot never catches up.
+    if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node))
+      return void this.#learners.delete(event.node);
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
     else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);

@@ -19,6 +19,8 @@ export class IslandTally {
   promisesMax = 0;
   readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
   readonly #latencies = new Latencies();
+  readonly #failures: { [fate in Fate]?: number } = {};
+  #slowestRead = 0;
   #chosen: IslandRow['chosen'] = NONE;
   #losers: IslandRow['losers'] = NONE;
   #lateWinners: IslandRow['lateWinners'] = NONE;
@@ -49,11 +51,13 @@ export class IslandTally {
       this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
     if (record.type !== 'answered') {
       counts.failed++;
+      if (!request.isOwn) this.#failures[fateOf(record)] = (this.#failures[fateOf(record)] ?? 0) + 1;
       if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
       return;
     }
     counts.answered++;
     if (isTimed) this.#latencies.add(us);
+    else if (!isEarlier) this.#slowestRead = Math.max(this.#slowestRead, us);
     if (isEarlier) this.#earlier.longest = Math.max(this.#earlier.longest ?? 0, us);
     if (record.winner !== undefined) {
       counts.lost++;
@@ -87,6 +91,8 @@ export class IslandTally {
       waiting: own.length,
       latency: median && { median, worst: this.#latencies.estimate(1, waits)! },
       earlier: { ...this.#earlier, waiting: earlier.length },
+      slowestRead: this.#slowestRead,
+      failures: { ...this.#failures },
       chosen: this.#chosen,
       losers: this.#losers,
       lateWinners: this.#lateWinners,

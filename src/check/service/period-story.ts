@@ -11,6 +11,7 @@ import type { IslandRow, Period, Sample, ToldValue } from './period.ts';
 
 /** Up to this many values are named. Of more, only the user's are. */
 const NAMED_MAX = 4;
+const STALL_FACTOR = 3;
 const VALUE_LETTERS_MAX = 32;
 
 /** @param isCurrent whether the period still lasts, so that what waits is told in the present tense */
@@ -119,7 +120,8 @@ class IslandStory {
       loserSentence(row),
       ...(this.#protocol.leaders ? [] : attempts),
       ...this.#own(),
-      this.#failures(),
+      this.#stall(),
+      ...this.#failures(),
       this.#waiting(),
     ];
   }
@@ -177,7 +179,11 @@ class IslandStory {
         return `${nameOf(node)} kept the lead.`;
       return `${nameOf(node)} still ${this.#isCurrent ? 'believes that it leads' : 'believed that it led'}.`;
     });
-    if (won === 1) told.push(`${nameOf(lastElected!.node)} was elected${this.#after(lastElected!.us)}.`);
+    const isElectedFirst = incumbents.every(({ us }) => (us ?? Infinity) > (lastElected?.us ?? 0));
+    if (won === 1)
+      told[isElectedFirst ? 'unshift' : 'push'](
+        `${nameOf(lastElected!.node)} was elected${this.#after(lastElected!.us)}.`,
+      );
     else if (winners.length === 1) told.push(`${nodeList(winners)} was elected ${won} times.`);
     else if (won > 1)
       told.push(
@@ -202,14 +208,16 @@ class IslandStory {
       const time = `${earlier.answered > 1 ? ', the slowest' : ''}${this.#after(earlier.longest!)}`;
       return `${plural(earlier.answered, 'earlier request')} ${was(earlier.answered)} answered${time}.`;
     }
-    if (lateWinners.count > NAMED_MAX) return `${lateWinners.count} waiting values won.`;
-    const clauses = lateWinners.some.map(({ value, us }) => `${valueText(value)} won${this.#after(us)}`);
+    const won = faceOf(this.#protocol).outcome ? 'committed' : 'won';
+    if (lateWinners.count > NAMED_MAX) return `${lateWinners.count} waiting values ${won}.`;
+    const clauses = lateWinners.some.map(({ value, us }) => `${valueText(value)} ${won}${this.#after(us)}`);
     return clauses.length === 0 ? '' : `${capital(clauses.join('; '))}.`;
   }
 
   #own(): string[] {
     const { count, some } = this.#row.own;
     const told = some.map(({ node, value, fate, us }) => {
+      if (fate === 'lost in a crash') return `The request for ${valueText(value)} failed when ${nameOf(node)} crashed.`;
       const end = fate === 'waiting' ? this.#waits(1) : `was ${fate}${fate === 'answered' ? this.#after(us) : ''}`;
       return `${isClient(node) ? `${nameOf(node)}’s ${valueText(value)}` : capital(valueText(value))} ${end}.`;
     });
@@ -220,11 +228,21 @@ class IslandStory {
       : told;
   }
 
-  #failures(): string {
-    const { failed, earlier, own, aborts } = this.#row;
-    const count = failed + earlier.failed;
-    const told = Math.max(aborts, own.some.filter(({ fate }) => fate !== 'answered' && fate !== 'waiting').length);
-    return count > told ? `${plural(count, 'request')}${this.#askedWhere()} failed.` : '';
+  /** Aborts are told with the decisions. */
+  #failures(): string[] {
+    return Object.entries(this.#row.failures)
+      .filter(([fate]) => fate !== 'aborted')
+      .map(([fate, count]) => `${plural(count, 'request')}${this.#askedWhere()} ${was(count)} ${fate}.`);
+  }
+
+  /** A stall within a period, as during a freeze, hardly moves the median. */
+  #stall(): string {
+    const { latency, slowestRead } = this.#row;
+    if (latency === null || latency.worst.open || this.#period.kind !== 'fault' || this.#period.isByHand) return '';
+    const slowest = Math.max(latency.worst.us, slowestRead);
+    return slowest > STALL_FACTOR * latency.median.us
+      ? `One request${this.#askedWhere()} had to wait for ${latencyText(slowest)}.`
+      : '';
   }
 
   #waiting(): string {
@@ -236,9 +254,10 @@ class IslandStory {
     const isOverdue = !quorum || earlier.waiting > 0 || (!this.#isCurrent && latency?.worst.open === true);
     if (count === 0) return '';
     if (!isOverdue && !pending.some.some(({ isOwn }) => isOwn)) return '';
+    const isChosen = pending.some.some(({ value }) => this.#row.chosen.some.some((one) => one.value === value));
     const what =
       pending.count > 0 ? capital(valuesText(pending, 'value')) : plural(count, told > 0 ? 'other request' : 'request');
-    return `${what}${pending.count > 0 && pending.count <= NAMED_MAX ? '' : this.#askedWhere()} ${this.#waits(count)}.`;
+    return `${what}${pending.count > 0 && pending.count <= NAMED_MAX ? '' : this.#askedWhere()} ${this.#waits(count)}${isChosen ? ' for an answer' : ''}.`;
   }
 
   #askedWhere(): string {

@@ -110,7 +110,7 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
 }
 
 function noteOf(
-  { nodes, down, quorum, lost, earlier, catchUps }: IslandRow,
+  { nodes, down, quorum, lost, earlier, catchUps, latency, slowestRead }: IslandRow,
   { isByHand }: Period,
   protocol: AnyProtocol,
 ): string {
@@ -123,6 +123,7 @@ function noteOf(
     !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
     down.length > 0 && `${nodeList(down)} down`,
     lost > 0 && `${lost} lost to another value`,
+    slowestRead > 2 * (latency?.worst.us ?? 0) && `a read took ${latencyText(slowestRead)}`,
     earlier.answered > 0 && `${earlier.answered} earlier answered${slowest}`,
     earlier.failed > 0 && `${earlier.failed} earlier failed`,
     earlier.waiting > 0 && `${earlier.waiting} earlier waiting`,

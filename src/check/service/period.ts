@@ -41,6 +41,10 @@ export interface IslandRow extends Island {
   readonly failed: number;
   /** Of writes and proposals; `null` if none has a time. */
   readonly latency: { readonly median: Estimate; readonly worst: Estimate } | null;
+  /** The longest time to answer one of the row's reads; 0 if none was answered. */
+  readonly slowestRead: number;
+  /** The requests, of any period, that failed here and are not the user's own, by cause. */
+  readonly failures: { readonly [fate in Fate]?: number };
   /** Ballots or campaigns begun. Pre-votes are not among them. */
   readonly campaigns: number;
   readonly preVotes: number;

@@ -1,4 +1,5 @@
 /** Lays out the table of periods for a terminal. */
+import { estimateText } from '#check/service/latencies.ts';
 import { momentTexts, periodColumns, periodLines, type PeriodLine } from '#check/service/period-table.ts';
 import type { Period } from '#check/service/period.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
@@ -6,7 +7,7 @@ import { columnsOf } from '#util/graphemes.ts';
 import { COLUMNS_MAX, padEnd, wrap } from './wrap.ts';
 
 /** With more periods, those between the first and the last few are summed up in a line. */
-const PERIODS_MAX = 10;
+const PERIODS_MAX = 12;
 const ENDS_KEPT = 4;
 const GAP = '  ';
 
@@ -59,5 +60,7 @@ function foldText(periods: readonly Period[]): string {
   const sums = (['asked', 'answered', 'waiting', 'failed'] as const).map(
     (key) => `${rows.reduce((sum, row) => sum + row[key], 0)} ${key}`,
   );
-  return `${periods.length} more periods, with ${sums.join(', ')}; --json has them all`;
+  const [worst] = rows.flatMap(({ latency }) => latency?.worst ?? []).sort((a, b) => b.us - a.us);
+  if (worst !== undefined) sums.push(`worst ${estimateText(worst)}`);
+  return `${periods.length} more periods: ${sums.join(', ')}; --json has them all`;
 }

@@ -100,6 +100,18 @@ it('a request that is lost in a crash has failed, once', () => {
   ]);
 });
 
+it('a follower that only its leader could not reach catches up', () => {
+  const cut = { type: 'cut-pattern', pattern: 'knife', nodes: ['leader', 'follower'] };
+  const [, , { islands }] = periodsOf(
+    [
+      [8, cut],
+      [25, { type: 'mend' }],
+    ],
+    { protocol: 'zab', until: '45 s' },
+  );
+  expect(islands[0].catchUps).toMatchObject([{ left: 0 }]);
+});
+
 it('a bridge is one island', () => {
   const [, { islands }] = periodsOf([[3, { type: 'cut-pattern', pattern: 'bridge', nodes: [3] }]]);
   expect(islands).toMatchObject([{ nodes: [1, 2, 3, 4, 5], quorum: true }]);
