@@ -1,4 +1,5 @@
 /** The main thread's handle on a router's thread. By itself, it serves a router that runs the nodes inline. */
+import { Refusal } from '#util/refusal.ts';
 import { CommandError } from '#engine/cluster/commands/command-error.ts';
 import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
 import type { Frame, Playback } from '#engine/cluster/events/frames.ts';
@@ -144,7 +145,8 @@ export class RouterClient {
   }
 
   async close(): Promise<void> {
-    this.requests.close(new Error('the cluster was closed'));
+    // The window may still be asking about a run that is being replaced, which is no bug.
+    this.requests.close(new Refusal('the cluster was closed'));
     await this.router.terminate();
   }
 
