@@ -263,7 +263,9 @@ class IslandStory {
   #askedWhere(): string {
     const { clients, nodes } = this.#row;
     if (!this.#isSplit) return '';
-    return clients.length > 0 ? ` of ${nodeList(clients)}` : ` on the side of ${nodeList(nodes)}`;
+    return clients.length === 1
+      ? ` of ${nodeList(clients)}`
+      : ` on the side of ${nodeList(nodes.length > 0 ? nodes : clients)}`;
   }
 
   #waits(count: number): string {

@@ -111,7 +111,7 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
 
 function noteOf(
   { nodes, down, quorum, lost, earlier, catchUps, latency, slowestRead }: IslandRow,
-  { isByHand }: Period,
+  { isByHand, violations }: Period,
   protocol: AnyProtocol,
 ): string {
   const caughtUp = catchUps.filter(({ left }) => left === 0);
@@ -120,6 +120,7 @@ function noteOf(
     : `${earlier.answered > 1 ? ', the slowest' : ''} after ${latencyText(earlier.longest ?? 0)}`;
   const within = isByHand ? '' : ` in ${latencyText(Math.max(0, ...caughtUp.map(({ us }) => us)))}`;
   return [
+    violations > 0 && 'a check failed in this period',
     !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
     down.length > 0 && `${nodeList(down)} down`,
     lost > 0 && `${lost} lost to another value`,

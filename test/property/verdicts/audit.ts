@@ -70,7 +70,7 @@ export function auditVerdicts({ header, until: planned }: Omit<JudgedRun, 'name'
   const report = new RunReport(header, {
     title: '',
     json: false,
-    only: [],
+    only: ['decisions'],
     expected: expectedOf(list, until, header),
     write,
   });

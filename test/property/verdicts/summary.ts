@@ -165,6 +165,22 @@ export const fieldReferences: Readonly<Record<string, FieldReference>> = {
     compare('resent', resent, again.length);
   },
   service: checkService,
+  // accounts.property.test.ts counts each row again.
+  periods({ periods }, history, compare, until) {
+    const [rows, all] = [periods.flatMap(({ islands }) => islands), operationsOf(history)];
+    compare('times', [...periods.map(({ from }) => from), until], [0, ...periods.map(({ to }) => to)]);
+    compare('asked', sum(rows.map(({ asked }) => asked)), all.length);
+    compare(
+      'answered',
+      sum(rows.map(({ answered, earlier }) => answered + earlier.answered)),
+      all.filter(({ fate }) => fate === 'answered').length,
+    );
+    compare(
+      'waiting',
+      sum(periods.at(-1)!.islands.map(({ waiting, earlier }) => waiting + earlier.waiting)),
+      all.filter(({ end }) => end === undefined).length,
+    );
+  },
   linearizability({ linearizability }, history, compare) {
     compare('none', linearizability === 'none', history.of('return').length === 0);
     const recorder = new HistoryRecorder();

@@ -42,6 +42,11 @@ it('a change of the network names its value, while the event of --json keeps its
   expect(reportedJson(split, ['faults']).events.at(-1).text).toBe('the network was changed');
 });
 
+it('the table marks a period in which a check failed', () => {
+  expect(reported(played(libraryRun('broken-memory')), { only: [] })).toContain('a check failed in this period');
+  expect(reported(split)).not.toContain('a check failed');
+});
+
 it('the story of a cut link counts its elections', () => {
   const cluster = play(`protocol: multipaxos
 names: [A, B, C]
