@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { ClassicLevel } from 'classic-level';
 import { describe, expect, it } from 'vitest';
+import { Refusal } from '#util/refusal.ts';
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import { CommandError } from '#engine/cluster/commands/commands.ts';
 import { readEvents } from '#engine/cluster/events/event-log.ts';
@@ -251,7 +252,7 @@ describe('closing a cluster', () => {
     const looked = cluster.inspect(1);
     const answers = Promise.allSettled([asked, looked]);
     await cluster.close();
-    const closed = { status: 'rejected', reason: new Error('the cluster was closed') };
+    const closed = { status: 'rejected', reason: new Refusal('the cluster was closed') };
     expect(await answers).toEqual([closed, closed]);
     await cluster.close();
     await expect(cluster.status()).rejects.toThrow('the cluster was closed');
