@@ -88,6 +88,9 @@ export const ENGINE_COUNTED_ABORTS = 9;
 /** From this engine version on, a faulty follower that keeps another history does not count for its leader's. */
 export const ENGINE_LEADERS_HISTORY = 9;
 
+/** From this engine version on, steps know that a one-way cut stalls TCP both ways, and the fuzzer’s steps cut links. */
+export const ENGINE_LINK_STEPS = 10;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

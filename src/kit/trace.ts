@@ -92,6 +92,15 @@ export type PartitionStep =
   | { readonly type: 'cut-off'; readonly nodes: readonly NodeId[] }
   | { readonly type: 'heal' };
 
+/** Cuts or restores the links between each node of `from` and each of `to`. Without them, `mend` restores all links. */
+export interface LinkStep {
+  readonly type: 'cut' | 'mend';
+  readonly from?: readonly NodeId[];
+  readonly to?: readonly NodeId[];
+  /** Only in the direction from `from` to `to`. */
+  readonly oneWay?: true;
+}
+
 /** Acts on one waiting message for each sender and receiver. */
 export interface MessageStep {
   readonly type: 'deliver' | 'drop' | 'duplicate';
@@ -119,6 +128,7 @@ export type TraceStep = StepBody & {
 type StepBody =
   | LogStep
   | PartitionStep
+  | LinkStep
   | TalkStep
   | { readonly type: 'drop-all' }
   | PhaseStep
@@ -131,6 +141,10 @@ type StepBody =
 
 export function isPhaseStep(step: TraceStep): step is PhaseStep {
   return ['prepare', 'accept', 'learn', 'replied', 'chosen'].includes(step.type);
+}
+
+export function isLinkStep(step: TraceStep): step is LinkStep {
+  return step.type === 'cut' || step.type === 'mend';
 }
 
 /** Returns the function that names a node as the user does. `names` begins with the name of n1. */
@@ -225,8 +239,10 @@ export interface HandView<Config = unknown> {
   name(node: NodeId): string;
   isUp(node: NodeId): boolean;
   isFrozen(node: NodeId): boolean;
-  /** Whether neither a partition nor a cut blocks this direction. */
+  /** Whether neither a partition nor a cut blocks this direction. TCP also needs the other one. */
   isOpen(from: NodeId, to: NodeId): boolean;
+  /** Whether this direction is cut by itself, whatever the partition. */
+  isCut(from: NodeId, to: NodeId): boolean;
   /** The step before the one that is being planned. */
   readonly previous: TraceStep | null;
   /** The names of the timers that are set. */
@@ -259,6 +275,7 @@ export type HandAction =
   | { readonly type: 'deliver' | 'drop' | 'duplicate'; readonly packet: number }
   | { readonly type: 'drop-all' }
   | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly type: 'links'; readonly step: LinkStep }
   /** Plans a later stage of a step, whose moves depend on what the earlier ones have done. */
   | { readonly type: 'continue'; readonly step: TraceStep; readonly stage: number; readonly progress?: object }
   | { readonly type: 'add'; readonly server: NodeId; readonly beside: NodeId }

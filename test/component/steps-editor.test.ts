@@ -166,6 +166,7 @@ describe('an edit', () => {
     await on.command({ type: 'by-hand', on: true });
     await on.click('n3 restarts');
     const [text, digest] = [on.text(), on.bridge.cluster.scheduler.log.digest];
+    expect(text).toContain('\ncut n1 -> n2\n');
     await on.edit('red', 'tan');
     expect([on.text(), on.chosen()]).toEqual([text.replace('red', 'tan'), 'tan']);
     await on.edit('tan', 'red');

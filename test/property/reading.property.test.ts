@@ -77,6 +77,7 @@ function randomStep(random: Random, header: RunHeader): TraceStep {
     { type: pick('commit', 'abort'), transaction },
   );
   const change = { node, member: pick(...header.nodes) };
+  const ends = { from: nodes, to: header.nodes.filter((one) => !nodes.includes(one)), ...maybe({ oneWay: true }) };
   const fields: Record<TraceStep['type'], object> = {
     prepare: { node, round, to: pick(to, []), ...maybe({ value }), ...slot },
     accept: { node, to: pick(to, []), ...maybe({ round }), ...maybe({ value }), ...slot },
@@ -93,6 +94,8 @@ function randomStep(random: Random, header: RunHeader): TraceStep {
     partition: { groups: [nodes, header.nodes.filter((one) => !nodes.includes(one))] },
     'cut-off': { nodes },
     heal: {},
+    cut: ends,
+    mend: pick(ends, ends, {}),
     'drop-all': {},
     talk: maybe({ nodes }),
     'ask-votes': { node, ...others, ...maybe({ round }) },

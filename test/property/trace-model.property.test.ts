@@ -21,11 +21,12 @@ it('random traces agree with the paper’s rules, and meet each of them', SLOW, 
     ...['must send', 'and needs', 'only one value', 'must be higher', 'is down', 'is on its way', 'forgot'],
     ...['cannot learn', 'not what happened', 'has reached', 'has not reached', 'without a reply', 'cannot be checked'],
     ...['is not chosen', 'TCP keeps', 'so that is chosen', 'is in two groups', 'delivers each message once'],
+    ...['cut already', 'not cut'],
   ];
   const required = [
     ...['adoption', 'late accept', 'refused prepare', 'refused accept', 'a promise beyond the quorum decides'],
     ...['drop promise', 'drop accepted', 'duplicate accept', 'lost at a crashed node', 'lost at a cut'],
-    ...['partition', 'cut-off', 'drop-all', 'talk', 'replied', 'chosen', 'sent again after a heal'],
+    ...['partition', 'cut-off', 'cut', 'mend', 'drop-all', 'talk', 'replied', 'chosen', 'sent again after a heal'],
     ...['an older nack arrives first', 'an accept leaves when it is named', 'chosen after the last step'],
     ...refusals.map((rule) => `impossible: ${rule}`),
   ];

@@ -72,6 +72,10 @@ export class Reachability {
     return unique(directions).filter(({ from, to }) => this.cuts.delete(directionKey(from, to)));
   }
 
+  isCut(from: NodeId, to: NodeId): boolean {
+    return this.cuts.has(directionKey(from, to));
+  }
+
   openDirections(nodes: readonly NodeId[] = this.nodes): Set<number> {
     const open = directionsWhere(nodes, (from, to) => this.open(from, to));
     return new Set(open.map(({ from, to }) => directionKey(from, to)));

@@ -4,12 +4,13 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { handViewIn, heldPackets } from '#engine/cluster/hand/cluster-view.ts';
 import { joinedStep } from '#engine/cluster/hand/join.ts';
+import { directionsOfStep } from '#engine/cluster/hand/link-step.ts';
 import { planStep } from '#engine/cluster/hand/plan-step.ts';
-import { directionKey } from '#engine/network/topology.ts';
+import { directionKey, type Direction } from '#engine/network/topology.ts';
 import { directionsBetween } from '#engine/network/link-ends.ts';
 import { ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isObstacle } from '#kit/obstacle.ts';
-import type { MessageStep, TraceStep } from '#kit/trace.ts';
+import type { LinkStep, MessageStep, TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 
 export class MoveCount {
@@ -27,8 +28,14 @@ export class MoveCount {
   /** Call before a command runs. @returns the function that counts it, given the events that it caused */
   begin(cluster: Cluster, command: Command): (events: readonly RunEvent[]) => void {
     const cost = this.#costOf(cluster, command);
+    // A step has only begun when it is counted, so no event tells of its cut yet.
+    const isCutStep = command.type === 'step' && command.step.type === 'cut';
+    const named = isCutStep ? directionsOfStep(command.step as LinkStep) : [];
+    const fresh = named.filter(({ from, to }) => !cluster.router.reach.isCut(from, to));
     return (events) => {
-      this.total += command.type === 'cut' || command.type === 'cut-pattern' ? this.#costOfCut(events) : cost;
+      const isCut = isCutStep || command.type === 'cut' || command.type === 'cut-pattern';
+      const links = isCutStep ? fresh : events.flatMap((event) => (event.type === 'cut' ? event.links : []));
+      this.total += isCut ? this.#costOfCut(links) : cost;
     };
   }
 
@@ -56,9 +63,9 @@ export class MoveCount {
   }
 
   /** One move per link, even if the player cuts its two directions separately. */
-  #costOfCut(events: readonly RunEvent[]): number {
+  #costOfCut(directions: readonly Direction[]): number {
     let links = 0;
-    for (const { from, to } of events.flatMap((event) => (event.type === 'cut' ? event.links : []))) {
+    for (const { from, to } of directions) {
       if (!this.#cutDirections.has(directionKey(to, from))) links++;
       this.#cutDirections.add(directionKey(from, to));
     }

@@ -2,7 +2,9 @@
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import { actorsOf, type RunPlace, type Run } from '#engine/cluster/run.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
+import { isLinkStep } from '#kit/trace.ts';
 import { normalise, sameGroups } from '#engine/network/topology.ts';
+import { commandForLinkStep } from '#engine/cluster/hand/link-step.ts';
 import { directionsBetween } from '#engine/network/link-ends.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isPlain } from '#scenario/units.ts';
@@ -62,7 +64,11 @@ export function achieves(made: readonly Command[], wanted: Command, protocol: An
     }
     case 'cut':
     case 'mend': {
-      const lists = made.flatMap((one) => (one.type === wanted.type ? [one.links] : []));
+      // By hand, the window gives a step for the same gesture.
+      const plain = made.map((one) =>
+        one.type === 'step' && isLinkStep(one.step) ? commandForLinkStep(one.step) : one,
+      );
+      const lists = plain.flatMap((one) => (one.type === wanted.type ? [one.links] : []));
       const isNamed = (link: unknown) => lists.some((links) => links?.some((one) => sameJson(one, link)) ?? true);
       return wanted.links?.every(isNamed) ?? lists.length > 0;
     }

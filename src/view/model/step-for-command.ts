@@ -1,8 +1,10 @@
 import type { WindowArgument } from '#contract/contract.ts';
+import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
 import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
 import { handViewOf, stepForPacket } from '#engine/cluster/hand/world-view.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { regionNamed } from '#engine/network/regions.ts';
+import type { Direction } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { TraceStep } from '#kit/trace.ts';
 import { clientIn } from '#service/hand/standing.ts';
@@ -19,6 +21,8 @@ export function stepForCommand(world: World, command: WindowArgument<'session:co
     return isStep && packet !== undefined ? stepForPacket(world, packet, action) : null;
   }
   if (command.type === 'partition') return stepForPartition(command.groups as NodeId[][], world.groups);
+  if (command.type === 'cut' || command.type === 'mend')
+    return command.links === undefined ? { type: 'mend' } : stepForLinks(command.type, command.links as Direction[]);
   if (command.type === 'cut-off-region') {
     const nodes = regionNamed(world.regions, command.region)?.nodes ?? [];
     return nodes.length === 0 ? null : { type: 'cut-off', nodes };

@@ -146,6 +146,7 @@ function compareState({ world }: Played, model: PaperTrace): void {
 function runOn(played: Played, model: PaperTrace): void {
   const { slots, proposers } = model.setup;
   compareStep(played, model, { type: 'heal' });
+  if (model.cuts.size > 0) compareStep(played, model, { type: 'mend' });
   for (const node of model.down) compareStep(played, model, { type: 'restart', nodes: [node] });
   const { cluster } = played.command({ type: 'by-hand', on: false });
   const wanted = slots.filter((slot) =>

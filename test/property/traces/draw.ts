@@ -18,7 +18,10 @@ export function drawStep(random: Random, model: PaperTrace): TraceStep {
   const { round, node } = rankOf(recent.ballot);
   const here = place(chance(0.95) ? recent.slot : pick(slots));
   // The model leaves out a connection whose reset cannot cross a cut.
-  const [mayCut, mayCrash] = [!isTcp || model.down.size === 0, !isTcp || model.groups.length === 1];
+  const [mayCut, mayCrash] = [
+    !isTcp || model.down.size === 0,
+    !isTcp || (model.groups.length === 1 && model.cuts.size === 0),
+  ];
 
   function message(): TraceStep {
     const type = pick(['deliver', 'deliver', 'deliver', 'drop', 'duplicate'] as const);
@@ -63,6 +66,12 @@ export function drawStep(random: Random, model: PaperTrace): TraceStep {
     return { type: 'partition', groups: [first, chance(0.1) ? [...listed, first[0]] : listed] };
   }
 
+  function link(): TraceStep {
+    const [from, ...to] = some(nodes, 2).slice(0, 3);
+    // The model leaves out TCP's acknowledgements, which a one-way cut holds up.
+    return { type: pick(['cut', 'cut', 'mend']), from: [from], to, ...(chance(0.5) && !isTcp && { oneWay: true }) };
+  }
+
   const nextBallot = () => ({ node: pick(proposers), round: Math.max(1, round + nextInteger(random, -1, 3)) });
   const weighted: [number, () => TraceStep | false][] = [
     [
@@ -96,6 +105,8 @@ export function drawStep(random: Random, model: PaperTrace): TraceStep {
     [model.down.size > 0 ? 5 : 1, () => ({ type: 'restart', nodes: [[...model.down][0] ?? node] })],
     [2, () => mayCut && partition()],
     [5, () => model.groups.length > 1 && { type: 'heal' }],
+    [2, () => mayCut && link()],
+    [3, () => model.cuts.size > 0 && { type: 'mend' }],
     [2, () => pick([{ type: 'drop-all' }, { type: 'talk' }, { type: 'talk', nodes: some(nodes) }])],
   ];
   return pick(weighted.flatMap(([weight, draw]) => Array(weight).fill(draw)))() || drawStep(random, model);

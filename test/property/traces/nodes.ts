@@ -81,6 +81,8 @@ export class PaperNodes {
   readonly down = new Set<number>();
   readonly rounds = new Map<number, number>();
   groups: readonly (readonly number[])[];
+  /** The directions that are cut, as `1>3`. */
+  readonly cuts = new Set<string>();
   /** Oldest first. */
   inFlight: Message[] = [];
   readonly replies: Reply[] = [];
@@ -104,7 +106,7 @@ export class PaperNodes {
   }
 
   reaches({ from, to }: Pick<Message, 'from' | 'to'>): boolean {
-    return this.groups.some((group) => group.includes(from) && group.includes(to));
+    return !this.cuts.has(`${from}>${to}`) && this.groups.some((group) => group.includes(from) && group.includes(to));
   }
 
   /** The messages that a step can name. TCP keeps the others until the heal. */
@@ -155,8 +157,9 @@ export class PaperNodes {
     for (const peer of this.setup.nodes) this.#reset(node, peer);
   }
 
-  partition(groups: readonly (readonly number[])[]): void {
+  partition(groups: readonly (readonly number[])[], cuts: readonly string[] = []): void {
     const open = this.inFlight.filter((message) => this.reaches(message));
+    for (const cut of cuts) this.cuts.add(cut);
     this.groups = groups.filter(({ length }) => length > 0);
     if (!this.setup.isTcp) this.lose(open.filter((message) => !this.reaches(message)));
   }

@@ -49,6 +49,9 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
           .map((one) => `${one}|`)
           .sort(),
       ) === String(model.groups.map((one) => `${one.toSorted()}|`).sort());
+    /** Whether each of the first nodes reaches each of the others, or with `false`, none does. */
+    const reach = (near: string, far: string, can: boolean): boolean =>
+      nodesIn(near).every((from) => nodesIn(far).every((to) => model.reaches({ from, to }) === can));
     const rules: [RegExp, (...parts: string[]) => boolean][] = [
       [/^The rule: /, () => mistakes.length > 0],
       [/^The step has more such mistakes$/, () => mistakes.length > 2],
@@ -166,11 +169,21 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       [/\d is down(?:, so the (\w+) is lost)?$/, (kind) => model.down.has(who[0]) && (!kind || isLost(kind))],
       [/ (?:has only what was saved|is up again)$/, () => step.type === 'restart'],
       [/ is cut off, so the (\w+) is lost$/, (kind) => isLost(kind) && now.lost.some((one) => !model.reaches(one))],
+      [
+        /^The link from n(\d+) to n(\d+) is cut, so the (\w+) is lost$/,
+        (from, to, kind) => {
+          // The sentence also tells which reply the voter gave.
+          tells(now.replies.filter((one) => one.node === Number(from) && one.did === kind));
+          return model.cuts.has(`${from}>${to}`) && now.lost.some((one) => one.kind === kind && one.to === Number(to));
+        },
+      ],
       [/^The (\w+) left while/, (kind) => isLost(kind) && now.lost.some((one) => one.isDoomed && model.reaches(one))],
       [
-        / cut off, so TCP keeps the (\w+) until/,
-        (kind) =>
-          who.every((to) => model.inFlight.some((one) => one.kind === kind && one.to === to && !model.reaches(one))),
+        /(.*) cut off(?: from n\d+)?, so TCP keeps the (\w+) until/,
+        (names, kind) =>
+          nodesIn(names).every((to) =>
+            model.inFlight.some((one) => one.kind === kind && one.to === to && !model.reaches(one)),
+          ),
       ],
       [/(?:^The| has lost the connection, so the) (\w+) is lost$/, isLost],
       [/^(?:Its|Their) connections break, which loses (.*)/, (kinds) => kinds.split(/, | and /).every(isLost)],
@@ -181,8 +194,15 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       [/^(?:No message was waiting|TCP will send it again)$/, () => now.lost.length === 0],
       [/^(?:Nothing|(\d+) messages?) arrives?$/, (count = '0') => Number(count) === now.arrived.length],
       [/^A copy of the (\w+) waits too$/, (kind) => model.inFlight.at(-1).kind === kind],
-      [/^All nodes are connected$/, () => model.groups.length === 1],
-      [/^(.*) cannot reach (.*)$/, (...groups) => areGroups(groups)],
+      [/^All nodes are connected$/, () => model.groups.length === 1 && model.cuts.size === 0],
+      [/^All nodes are together, but cut links/, () => model.groups.length === 1 && model.cuts.size > 0],
+      [/^No link is cut, but/, () => model.groups.length > 1 && model.cuts.size === 0],
+      [/ restored, but the partition stays$/, () => !reach(`n${step.from[0]}`, `n${step.to.join(' n')}`, true)],
+      [/^(\S+) and (\S+) can(not)? reach each other$/, (a, b, not) => reach(a, b, !not) && reach(b, a, !not)],
+      [/^(.*) can(not)? reach (.*), (?:and|nor) the reverse$/, (a, not, b) => reach(a, b, !not) && reach(b, a, !not)],
+      [/^(.*?) can(not)? reach (.*), but .* still/, (a, not, b) => reach(a, b, !not) && reach(b, a, Boolean(not))],
+      [/^(.*) can reach (.*)$/, (a, b) => reach(a, b, true)],
+      [/^(.*) cannot reach (.*)$/, (a, b) => (step.type === 'cut' ? reach(a, b, false) : areGroups([a, b]))],
       [/^There are \d islands: (.*)/, (groups) => areGroups(groups.split('; '))],
       [/ sends? nothing$/, () => now.replies.length === 0],
       [

@@ -54,6 +54,21 @@ export class PaperTrace extends PaperNodes {
       case 'heal':
         this.partition([nodes]);
         return null;
+      case 'cut':
+      case 'mend': {
+        const named = step.from?.flatMap((a) =>
+          step.to.flatMap((b) => [`${a}>${b}`, step.oneWay ? [] : `${b}>${a}`].flat()),
+        );
+        if (step.type === 'mend')
+          return (named ?? [...this.cuts]).filter((one) => this.cuts.delete(one)).length > 0
+            ? null
+            : named
+              ? 'not cut'
+              : 'no link is cut';
+        if (named.every((one) => this.cuts.has(one))) return 'cut already';
+        this.partition(this.groups, named);
+        return null;
+      }
       case 'drop-all':
         this.lose(this.inFlight);
         return null;

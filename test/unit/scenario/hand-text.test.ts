@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Document, type YAMLSeq } from 'yaml';
 import { commandSchema } from '#engine/cluster/commands/commands.ts';
+import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
 import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
+import { stepText } from '#engine/cluster/hand/step-text.ts';
 import { writeComments } from '#scenario/hand/comments.ts';
 import { savedLines } from '#scenario/hand/saved.ts';
 import { handText, lineText, readHandText } from '#scenario/hand/text.ts';
@@ -122,6 +124,23 @@ it('a run of version 1.1 may continue its script at a partition that taking over
   expect(scheduler.router.groups).toHaveLength(1);
   scheduler.replayEntry({ at: 0, seq: scheduler.log.seq, command: old.script![1]!.command, scripted: 1 });
   expect(scheduler.router.groups).toHaveLength(2);
+});
+
+it('a cut is a step only if the step names exactly its directions', () => {
+  const textOf = (...pairs: number[]) => {
+    const step = stepForLinks(
+      'cut',
+      pairs.map((pair) => ({ from: Math.floor(pair / 10), to: pair % 10 })),
+    );
+    return step && stepText(step, []);
+  };
+  expect([textOf(13), textOf(13, 31), textOf(14, 41, 24, 42), textOf(12, 13)]).toEqual([
+    'cut n1 -> n3',
+    'cut n1 <-> n3',
+    'cut n1, n2 <-> n4',
+    'cut n1 -> n2, n3',
+  ]);
+  expect([textOf(12, 34), textOf(12, 21, 13)]).toEqual([null, null]);
 });
 
 it('a partition names clients only where they leave the largest group', () => {

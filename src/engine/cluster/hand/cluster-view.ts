@@ -1,4 +1,5 @@
 /** The scheduler's view of a cluster between two moves. world-view.ts gives the same answers from events. */
+import { ENGINE_LINK_STEPS } from '#kit/engine.ts';
 import { namer, type HandView } from '#kit/trace.ts';
 import type { Packet } from '../../network/packet.ts';
 import type { Cluster } from '../cluster.ts';
@@ -19,9 +20,11 @@ export function heldMessages(cluster: Cluster): MessageIndex {
 export function handViewIn(cluster: Cluster): HandView {
   const { standings, answers, previous } = cluster.hand!;
   const { nodes, now } = cluster;
+  const isTcp = cluster.router.transport.end !== undefined;
+  const needsBoth = isTcp && cluster.header.engine >= ENGINE_LINK_STEPS;
   return {
     engine: cluster.header.engine,
-    isTcp: cluster.router.transport.end !== undefined,
+    isTcp,
     groups: cluster.router.groups,
     answers,
     config: cluster.config,
@@ -30,7 +33,8 @@ export function handViewIn(cluster: Cluster): HandView {
     isUp: (node) => nodes.get(node)!.up,
     isFrozen: (node) => nodes.get(node)!.frozenUntil > now,
     previous,
-    isOpen: (from, to) => cluster.router.isOpen(from, to),
+    isOpen: (from, to) => cluster.router.isOpen(from, to) && (!needsBoth || cluster.router.isOpen(to, from)),
+    isCut: (from, to) => cluster.router.reach.isCut(from, to),
     timers: (node) => nodes.get(node)!.timers,
     standing: (node) => standingOf(standings, node).held,
     forgotten: (node) => standingOf(standings, node).forgotten,

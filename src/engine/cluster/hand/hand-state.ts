@@ -10,7 +10,7 @@ export interface HandState {
   /** Whether the last step proved impossible after it had begun. */
   readonly isStuck: boolean;
   readonly previous: TraceStep | null;
-  /** Set by a step that partitions. Only a timeout reveals a cut, so its ends then learn of a break at the heal. */
+  /** Set by a step that partitions or cuts. Only a timeout reveals a cut, so its ends then learn of a break at the heal. */
   readonly hidesCuts?: true;
   /** The moves that the current step has yet to make, and the number of packets before it; `null` between steps. */
   readonly turn: { readonly actions: readonly HandAction[]; readonly packets: number } | null;

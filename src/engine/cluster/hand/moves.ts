@@ -8,6 +8,7 @@ import { executeOnNetwork } from '../commands/network-commands.ts';
 import { addServer } from '../members/population.ts';
 import { logRouterEvents } from '../scheduler/transport.ts';
 import { handViewIn, heldMessages, heldPackets } from './cluster-view.ts';
+import { commandForLinkStep } from './link-step.ts';
 import { planStep } from './plan-step.ts';
 import { nextInExchange } from './talk.ts';
 import { hasRankAndSlot } from './waiting.ts';
@@ -48,6 +49,10 @@ export function applyHandAction(cluster: Cluster, action: HandAction, packetsBef
     case 'partition':
       cluster.hand = { ...cluster.hand!, hidesCuts: true };
       executeOnNetwork(cluster, { type: 'partition', groups: action.groups.map((group) => [...group]) });
+      break;
+    case 'links':
+      cluster.hand = { ...cluster.hand!, hidesCuts: true };
+      executeOnNetwork(cluster, commandForLinkStep(action.step));
       break;
     default:
       moveNode(cluster, action);

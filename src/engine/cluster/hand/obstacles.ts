@@ -3,7 +3,7 @@ import { slotWord } from '#kit/face/face.ts';
 import { listText } from '#kit/face/listing.ts';
 import { obstaclesOf, type Obstacle, type ObstacleWords } from '#kit/obstacle.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
-import { namer, type MessageStep, type StepRank } from '#kit/trace.ts';
+import { namer, type LinkStep, type MessageStep, type StepRank } from '#kit/trace.ts';
 import { faceOf, kitNamed } from '#protocols/kits.ts';
 import { shownNames } from '#util/names.ts';
 import { namedText } from '#kit/named-text.ts';
@@ -21,6 +21,15 @@ type Missing = Way & {
 export function noPhasesText({ title }: AnyProtocol): string {
   return `a node of ${title} begins its phases by itself; use "times out", "proposes" and "deliver"`;
 }
+
+/** `the link between A and C is`, `the links from A to B and C are`. */
+function linksAre({ from = [], to = [], oneWay }: LinkStep, name: (node: NodeId) => string): string {
+  const [near, far] = [from, to].map((nodes) => listText(nodes.map(name)));
+  if (from.length * to.length > 1) return `the links from ${near} to ${far}${oneWay ? '' : ' and back'} are`;
+  return oneWay ? `the link from ${near} to ${far} is` : `the link between ${near} and ${far} is`;
+}
+
+const healHint = (isSplit: boolean): string => (isSplit ? '. A partition ends with "heal"' : '');
 
 const words = {
   'no-node': ({ node }: At, name) => `there is no ${name(node)}`,
@@ -46,12 +55,17 @@ const words = {
     const hint = isTold ? `. An accept leaves with "${name(from)} sends accept to ${name(to)}"` : '';
     return `no ${messageName(step)}${place} is on its way from ${name(from)} to ${name(to)}${only}${hint}`;
   },
-  'behind-cut': ({ from, to }: Way, name) =>
-    `${name(from)} cannot reach ${name(to)}, so TCP keeps any message until the heal`,
+  'behind-cut': ({ from, to, isLink }: Way & { isLink?: true }, name) =>
+    `${name(from)} cannot reach ${name(to)}, so TCP keeps any message until the ${isLink ? 'link is restored' : 'heal'}`,
   'once-only': ({ from, to }: Way, name) =>
     `the connection from ${name(from)} to ${name(to)} delivers each message once`,
   'no-log': (_: object, _name, { title }) => `${title} has no steps for elections, entries or operations`,
   'two-groups': ({ node }: At, name) => `${name(node)} is in two groups`,
+  'no-link': (_: object) => 'a link joins two different nodes',
+  'cut-already': ({ step }: { step: LinkStep }, name) => `${linksAre(step, name)} cut already`,
+  'not-cut': ({ step, isSplit }: { step: LinkStep; isSplit: boolean }, name) =>
+    `${linksAre(step, name)} not cut${healHint(isSplit)}`,
+  'no-cut': ({ isSplit }: { isSplit: boolean }) => `no link is cut${healHint(isSplit)}`,
   endless: ({ count, labels }: { count: number; labels: readonly string[] }) =>
     `the messages never end: after ${count.toLocaleString('en')} of them, the nodes still send ${listText(labels)}. Deliver single messages instead`,
 } satisfies ObstacleWords<AnyProtocol>;

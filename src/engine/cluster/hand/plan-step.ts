@@ -1,15 +1,16 @@
 /** Turns a step into moves, or says why it is impossible. The engine and the window both ask this function. */
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
+import { ENGINE_LINK_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isLogStep } from '#kit/log-steps.ts';
 import { isObstacle } from '#kit/obstacle.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { isPhaseStep, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
-import type { HandAction, HandView, MessageStep, PartitionStep, StepPlan, TraceStep } from '#kit/trace.ts';
+import { isLinkStep, isPhaseStep, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
+import type { HandAction, HandView, LinkStep, MessageStep, PartitionStep, StepPlan, TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { CLIENT_TIMER_PREFIX } from '#service/client/client.ts';
 import { serverIn } from '#service/hand/standing.ts';
 import { areConnected } from '../../network/connection.ts';
-import { isolate } from '../../network/topology.ts';
+import { connected, directionsWhere, isolate } from '../../network/topology.ts';
+import { directionsOfStep } from './link-step.ts';
 import { impossible } from './obstacles.ts';
 import { nodesIn, rankText } from './step-text.ts';
 import { planTalk } from './talk.ts';
@@ -65,6 +66,9 @@ export function planStep(
     case 'cut-off':
     case 'heal':
       return planPartition(view, step);
+    case 'cut':
+    case 'mend':
+      return planLinks(view, step);
     case 'drop-all':
       return [{ type: 'drop-all' }];
     case 'talk':
@@ -77,6 +81,7 @@ export function planStep(
 /** Returns the nodes that must take an input for the step to happen. */
 function actingIn(step: TraceStep): readonly NodeId[] {
   if (isLogStep(step)) return [step.node];
+  if (isLinkStep(step)) return [];
   if (step.type === 'deliver' || step.type === 'replied') return step.to ?? [];
   return ['drop', 'duplicate', 'crash', 'restart', 'partition', 'cut-off'].includes(step.type) ? [] : nodesIn(step);
 }
@@ -92,6 +97,15 @@ function planPartition({ actors, groups }: HandView, step: PartitionStep): StepP
   return [
     { type: 'partition', groups: step.groups.map((group) => (group === largest ? [...group, ...others] : group)) },
   ];
+}
+
+function planLinks(view: HandView, step: LinkStep): StepPlan {
+  const links = step.from === undefined ? directionsWhere(view.actors, () => true) : directionsOfStep(step);
+  if (links.some(({ from, to }) => view.isCut(from, to) === (step.type === 'mend'))) return [{ type: 'links', step }];
+  const isSplit = links.some(({ from, to }) => !connected(view.groups, from, to));
+  if (step.from === undefined) return impossible('no-cut', { isSplit });
+  if (links.length === 0) return impossible('no-link', {});
+  return step.type === 'cut' ? impossible('cut-already', { step }) : impossible('not-cut', { step, isSplit });
 }
 
 function planTimeout(protocol: AnyProtocol, view: HandView, node: NodeId, named: string | undefined): StepPlan {
@@ -135,7 +149,10 @@ function planMessages(protocol: AnyProtocol, view: HandView, step: MessageStep, 
       if (found === undefined) {
         const sending = isCurrent && stage === 0 && kitNamed(protocol.name).hand?.phases?.planSending(view, step, from);
         if (sending) return isObstacle(sending) ? sending : [...sending, { type: 'continue', step, stage: 1 }];
-        if (isCurrent && view.isTcp && !view.isOpen(from, to)) return impossible('behind-cut', { from, to });
+        if (isCurrent && view.isTcp && !view.isOpen(from, to)) {
+          const isLink = view.engine >= ENGINE_LINK_STEPS && connected(view.groups, from, to);
+          return impossible('behind-cut', { from, to, ...(isLink && { isLink }) });
+        }
         const all = view.waiting(from, to).map((one) => ({ label: one.label, rank: placeOf(protocol, one).rank }));
         const others = [...new Map(all.map((one) => [one.label + rankText(one.rank), one])).values()];
         const slot = isCurrent ? step.slot : undefined;

@@ -3,15 +3,17 @@ import { slotWord } from '#kit/face/face.ts';
 import { listText } from '#kit/face/listing.ts';
 import { isLogStep } from '#kit/log-steps.ts';
 import { isClient, nameOf } from '#kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, stepValueText } from '#kit/trace.ts';
-import type { Reaction, TraceStep, WaitingMessage } from '#kit/trace.ts';
+import { isLinkStep, STEP_SLOT_DEFAULT, stepValueText } from '#kit/trace.ts';
+import type { LinkStep, Reaction, TraceStep, WaitingMessage } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { isHiddenFlaw } from '#kit/mutants/hidden-flaw.ts';
+import { connected, directionKey } from '../../network/topology.ts';
 import type { LossCause } from '../events/events.ts';
 import { chosenValues } from '../world/credits.ts';
 import { reaches } from '../world/arrivals.ts';
 import type { OpenStep, World } from '../world/world-types.ts';
 import { departureSentences } from './departures.ts';
+import { directionsOfStep } from './link-step.ts';
 import { wordsOfMessage } from './step-messages.ts';
 import { handViewOf } from './world-view.ts';
 
@@ -72,7 +74,9 @@ export function stepOutcome(
     ...(open.violated.length === 0 ? [] : [`That violates ${listText([...new Set(open.violated)])}.`]),
   ];
   const own = plainOutcome(world, step, open);
-  return TOLD_PLAINLY.includes(step.type) || sentences.length === 0 ? [own, ...sentences] : sentences;
+  return TOLD_PLAINLY.includes(step.type) || isLinkStep(step) || sentences.length === 0
+    ? [own, ...sentences]
+    : sentences;
 }
 
 function plainOutcome(world: World, step: TraceStep, { reactions, lost, fired, departures }: OpenStep): string {
@@ -94,6 +98,9 @@ function plainOutcome(world: World, step: TraceStep, { reactions, lost, fired, d
     case 'cut-off':
     case 'heal':
       return partitionText(world);
+    case 'cut':
+    case 'mend':
+      return linksText(world, step);
     case 'drop-all':
       if (lost.length === 0) return 'No message was waiting.';
       return `${world.transport === 'tcp' ? 'The connections are reset, and ' : ''}${lostText(lost.length)}.`;
@@ -121,7 +128,37 @@ function partitionText(world: World): string {
   if (more.length > 0) return `There are ${groups.length} islands: ${[first, second, ...more].join('; ')}.`;
   if (second !== undefined) return `${first} cannot reach ${second}.`;
   const isOpen = groups[0]!.every((from) => groups[0]!.every((to) => reaches(world, from, to)));
-  return isOpen ? 'All nodes are connected.' : 'All nodes are together, but cut links stay cut.';
+  return isOpen
+    ? 'All nodes are connected.'
+    : 'All nodes are together, but cut links stay cut until "restore all links".';
+}
+
+/** Says who reaches whom between the ends of a step, as earlier cuts and the partition also have it. */
+function linksText(world: World, step: LinkStep): string {
+  const { from, to } = step;
+  if (from === undefined || to === undefined)
+    return world.groups.length > 1 ? 'No link is cut, but the partition stays.' : 'All nodes are connected.';
+  const [near, far] = [
+    from.filter((node) => to.length > 1 || node !== to[0]),
+    to.filter((node) => from.length > 1 || node !== from[0]),
+  ].map((nodes) => listText(nodes.map(nameOf)));
+  const links = directionsOfStep({ from, to, oneWay: true });
+  const back = links.map((one) => reaches(world, one.to, one.from));
+  const isPair = links.length === 1;
+  if (step.type === 'cut') {
+    if (step.oneWay && world.transport === 'tcp')
+      return `${near} cannot reach ${far}, and TCP stalls the other direction too.`;
+    if (!back.includes(true))
+      return isPair ? `${near} and ${far} cannot reach each other.` : `${near} cannot reach ${far}, nor the reverse.`;
+    return `${near} cannot reach ${far}${back.includes(false) ? '' : `, but ${far} can still reach ${near}`}.`;
+  }
+  if (links.some((one) => !connected(world.groups, one.from, one.to)))
+    return `The ${isPair ? 'link is' : 'links are'} restored, but the partition stays.`;
+  if (links.some((one) => !reaches(world, one.from, one.to)))
+    return 'That direction is restored, but TCP also needs the other.';
+  if (!back.includes(false))
+    return isPair ? `${near} and ${far} can reach each other.` : `${near} can reach ${far}, and the reverse.`;
+  return `${near} can reach ${far}${back.includes(true) ? '' : `, but ${far} still cannot reach ${near}`}.`;
 }
 
 /** TCP loses nothing at a cut, so no event says why a phase's message has not arrived. */
@@ -129,12 +166,17 @@ function heldUpSentences(world: World, step: TraceStep): string[] {
   if (world.transport !== 'tcp' || (step.type !== 'prepare' && step.type !== 'accept')) return [];
   const far = step.to.filter((to) => !reaches(world, step.node, to)).map(nameOf);
   if (far.length === 0) return [];
-  return [`${listText(far)} ${far.length === 1 ? 'is' : 'are'} cut off, so TCP keeps the ${step.type} until the heal.`];
+  const isSplit = step.to.some((to) => !connected(world.groups, step.node, to));
+  const until = isSplit ? 'the heal' : 'the link is restored';
+  const from = isSplit ? '' : ` from ${nameOf(step.node)}`;
+  return [
+    `${listText(far)} ${far.length === 1 ? 'is' : 'are'} cut off${from}, so TCP keeps the ${step.type} until ${until}.`,
+  ];
 }
 
 function lossSentences(world: World, step: TraceStep, { lost }: OpenStep): string[] {
   if (step.type === 'drop' || step.type === 'drop-all' || lost.length === 0) return [];
-  if (step.type === 'partition' || step.type === 'cut-off') return [`${lostText(lost.length)} at the cut.`];
+  if (['partition', 'cut-off', 'cut'].includes(step.type)) return [`${lostText(lost.length)} at the cut.`];
   if (step.type === 'talk') {
     const causes = lost.map(({ cause }) => ({ dead: 'a node that is down', cut: 'a cut' })[cause as string]);
     return [
@@ -148,6 +190,8 @@ function lossSentences(world: World, step: TraceStep, { lost }: OpenStep): strin
   // A step about a log names the servers that it does not reach, and sends again what was lost.
   const told = isLogStep(step) ? lost.filter(({ message }) => isClient(message.from) || isClient(message.to)) : lost;
   const sentences = told.map(({ message: { from, to, label }, cause }) => {
+    if (cause === 'cut' && world.cuts.has(directionKey(from, to)))
+      return `The link from ${nameOf(from)} to ${nameOf(to)} is cut, so the ${label} is lost.`;
     if (cause === 'cut' && reaches(world, from, to))
       return `The ${label} left while ${nameOf(to)} was cut off, so it is lost.`;
     return LOSSES[cause] === '' ? `The ${label} is lost.` : `${nameOf(to)} ${LOSSES[cause]}, so the ${label} is lost.`;

@@ -23,6 +23,7 @@ const operation = z.looseObject({ type: z.string() }).superRefine((given, contex
   }
 });
 const joins = z.literal(true).exactOptional();
+const oneWay = z.literal(true).exactOptional();
 const step = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.strictObject({ ...shape, joins, leaders: nodes.exactOptional() });
 
@@ -47,6 +48,11 @@ export const stepSchema = z.lazy(() =>
     step({ type: z.literal('partition'), groups: z.array(nodes).min(1).max(ACTORS_MAX) }),
     step({ type: z.literal('cut-off'), nodes }),
     step({ type: z.enum(['heal', 'drop-all']) }),
+    step({ type: z.literal('cut'), from: nodes, to: nodes, oneWay }),
+    step({ type: z.literal('mend'), from: nodes.exactOptional(), to: nodes.exactOptional(), oneWay }).refine(
+      ({ from, to }) => (from === undefined) === (to === undefined),
+      'give both "from" and "to", or neither to restore all links',
+    ),
     step({ type: z.literal('talk'), nodes: nodes.exactOptional() }),
     step({
       type: z.literal('replied'),

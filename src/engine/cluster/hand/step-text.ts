@@ -52,6 +52,11 @@ export function stepText(step: TraceStep, names = shownNames(), protocol?: AnyPr
       return `${list(step.nodes)} ${step.nodes.length === 1 ? 'is' : 'are'} cut off`;
     case 'heal':
       return 'heal';
+    case 'cut':
+    case 'mend': {
+      const ends = step.from && `${list(step.from)} ${step.oneWay ? '->' : '<->'} ${others(step.to)}`;
+      return words(step.type === 'cut' ? 'cut' : 'restore', ends ?? 'all links');
+    }
     case 'drop-all':
       return 'drop all';
     case 'talk':
@@ -132,7 +137,7 @@ export function nodesIn(step: TraceStep): readonly NodeId[] {
     ...('nodes' in step ? (step.nodes ?? []) : []),
     ...('groups' in step ? step.groups.flat() : []),
     ...('member' in step ? [step.member] : []),
-    ...('from' in step ? step.from : []),
+    ...('from' in step ? (step.from ?? []) : []),
     ...('to' in step ? (step.to ?? []) : []),
   ];
 }

@@ -1,4 +1,5 @@
 /** Answers questions about steps from a world, without the engine: for the window, also in the past. */
+import { ENGINE_LINK_STEPS } from '#kit/engine.ts';
 import { isObstacle } from '#kit/obstacle.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { namer, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
@@ -54,6 +55,8 @@ export function nextRound(world: World, node: NodeId, slot = STEP_SLOT_DEFAULT):
 
 export function handViewOf(world: World): OutcomeView {
   const actors = [...world.nodes.keys()].sort((a, b) => a - b);
+  const isCut = (from: NodeId, to: NodeId): boolean => world.cuts.has(directionKey(from, to));
+  const needsBoth = world.transport === 'tcp' && world.engine >= ENGINE_LINK_STEPS;
   return {
     engine: world.engine,
     config: world.config,
@@ -65,7 +68,8 @@ export function handViewOf(world: World): OutcomeView {
     isUp: (node) => world.nodes.get(node)!.up,
     isFrozen: (node) => world.nodes.get(node)!.up && !isResponsive(world, node),
     previous: world.closedStep && world.steps.at(-1)!.step,
-    isOpen: (from, to) => connected(world.groups, from, to) && !world.cuts.has(directionKey(from, to)),
+    isOpen: (from, to) => connected(world.groups, from, to) && !isCut(from, to) && !(needsBoth && isCut(to, from)),
+    isCut,
     timers: (node) => [...world.nodes.get(node)!.timers.keys()],
     standing: (node) => standingOf(world.standings, node).held,
     forgotten: (node) => standingOf(world.standings, node).forgotten,

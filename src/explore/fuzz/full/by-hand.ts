@@ -1,7 +1,8 @@
 /** Enters By hand in the middle of a run's faults, plays random steps, and leaves again. */
 import { handViewIn } from '#engine/cluster/hand/cluster-view.ts';
 import { placeOf } from '#engine/cluster/hand/waiting.ts';
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
+import { directionsWhere } from '#engine/network/topology.ts';
+import { ENGINE_LINK_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { STEP_ROUND_MAX, type HandView, type MessageStep, type TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
@@ -34,14 +35,20 @@ function* visits(driver: Driver, random: Random, firesTimers: boolean): Task {
   for (let left = nextInteger(random, 1, VISITS_MAX); left > 0; left--) {
     yield* driver.sleep(2 * pace.timeout * nextFloat(random));
     driver.attempt({ type: 'by-hand', on: true });
-    const { groups } = scheduler.router;
+    const { groups, reach } = scheduler.router;
+    const cutLinks = () => directionsWhere(scheduler.actors, (from, to) => reach.isCut(from, to));
+    const cuts = cutLinks();
     for (let steps = nextInteger(random, 0, STEPS_MAX); steps > 0; steps--) {
       const step = sampleStep(random, scheduler.protocol, handViewIn(scheduler));
       if (firesTimers || !['timeout', 'talk'].includes(step.type)) driver.attempt({ type: 'step', step });
     }
-    // The run's own faults decide how long a partition lasts.
+    // The run's own faults decide how long a partition or a cut lasts.
     if (!sameJson(groups, scheduler.router.groups))
       driver.attempt({ type: 'step', step: { type: 'partition', groups } });
+    if (scheduler.header.engine >= ENGINE_LINK_STEPS && !sameJson(cuts, cutLinks())) {
+      driver.attempt({ type: 'step', step: { type: 'mend' } });
+      if (cuts.length > 0) driver.attempt({ type: 'cut', links: cuts });
+    }
     driver.attempt({ type: 'by-hand', on: false });
   }
 }
@@ -57,6 +64,7 @@ export function sampleStep(random: Random, protocol: AnyProtocol, view: HandView
   // A resumed job draws only what its engine had.
   if (view.engine >= ENGINE_STEP_RULES) {
     const draw = nextFloat(random);
+    if (draw < 0.04 && view.engine >= ENGINE_LINK_STEPS) return sampleLinkStep(random, view, servers);
     if (draw < 0.2) return sampleNetworkStep(random, servers);
     if (draw < 0.3 && phases !== undefined) return sampleStatement(random, view, node);
     if (draw < 0.6 && kitNamed(protocol.name).hand?.log !== undefined) return sampleLogStep(random, view);
@@ -93,6 +101,19 @@ function sampleNetworkStep(random: Random, servers: readonly NodeId[]): TraceSte
     { type: 'heal' },
     { type: 'drop-all' },
   ]);
+}
+
+/** Mostly restores a link if one is cut, so that cuts do not pile up. */
+function sampleLinkStep(random: Random, view: HandView, servers: readonly NodeId[]): TraceStep {
+  const cuts = directionsWhere(servers, view.isCut);
+  const way = nextFloat(random) < 0.5 && { oneWay: true as const };
+  if (cuts.length > 0 && nextFloat(random) < 0.8) {
+    const { from, to } = nextItem(random, cuts);
+    return nextItem<TraceStep>(random, [{ type: 'mend' }, { type: 'mend', from: [from], to: [to], ...way }]);
+  }
+  const [node, ...others] = shuffled(random, servers);
+  if (others.length === 0) return { type: 'talk' };
+  return { type: 'cut', from: [node!], to: others.slice(0, nextInteger(random, 1, 2)), ...way };
 }
 
 /** States a voter's latest answer, or that its value is chosen. */

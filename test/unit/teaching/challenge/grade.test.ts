@@ -36,6 +36,19 @@ describe('moves', () => {
     expect(graded(start().cut(12).command({ type: 'mend' }).cut(12, 13).at(10)).moves).toBe(4);
   });
 
+  test('the steps that cut and restore links need the same moves, and cost the same', () => {
+    const text = HOMEWORK.replace('cut, mend', 'cut, mend, deliver');
+    const played = (header, ...lines: string[]) => {
+      const player = new Player(header).command({ type: 'by-hand', on: true }).steps(...lines);
+      return gradeText(header, player.command({ type: 'by-hand', on: false }).at(10).text);
+    };
+    const both = ['cut n1 -> n2', 'cut n2 -> n1', 'cut n1 <-> n2, n3'];
+    expect(played(headerOf(text), ...both)).toMatchObject({ outcome: 'solved', moves: 2 });
+    expect(played(headerOf(text), 'cut n1 <-> n2', 'restore all links', 'cut n1 <-> n2, n3').moves).toBe(4);
+    expect(played(changed('cut, mend', 'partition, deliver'), ...both).reason).toMatch(/not let you cut a link/);
+    expect(played(changed('cut, mend', 'cut, deliver'), both[0], 'mend n1 -> n2').reason).toMatch(/mend links/);
+  });
+
   test('a cut of the set-up does not make the opposite direction free', () => {
     const header = changed('commands:', 'commands:\n  - { at: 100 ms, type: cut, links: [{ from: n3, to: n1 }] }');
     expect(gradeText(header, new Player(header).at(0.5).cut(12, 13).at(10).text).moves).toBe(2);

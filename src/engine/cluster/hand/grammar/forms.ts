@@ -5,6 +5,7 @@
 import type { NodeId } from '#kit/protocol.ts';
 import type { MessageStep } from '#kit/trace.ts';
 import { actor, actors, adverbs, ownRound, subject, type Form } from './form.ts';
+import { LINK_FORMS } from './link-forms.ts';
 import { LOG_FORMS } from './log-forms.ts';
 import { group, nodes, owner, type Everyone } from './nodes.ts';
 import { doubtOperation } from './operations.ts';
@@ -391,7 +392,7 @@ export const FORMS: readonly Form[] = [
   },
   {
     syntax: 'heal',
-    meaning: 'The partition ends',
+    meaning: 'The partition ends. Cut links stay cut',
     examples: ['heal', 'the network heals'],
     spellings: [
       [verb('heal'), optional(`${NETWORK}|all`)],
@@ -399,6 +400,7 @@ export const FORMS: readonly Form[] = [
     ],
     step: () => ({ type: 'heal' }),
   },
+  ...LINK_FORMS,
   {
     syntax: 'NODE times out',
     isUsual: true,

@@ -23,6 +23,14 @@ export function nodes(field: 'from' | 'to', everyone: Everyone = ({ roster }) =>
   };
 }
 
+/** A single node, where `and` leads to something other than the next of a list. */
+export function oneNode(field: 'from' | 'to'): Rule {
+  return (cursor) => {
+    const node = cursor.roster.node(cursor.word().text);
+    return node !== null && cursor.take(1, { [field]: [node] });
+  };
+}
+
 /** One side of a partition. */
 export const group: Rule = (cursor) => {
   const { groups = [] } = cursor.found;

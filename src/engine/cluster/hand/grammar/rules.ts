@@ -29,6 +29,8 @@ export interface Found {
   /** The rank of the vote that a promise reports; `null` for no vote. */
   readonly reported?: StepRank | null;
   readonly erased?: true;
+  /** A link is meant only from `from` to `to`. */
+  readonly oneWay?: true;
   /** The value has neither quotes nor a word that introduces it. */
   readonly isBare?: true;
   /** The line says that a node sends or receives the message, which may have happened already. */
