@@ -2,7 +2,7 @@ import { briefCommandText } from '#contract/command-text.ts';
 import type { ComparisonStatus } from '#contract/index.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { listText } from '#kit/face/listing.ts';
-import { violationText } from '#kit/proofs/harm.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { islandStatus } from '#view/model/islands.ts';
 

@@ -2,7 +2,7 @@
 /** The stage's headline: the situation or a failure in one line. Below it is the phase or, while paused, the detail. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
-import { violationText } from '#kit/proofs/harm.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
 import { breachText } from '#view/model/disaster.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';

@@ -5,7 +5,7 @@ import { nodeChanges } from '#engine/cluster/events/fault-text.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
-import { violationText } from '#kit/proofs/harm.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { chosenStatement, isDecided } from '#view/model/chosen.ts';

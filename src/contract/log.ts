@@ -1,6 +1,7 @@
 /** Formats each event as one sentence of the log, for both the window and the CLI. */
 import { DEPARTURES_ENTRY } from '#kit/mutants/departure.ts';
-import { violationText } from '#kit/proofs/harm.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
+import { plainText } from '#kit/plain-text.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { describeOperation, describeResult } from '#service/operation.ts';
@@ -8,7 +9,7 @@ import { Reader } from '#util/codec.ts';
 import { oneLine } from '#util/one-line.ts';
 import { pluralOf } from '#util/plural.ts';
 import { isTransmissionLoss, type WaitCause } from '#engine/network/tcp/events.ts';
-import { rankPhrase, slotWord, type ShownRank } from '#kit/face/face.ts';
+import { inRank, readable, slotWord, type ShownRank } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { LossCause, RunEvent } from '#engine/cluster/events/events.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
@@ -17,7 +18,7 @@ import { whyImpossible } from '#engine/cluster/hand/obstacles.ts';
 import { nodesIn, stepText } from '#engine/cluster/hand/step-text.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
 import { faultSentence } from '#engine/cluster/events/fault-text.ts';
-import { namedMembers, namedText } from '#kit/named-text.ts';
+import { namedText } from '#kit/named-text.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -138,6 +139,8 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const face = faceOf(protocol);
   const { rank, words } = face;
   const slot = slotWord(face, protocol);
+  // What a program prints is the user's own text.
+  const stored = face.isOpaque ? namedText : plainText;
   switch (event.type) {
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
@@ -162,40 +165,40 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'cancelTimer':
       return `${nameOf(event.node)} cancelled a timer: ${protocol.describeTimer(event.name)}`;
     case 'reply':
-      return `${nameOf(event.node)} answered: ${namedText(event.reply.text)}`;
+      return `${nameOf(event.node)} answered: ${stored(event.reply.text)}`;
     case 'chosen':
       return (
-        `${nameOf(event.node)} learned that "${namedMembers(event.value)}" is ${words.chosen} in ${slot} ${event.slot}, ` +
+        `${nameOf(event.node)} learned that "${readable(face, event.value)}" is ${words.chosen} in ${slot} ${event.slot}, ` +
         (event.quorum.length === 0
           ? `from another ${words.learner ?? 'node'}`
           : byText(rank(event.rank), words.held, event.quorum))
       );
     case 'decided':
-      return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${namedMembers(event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
+      return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${readable(face, event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
     case 'apply':
       return event.by === 'snapshot'
         ? `${nameOf(event.node)} installed a snapshot up to ${slot} ${event.to}`
         : `${nameOf(event.node)} applied ${event.from === event.to ? `${slot} ${event.to}` : `${slotWord(face, protocol, 2)} ${event.from} to ${event.to}`}`;
     case 'lead':
       return event.on
-        ? `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`
-        : `${nameOf(event.node)} no longer leads ${rankPhrase(rank(event.rank), 'with')}`;
+        ? `${nameOf(event.node)} leads ${inRank(face, event.rank)}`
+        : `${nameOf(event.node)} no longer leads ${inRank(face, event.rank)}`;
     case 'members':
       return `${nameOf(event.node)} learned that from ${slot} ${event.slot} on the ${pluralOf(words.voter)} are ${nodeList(event.members)}`;
     case 'invoke':
-      return `${nameOf(event.node)} requested (${event.session}#${event.sequence}): ${describeOperation(JSON.parse(event.operation))}`;
+      return `${nameOf(event.node)} requested: ${describeOperation(JSON.parse(event.operation))}`;
     case 'return':
-      return `${nameOf(event.node)} got a reply (${event.session}#${event.sequence}): ${describeResult(JSON.parse(event.result))}`;
+      return `${nameOf(event.node)} got a reply: ${describeResult(JSON.parse(event.result))}`;
     case 'abandon':
-      return `${nameOf(event.node)} gave up (${event.session}#${event.sequence}): ${whyImpossible(protocol, event)}`;
+      return `${nameOf(event.node)} gave up: ${whyImpossible(protocol, event)}`;
     case 'handStuck':
       return `the step is impossible: ${whyImpossible(protocol, event)}`;
     case 'placed':
       return `${nameOf(event.node)} was placed in region ${event.region}`;
     case 'retiring':
-      return `${nameOf(event.node)} ${event.on ? 'is being removed' : 'stays'}: ${namedText(event.text)}`;
+      return `${nameOf(event.node)} ${event.on ? 'is being removed' : 'stays'}: ${stored(event.text)}`;
     case 'note':
-      return `${nameOf(event.node)} ${namedText(event.text)}`;
+      return `${nameOf(event.node)} ${stored(event.text)}`;
     case 'duplicate':
       return `the network duplicated ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'lost':

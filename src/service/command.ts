@@ -50,9 +50,25 @@ export function textOf(command: LogCommand): string {
   }
 }
 
-/** Like `textOf`, for a person to read: members have their names. */
+/** Formats a command's text without its session and sequence numbers, or the IDs of members' disks: `c1: put x = 3`. */
+export function commandOfClient(value: string): string {
+  if (sortOf(value) === 'members') return namedMembers(value).replaceAll(/@\d+/g, ' (new disk)');
+  return value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ');
+}
+
+/** Like `textOf`, for a person to read. */
 export function describeCommand(command: LogCommand): string {
-  return command.type === 'members' ? namedMembers(textOf(command)) : textOf(command);
+  return commandOfClient(textOf(command));
+}
+
+/** Like `textOfMember`, for a person to read. */
+export function describeMember({ node, diskId }: Member): string {
+  return diskId === 1 ? nameOf(node) : `${nameOf(node)} (new disk)`;
+}
+
+/** Describes the first record of a disk, as the object of "saved". */
+export function describeNewDisk(isMember: boolean): string {
+  return isMember ? 'that it has a vote' : 'that its disk is new, and that it has no vote yet';
 }
 
 /** Formats a member as `n3`, or as `n3@2` with its disk ID after a lost disk. */

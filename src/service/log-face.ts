@@ -2,14 +2,6 @@ import { phrase, say } from '#kit/face/claim.ts';
 import type { FaceCluster, Face, LabelledValue, FaceHeadline, FaceServer } from '#kit/face/face.ts';
 import { haveStatus, leads } from '#kit/face/phrases.ts';
 import { compareRanks } from '#kit/votes/rank.ts';
-import { namedMembers } from '#kit/named-text.ts';
-import { sortOf } from './command.ts';
-
-/** Formats a command without its session and sequence numbers, or the IDs of members' disks. */
-export function commandOfClient(value: string): string {
-  if (sortOf(value) === 'members') return namedMembers(value).replaceAll(/@\d+/g, ' (new disk)');
-  return value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ');
-}
 
 /** Formats how far a server has applied its log: `3`, or `3 of 5` if it has unapplied entries. */
 export function progressFact(

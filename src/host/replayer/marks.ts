@@ -5,18 +5,17 @@ import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#kit/protocol.ts';
-import { rankPhrase, slotWord } from '#kit/face/face.ts';
-import { violationText } from '#kit/proofs/harm.ts';
+import { inRank, readable, slotWord } from '#kit/face/face.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
-import { namedMembers } from '#kit/named-text.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
   const mark = (kind: MarkKind, node: NodeId | null, text: string, label?: string): TimelineMark => {
     return { seq: event.seq, at: event.at, kind, node, text, ...(label !== undefined && { label }) };
   };
-  const { rank, words } = faceOf(protocol);
+  const { words } = faceOf(protocol);
   switch (event.type) {
     case 'chosen': {
       const known = world.chosen.get(event.slot);
@@ -25,7 +24,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
         return mark(
           'learned',
           event.node,
-          `${nameOf(event.node)} believes that "${namedMembers(event.value)}" is ${words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${event.slot}`,
+          `${nameOf(event.node)} believes that "${readable(faceOf(protocol), event.value)}" is ${words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${event.slot}`,
         );
       }
       if (known.value !== event.value)
@@ -49,7 +48,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     }
     case 'lead':
       return event.on
-        ? mark('leader', event.node, `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`)
+        ? mark('leader', event.node, `${nameOf(event.node)} leads ${inRank(faceOf(protocol), event.rank)}`)
         : null;
     case 'members': {
       // Only the first node to learn the change gets a mark.
@@ -107,14 +106,14 @@ export function markOfChoice(
 }
 
 function chosenText(protocol: AnyProtocol, { slot, value }: Pick<ChosenWorld, 'slot' | 'value'>): string {
-  return `"${namedMembers(value)}" is ${faceOf(protocol).words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${slot}`;
+  return `"${readable(faceOf(protocol), value)}" is ${faceOf(protocol).words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${slot}`;
 }
 
 function bothText(protocol: AnyProtocol, chosen: ChosenWorld, other: string): string {
   const face = faceOf(protocol);
   const areBothChosen = chosen.rank === null || chosenValues(chosen).length > 1;
   const what = areBothChosen ? `two values are ${face.words.chosen}` : 'nodes disagree';
-  return `${what} in ${slotWord(face, protocol)} ${chosen.slot}: "${namedMembers(chosen.value)}" and "${namedMembers(other)}"`;
+  return `${what} in ${slotWord(face, protocol)} ${chosen.slot}: "${readable(faceOf(protocol), chosen.value)}" and "${readable(faceOf(protocol), other)}"`;
 }
 
 /** A log has thousands of slots, so only a term's first slot and non-command entries are marked. */

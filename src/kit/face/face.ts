@@ -215,6 +215,22 @@ export interface SlotOutcome {
   readonly packets?: readonly SlotPacket[];
 }
 
+/** The plain words for a check, which stand in for its name. */
+export interface Breach {
+  /**
+   * A short sentence. `{node}` is the server with which the violation's text begins, and `{slot}` is its slot with the
+   * noun.
+   */
+  readonly headline: string;
+  /** The rule, as a clause that can follow "the rule that". */
+  readonly rule: string;
+  /**
+   * `harm` is what users of the service suffer. `action` is a step that the specification lacks, which an invariant
+   * usually tells better. @default an invariant
+   */
+  readonly kind?: 'harm' | 'action';
+}
+
 export interface Face {
   /** Set if the protocol's rules are unknown, so that no sentence may argue from quorums or votes. */
   readonly isOpaque?: true;
@@ -308,11 +324,8 @@ export interface Face {
   readonly countdown?: string;
   /** A timer that only triggers gossip, and the kind of that message. Hiding the message also hides the timer. */
   readonly gossip?: { readonly timer: string; readonly kind: string };
-  /**
-   * What a violation means, by check, as a short sentence. `{node}` is the server with which the violation's text
-   * begins, and `{slot}` is its slot with the noun. @default names the check
-   */
-  readonly breaches?: { readonly [check: string]: string };
+  /** What a violation means, by check. @default a violation is told without its rule */
+  readonly breaches?: { readonly [check: string]: Breach };
   island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus;
   /** The headline when no island can decide: `no island can choose`. */
   readonly stuck: string;
@@ -342,6 +355,11 @@ export function explainMatches(
   }
   if (from < text.length) spans.push({ text: text.slice(from), meaning: undefined });
   return spans;
+}
+
+/** Returns a value in plain words: for a log's entry, without its session and sequence number. */
+export function readable({ readableValue }: Pick<Face, 'readableValue'>, value: string): string {
+  return readableValue?.(value) ?? value;
 }
 
 export function learns({ words }: Face, roles: readonly string[]): boolean {

@@ -117,10 +117,21 @@ export const programFace: Face = {
     node === null ? say`` : say`${reportedFirst({ slot, node })}. Synod cannot see the votes behind a report.`,
   readableValue: readableEntry,
   breaches: {
-    Durability: '{node} lost committed {slot}',
-    ElectionSafety: 'One term has two leaders',
-    LogMatching: 'Two logs agree on the term of an entry, but differ up to it',
-    LeaderCompleteness: '{node} leads without committed {slot}',
+    Agreement: {
+      headline: 'Nodes disagree about {slot}',
+      rule: 'every server commits the same entry at an index',
+      kind: 'harm',
+    },
+    Durability: { headline: '{node} lost committed {slot}', rule: 'a server keeps the entries that it has committed' },
+    ElectionSafety: { headline: 'One term has two leaders', rule: 'a term has at most one leader' },
+    LogMatching: {
+      headline: 'Two logs agree on the term of an entry, but differ up to it',
+      rule: 'logs with the same term at an index are identical up to that index',
+    },
+    LeaderCompleteness: {
+      headline: '{node} leads without committed {slot}',
+      rule: 'a leader has every entry that was committed in an earlier term',
+    },
   },
   owner(message, from, to) {
     const kind = messageKinds[(message as ProgramMessage).kind]!;

@@ -17,7 +17,8 @@ import type { Rank } from '#kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { tallyIn } from '#service/members/joint.ts';
-import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
+import { commandOfClient } from '#service/command.ts';
+import { leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
 import {
   entryCells,
   logFaceDefaults,

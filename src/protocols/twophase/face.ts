@@ -204,6 +204,13 @@ export const twophaseFace: Face = {
     },
   },
   rolesAt: (_, index) => rules.roles(index),
+  breaches: {
+    Atomicity: {
+      headline: 'Nodes disagree about {slot}',
+      rule: 'all servers commit a transaction, or none does',
+      kind: 'harm',
+    },
+  },
   costs: {
     agreement: 'Votes and outcomes: what it takes to finish a transaction.',
     lesson: 'Two round trips to every participant: prepare and vote, then the outcome and done.',

@@ -14,7 +14,8 @@ import { say } from '#kit/face/claim.ts';
 import { leads, nodesWithStatus } from '#kit/face/phrases.ts';
 import type { Rank } from '#kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '#kit/protocol.ts';
-import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
+import { commandOfClient } from '#service/command.ts';
+import { leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
 import {
   entryCells,
   logFaceDefaults,

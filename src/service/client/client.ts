@@ -47,8 +47,8 @@ export function clientTimers(sessions: number): string[] {
 }
 
 export function describeClientTimer(name: string): string | null {
-  if (name.startsWith(NEXT)) return `next operation of session ${name.slice(NEXT.length)}`;
-  return name.startsWith(RETRY) ? `retry of the request of session ${name.slice(RETRY.length)}` : null;
+  if (name.startsWith(NEXT)) return 'next operation';
+  return name.startsWith(RETRY) ? 'retry of a request' : null;
 }
 
 /** Maximum number of consecutive redirects followed, because servers can name each other as the leader. */

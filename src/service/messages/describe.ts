@@ -1,6 +1,6 @@
 import { nameOf } from '#kit/protocol.ts';
 import type { ClientMessage } from './client-messages.ts';
-import { textOfMember } from '../command.ts';
+import { describeMember } from '../command.ts';
 import { describeChange } from '../log-request.ts';
 import type { MemberMessage } from '../members/messages.ts';
 import { describeOperation, describeResult } from '../operation.ts';
@@ -8,15 +8,15 @@ import { describeOperation, describeResult } from '../operation.ts';
 export function describeServiceMessage(message: ClientMessage | MemberMessage): string {
   switch (message.type) {
     case 'request':
-      return `${nameOf(message.client)}.${message.session}#${message.sequence} wants ${describeOperation(message.operation)}`;
+      return `${nameOf(message.client)} wants ${describeOperation(message.operation)}`;
     case 'response':
-      return `${message.session}#${message.sequence}: ${describeResult(message.result)}`;
+      return describeResult(message.result);
     case 'redirect': {
       const whom = message.leader === 0 ? 'it knows of no leader' : `ask ${nameOf(message.leader)}`;
-      return `refused ${message.session}#${message.sequence}: ${message.why}; ${whom}`;
+      return `refused: ${message.why}; ${whom}`;
     }
     case 'join':
-      return `${textOfMember(message)} asks to be a member`;
+      return `${describeMember(message)} asks to be a member`;
     case 'change':
       return describeChange(message.add, message.remove, 's');
     case 'answer':

@@ -6,5 +6,5 @@ export function errorText(error: unknown, { engine }: NodeSetup<unknown>): strin
 }
 
 export function unsavedText(protocol: AnyProtocol, records: readonly Saved[]): string {
-  return `${records.map((record) => protocol.describeSaved(record)).join('; ')} could not be saved`;
+  return `${records.map((record) => protocol.describeSaved(record, 'stored')).join('; ')} could not be saved`;
 }

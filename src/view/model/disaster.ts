@@ -6,7 +6,7 @@ import { clientHarms, isHarm } from '#kit/proofs/harm.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { namedText } from '#kit/named-text.ts';
+import { breachHeadline } from '#engine/cluster/violations/telling.ts';
 import { chosenWord, isBrief, slotWord } from './words.ts';
 
 export { isHarm };
@@ -40,7 +40,7 @@ export function breachText(
   { check, slot, text }: Pick<ViolationWorld, 'check' | 'slot' | 'text'>,
 ): string {
   const protocol = protocolNamed(world.protocol);
-  const { breaches, words, outcome } = faceOf(protocol);
+  const { words, outcome } = faceOf(protocol);
   const place = `${slotWord(protocol)} ${slot}`;
   if (check === disaster) {
     const chosen = world.chosen.get(slot);
@@ -51,9 +51,7 @@ export function breachText(
       ? `Both ${one} and ${other} are ${words.chosen} in ${place}`
       : `${capital(place)} is ${words.chosen} twice, with different values`;
   }
-  if (check === 'WellFormed') return 'A record or a message cannot be read';
-  const template = clientHarms[check] ?? breaches?.[check] ?? `The check ${check} failed`;
-  return template.replace('{node}', namedText(/^n\d+/.exec(text)?.[0] ?? 'A server')).replace('{slot}', place);
+  return breachHeadline(protocol, { check, slot, text });
 }
 
 /**
@@ -67,7 +65,7 @@ export function consequenceOf(
   steps: number,
   slot?: ChosenWorld,
 ): string {
-  if (clientHarms[check] !== undefined) return clientHarms[check];
+  if (clientHarms[check] !== undefined) return clientHarms[check].headline;
   const { what, where } = partsOf(protocol);
   const { chosen } = faceOf(protocol).words;
   const subject = `T${what.slice(1)}`;

@@ -7,7 +7,7 @@ import { conflictOf, knowersOf } from './chosen.ts';
 import { faceIn } from './cluster.ts';
 import { groundsOf } from './grounds.ts';
 import { carrierOf, chosenEntry } from './entries.ts';
-import { isMembershipChange, readable } from './words.ts';
+import { readable } from './words.ts';
 
 type ValueFormatter = (value: string) => string;
 
@@ -37,8 +37,7 @@ const knownTo = phrase(
 export function summaryLines(world: World, chosen: ChosenWorld): Statement[] {
   const face = faceIn(world);
   const { slot, value, rank, quorum, conflict } = chosen;
-  // Commands keep their session numbers, so that they can be found in the event log above the summary.
-  const name: ValueFormatter = (one) => (isMembershipChange(world, one) ? readable(face, one) : one);
+  const name: ValueFormatter = (one) => readable(face, one);
   // A log entry can be older than the rank that commits it.
   const made = world.votes?.log == null ? rank : chosenEntry(world, slot);
   const isOwn = made?.round === rank?.round;

@@ -1,11 +1,11 @@
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { isAborted, rankPhrase, slotWord as wordOf, type Face, type ShownRank } from '#kit/face/face.ts';
+import { isAborted, rankPhrase, readable, slotWord as wordOf, type Face, type ShownRank } from '#kit/face/face.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { graphemesOf, shortened } from '#util/graphemes.ts';
 
-export { isAborted, rankPhrase, shortened };
+export { isAborted, rankPhrase, readable, shortened };
 
 export function slotWord(protocol: Pick<AnyProtocol, 'name' | 'slotName'>, count = 1): string {
   return wordOf(faceOf(protocol), protocol, count);
@@ -48,10 +48,6 @@ export function inSlotText(
   { slot, rank }: Pick<ChosenWorld, 'slot' | 'rank'>,
 ): string {
   return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
-}
-
-export function readable({ readableValue }: Face, value: string): string {
-  return readableValue?.(value) ?? value;
 }
 
 export function withoutClient(face: Face, value: string): string {

@@ -133,7 +133,7 @@ test('the report of a replicated log names clients, membership changes and the n
   expect(lines[0]).toBe('Multi-Paxos: multipaxos, 2 nodes, 1 client, seed 3');
   expect(lines).toContain('00:09.000  n3 was added');
   expect(lines).toContain('00:12.000  n2 was removed');
-  expect(lines.some((line) => /c1 requested \(\d+#\d+\): put x = 1$/.test(line))).toBe(true);
+  expect(lines.some((line) => line.endsWith('c1 requested: put x = 1'))).toBe(true);
   expect(lines.some((line) => /^ {2}chosen {3}in \d+: .*; known to all$/.test(line))).toBe(true);
   expect(lines.join('\n')).not.toMatch(/\bn1[6-9]\b/);
 });

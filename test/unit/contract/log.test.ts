@@ -37,8 +37,8 @@ describe('log sentences', () => {
       'n2 installed a snapshot up to slot 200',
       'decisions',
     ],
-    [{ at: 1, type: 'lead', node: 2, rank, on: true }, 'n2 leads with 3.2', 'decisions'],
-    [{ at: 1, type: 'lead', node: 2, rank, on: false }, 'n2 no longer leads with 3.2', 'decisions'],
+    [{ at: 1, type: 'lead', node: 2, rank, on: true }, 'n2 leads in ballot 3.2', 'decisions'],
+    [{ at: 1, type: 'lead', node: 2, rank, on: false }, 'n2 no longer leads in ballot 3.2', 'decisions'],
     [
       { at: 1, type: 'members', node: 1, slot: 12, members: [1, 2, 4] },
       'n1 learned that from slot 12 on the acceptors are n1, n2 and n4',
@@ -152,7 +152,7 @@ describe('timeline marks', () => {
         told(3, 12),
       ]),
     ).toEqual([
-      'leader: n2 leads with 3.2',
+      'leader: n2 leads in ballot 3.2',
       null,
       'members: from slot 9 on the acceptors are n1 n2',
       null,

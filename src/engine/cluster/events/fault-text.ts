@@ -1,4 +1,5 @@
 /** The words for faults and other interventions, from a full sentence down to a label. */
+import { plainText } from '#kit/plain-text.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
@@ -26,8 +27,13 @@ export const nodeChanges = {
   removed: (node: NodeId) => `${nameOf(node)} was removed`,
   restarted: (node: NodeId) => `${nameOf(node)} restarted`,
   stopped: (node: NodeId) => `${nameOf(node)} stopped`,
-  crashed: (node: NodeId, error = '') => `${nameOf(node)} crashed${error === '' ? '' : `: ${error}`}`,
+  crashed: (node: NodeId, error = '') => `${nameOf(node)} crashed${error === '' ? '' : `: ${errorText(error)}`}`,
 } as const;
+
+/** The error of a full disk lists its records. Any other may be a program's own text. */
+function errorText(error: string): string {
+  return error.endsWith(' could not be saved') ? plainText(error) : error;
+}
 
 /** The sentence of the log: `n2 restarted with its disk intact`. */
 export function faultSentence(event: Intervention): string {
@@ -45,7 +51,7 @@ export function faultSentence(event: Intervention): string {
       if (event.point === 'orderly') return nodeChanges.stopped(event.node);
       return event.error === ''
         ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
-        : `${nameOf(event.node)} crashed with an error: ${event.error.replace(/\s*\n\s*/g, ' | ')}`;
+        : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
     case 'partition':
       return event.groups.length === 1
         ? 'the network is whole again'

@@ -112,7 +112,7 @@ describe('messages', () => {
   });
 
   it('Multi-Paxos messages are described in one line', () => {
-    for (const message of messages) expect(multipaxos.describe(message)).toMatch(/^[^\n]{5,}$/);
+    for (const message of messages) expect(multipaxos.describe(message)).toMatch(/^[^\n]{2,}$/);
     expect(multipaxos.describe(messages.find(({ type }) => type === 'refuse')!)).toBe(
       'refused 3.1; it has promised 4.2',
     );

@@ -67,7 +67,7 @@ describe("a server's state", () => {
     const before = multipaxos.disk([...n2.disk.values()]);
     n2.restarts();
     expect(n2.replica()).toMatchObject({ applied: 2, highest: 3, promised: b(1, 1) });
-    expect(before).toMatchObject({ votes: { 2: '1.1 = c1.1#2 put x = 2' } });
+    expect(before).toMatchObject({ votes: { 2: '1.1 = c1: put x = 2' } });
     expect(Object.keys((multipaxos.memory(n2.state) as { votes: object }).votes)).toEqual(['3']);
   });
 });

@@ -1,0 +1,65 @@
+/**
+ * Tells a violation in plain words. One mistake usually fails several checks, so a step's violations have one telling:
+ * what the node did, which rule forbids it, and what followed. The names of the checks are no part of it.
+ */
+import { slotWord, type Breach } from '#kit/face/face.ts';
+import { namedText } from '#kit/named-text.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
+import { clientHarms } from '#kit/proofs/harm.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
+import type { AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+
+type Named = Pick<AnyProtocol, 'name'>;
+type Found = Pick<Violation, 'check' | 'text'>;
+
+export interface Telling<V> {
+  /** The violation that tells the mistake best. It is `harm` if no other one does. */
+  readonly cause: V;
+  /** The first violation that users of the service suffer from; `null` if there is none. */
+  readonly harm: V | null;
+  /** What the node did, as a sentence. */
+  readonly deed: string;
+  /** The rule that forbids it, as a clause; `null` if the protocol has no words for the check. */
+  readonly rule: string | null;
+  /** The whole telling, in up to three sentences. */
+  readonly text: string;
+}
+
+const UNREADABLE: Breach = {
+  headline: 'A record or a message cannot be read',
+  rule: 'a node saves and sends only what others can read',
+};
+
+export function breachOf(protocol: Named, check: string): Breach | undefined {
+  return check === 'WellFormed' ? UNREADABLE : (clientHarms[check] ?? faceOf(protocol).breaches?.[check]);
+}
+
+/** Returns the first violation that users of the service suffer from. */
+export function harmIn<V extends Found>(protocol: Named, violations: readonly V[]): V | null {
+  return violations.find(({ check }) => breachOf(protocol, check)?.kind === 'harm') ?? null;
+}
+
+export const ruleSentence = (rule: string): string => `That breaks the rule that ${rule}.`;
+export const harmSentence = ({ text }: Found): string => `As a result, ${violationText(text)}.`;
+
+/** @param violations those of one step, in order; at least one */
+export function tellViolations<V extends Found>(protocol: Named, violations: readonly V[]): Telling<V> {
+  const harm = harmIn(protocol, violations);
+  const cause = violations.find(({ check }) => breachOf(protocol, check)?.kind === undefined) ?? harm ?? violations[0]!;
+  const deed = `${capital(violationText(cause.text))}.`;
+  const rule = breachOf(protocol, cause.check)?.rule ?? null;
+  const sentences = [deed, rule && ruleSentence(rule), harm && harm !== cause && harmSentence(harm)];
+  return { cause, harm, deed, rule, text: sentences.filter(Boolean).join(' ') };
+}
+
+/** Says what broke, in a short sentence without a full stop. */
+export function breachHeadline(
+  protocol: Named & Pick<AnyProtocol, 'slotName'>,
+  { check, slot, text }: Found & Pick<Violation, 'slot'>,
+): string {
+  return (breachOf(protocol, check)?.headline ?? 'A rule is broken')
+    .replace('{node}', () => namedText(/^n\d+/.exec(text)?.[0] ?? 'A server'))
+    .replace('{slot}', `${slotWord(faceOf(protocol), protocol)} ${slot}`);
+}
