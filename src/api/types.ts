@@ -189,6 +189,10 @@ interface IslandResult {
     readonly left: number;
     readonly us: number;
   }[];
+  /** The servers that gave up entries of their logs for those of another leader, and how many. */
+  readonly discarded: readonly { readonly node: number; readonly count: number }[];
+  /** In two-phase commit, the participants that have said yes and are blocked at the end. */
+  readonly blocked: readonly number[];
 }
 
 interface AnswerCounts {
@@ -342,7 +346,10 @@ export interface RunResult {
   readonly linearizability?: 'linearizable' | 'violation' | 'unknown' | 'none';
   readonly service: {
     readonly answered: number;
+    /** Those that wait or have failed, apart from aborts. */
     readonly unfinished: number;
+    /** Those of the unfinished that still wait. */
+    readonly waiting: number;
     /** Aborted transactions, which are not among the answered; absent if there are none. */
     readonly aborted?: number;
     /** Answered, but only after being sent again. */

@@ -50,6 +50,12 @@ export function textOf(command: LogCommand): string {
   }
 }
 
+/** Takes the `textOf` an operation apart: `c1.1003`, 4, `put x = 3`. Returns `null` for any other command. */
+export function operationIn(value: string): { session: string; sequence: number; text: string } | null {
+  const match = /^(\S+\.\d+)#(\d+) /.exec(value);
+  return match && { session: match[1]!, sequence: Number(match[2]), text: value.slice(match[0].length) };
+}
+
 /** Formats a command's text without its session and sequence numbers, or the IDs of members' disks: `c1: put x = 3`. */
 export function commandOfClient(value: string): string {
   if (sortOf(value) === 'members') return namedMembers(value).replaceAll(/@\d+/g, ' (new disk)');

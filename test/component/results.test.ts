@@ -64,7 +64,8 @@ describe('Results', () => {
       const file = join(on.bridge.folder, 'test.yaml');
       writeFileSync(file, scenario);
       const { periods } = JSON.parse((await inProcess('run', file)).output.trim().split('\n').at(-1)!);
-      const time = (estimate) => (estimate ? estimateText(estimate) : '–');
+      const time = ({ latency, answered, aborts }, figure: string) =>
+        aborts > 0 && answered === 0 ? 'no commit' : latency ? estimateText(latency[figure]) : '–';
       expect(periods).toHaveLength(4);
       expect(texts('.act')).toEqual(periods.map(({ act }) => act));
       expect(
@@ -84,8 +85,8 @@ describe('Results', () => {
             row.waiting,
             row.failed,
             row.ballots ?? row.aborts,
-            time(row.latency?.median),
-            time(row.latency?.worst),
+            time(row, 'median'),
+            time(row, 'worst'),
           ]),
       );
     });

@@ -23,7 +23,15 @@ import { reported, reportedJson } from '../support/reported.ts';
 import { MODES, sampleRun } from '../support/sampled-run.ts';
 import { libraryRun, played, runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
-import { campaignsIn, islandsAfter, mostPromises, requestsIn, rowOf } from './accounts/recount.ts';
+import {
+  campaignsIn,
+  discardsIn,
+  doubtsIn,
+  islandsAfter,
+  mostPromises,
+  requestsIn,
+  rowOf,
+} from './accounts/recount.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 2);
@@ -111,6 +119,12 @@ function expectRecount(cluster) {
   expect(sum((row) => row.asked)).toBe(facts.requests.length);
   expect(service.answered).toBe(sum((row) => row.answered + row.earlier.answered));
   expect(service.answered + service.unfinished + (service.aborted ?? 0)).toBe(facts.requests.length);
+  if (mutant === undefined && summary.given === undefined && protocol !== 'program' && summary.violationCount === 0) {
+    const known = events.filter(({ type, sort }) => type === 'chosen' && sort === 'command');
+    const values = new Set(known.map(({ slot, value }) => (protocol === 'paxos' ? slot : value)));
+    expect(sum((row) => row.decisions)).toBeGreaterThanOrEqual(values.size);
+    if (!summary.steps) expect(sum((row) => row.decisions)).toBeLessThanOrEqual(facts.requests.length);
+  }
   const [story, table] = [reported(cluster), reported(cluster, { only: [] }).split(/^(?=From )/m)[1] ?? ''];
   const lines = (summary.steps ? table : story + table).split('\n');
   expect(lines.filter((line) => columnsOf(line) > 100 || /undefined|NaN|Infinity/.test(line))).toEqual([]);
@@ -119,6 +133,7 @@ function expectRecount(cluster) {
 
 /** Checks the quorums, and the figures that only sentences give. */
 function expectTrueStory(protocol, periods, events) {
+  const [discards, doubts] = [discardsIn(protocol.name, events), doubtsIn(events)];
   for (const [index, period] of periods.entries()) {
     const own = events.slice(period.seq, periods[index + 1]?.seq);
     const before = events.slice(0, period.actEnd);
@@ -148,6 +163,23 @@ function expectTrueStory(protocol, periods, events) {
         if (left === 0) expect(gained).toEqual(expect.arrayContaining(missed));
       }
     }
+    for (const row of period.islands) {
+      const end = period.seq + own.length;
+      expectTrueDiscards(
+        row,
+        discards.filter(({ seq }) => seq >= period.seq && seq < end),
+      );
+      const here = doubts.filter(({ node, seq }) => row.nodes.includes(node) && seq < end);
+      const open = here.filter((one) => isUp(one.node) && !(one.end?.seq < end));
+      const isAlone = !row.nodes.includes(1) || !isUp(1);
+      expectBlocked(
+        row.blocked,
+        open.filter(({ asked }) => isAlone || asked < end),
+        () => period.to,
+      );
+      const over = here.filter((one) => one.asked !== undefined && one.end?.seq >= period.seq && one.end.seq < end);
+      expectBlocked(row.unblocked, over, (one) => one.end.at);
+    }
     for (const sentence of periodStory(period, protocol)) {
       const named = [...sentence.matchAll(/\bn(\d)/g)].map((match) => Number(match[1]));
       expect(
@@ -156,6 +188,17 @@ function expectTrueStory(protocol, periods, events) {
       ).toBe(true);
     }
   }
+}
+
+function expectTrueDiscards({ nodes, discards }, expected) {
+  const counts = nodes.map((node) => ({ node, count: expected.filter((one) => one.node === node).length }));
+  expect(discards).toMatchObject(counts.filter(({ count }) => count > 0));
+}
+
+function expectBlocked({ nodes, transactions, most }, doubts, until) {
+  expect(nodes).toEqual([...new Set(doubts.map(({ node }) => node))].sort((a, b) => a - b));
+  expect(doubts.map(({ value }) => value)).toEqual(expect.arrayContaining(transactions.some.map(({ value }) => value)));
+  expect(most).toBe(Math.max(0, ...doubts.map((one) => until(one) - one.at)));
 }
 
 function slotsLearnedIn({ type, slot, to }) {
@@ -216,6 +259,44 @@ describe.each(protocols)('$name', (protocol) => {
   it.each(MODES)('the rows hold in a run that is %s', SLOW, (mode) => {
     for (const seed of seeds(breadth(1, 10))) expectRecount(played(sampleRun(createRandom(seed), name, mode)));
   });
+});
+
+describe.each(['raft', 'zab', 'multipaxos'])('%s: a leader that is cut off with a write', (name) => {
+  const protocol = protocols.find((one) => one.name === name)!;
+  const [leader, other] = name === 'zab' ? [5, 4] : [1, 2];
+  const rest = SERVERS.filter((node) => node !== leader && node !== other);
+  const operate = { type: 'operate', operation: 'put x = red', server: leader };
+  const commands = [
+    ...(name === 'zab' ? [] : [{ at: '100 ms', type: 'request', node: 1, request: { type: 'campaign' } }]),
+    {
+      at: '15 s',
+      type: 'partition',
+      groups: [
+        [leader, other, 16],
+        [...rest, 17],
+      ],
+    },
+    { at: '15 s', type: 'request', node: 16, request: operate },
+    { at: '45 s', type: 'partition', groups: [[...SERVERS, 16, 17]] },
+  ];
+
+  function expectLoss(config: object) {
+    const scenario = { synod: 1, title: 'T', protocol: name, nodes: 5, clients: 2, seed: 3, config, commands };
+    const cluster = played(runOf(JSON.stringify({ ...scenario, until: '60 s' })));
+    const { events } = expectRecount(cluster);
+    const replayer = new Replayer({ protocolOf });
+    const end = { at: cluster.now, seq: events.length };
+    finish(replayer.load(cluster.run(), end, 1, null));
+    const periods = replayer.periods(end, 0);
+    expectTrueStory(protocol, periods, events);
+    expect(periodStory(periods[2], protocol).join(' ')).toMatch(
+      new RegExp(`n${leader}[^.]* (overwrote|removed|dropped) \\d un\\w+ \\w+, with [^.]*“put x = red”`),
+    );
+  }
+
+  it('is told to lose it after the heal', () => expectLoss({}));
+
+  it('also loses it to a snapshot', SLOW, () => expectLoss({ snapshotEvery: 2, load: { pause: '200 ms' } }));
 });
 
 it.each(sample(storyNames, 1, 30, 50))('the rows hold in the story %s', SLOW, (name) => {

@@ -60,9 +60,9 @@ it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 
   expect(resumed.errors).toContain('Resumed: took 1 result');
   expect(played.errors).toContain('progress was begun with engine 5');
   expect(resultIn(resumed.output)).toEqual(resultIn(read(`${command}-shard-1.json`)));
-  // A comparison's new results have two more fields, which change the checksum.
+  // A comparison's new results have three more fields, which change the checksum.
   const withoutAdded = (text: string) =>
-    command === 'compare' ? text.replace(/"asked":\d+,"campaigns":\w+,|,"checksum":"\w+"/g, '') : text;
+    command === 'compare' ? text.replace(/"asked":\d+,"campaigns":\w+,|"waiting":\d+,|,"checksum":"\w+"/g, '') : text;
   expect(resultIn(withoutAdded(played.output))).toEqual(resultIn(withoutAdded(read(`${command}-shard-2.json`))));
   writeFileSync(join(cwd, 'new.json'), played.output);
   expect(await run(`${command} --merge ${command}-shard-1.json new.json`)).toMatchObject({ code: 0, errors: '' });

@@ -12,7 +12,11 @@ const bridge = useBridge();
 const series = shallowRef<ServiceSeries | null>(null);
 const problem = shallowRef('');
 const clusters = computed(() => (series.value === null ? [] : [{ title: '', series: series.value }]));
-const facts = computed(() => (series.value === null ? [] : serviceFacts(series.value.service)));
+const facts = computed(() => {
+  if (series.value === null) return [];
+  const aborts = series.value.aborts.reduce((sum, [, count]) => sum + count, 0);
+  return serviceFacts(series.value.service, aborts);
+});
 
 useShownPlace(async (place) => {
   const answer = await bridge.request('timeline:service', place);

@@ -19,15 +19,15 @@ import { capital } from '#util/format.ts';
 import { breachText, isHarm } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
-import { fateOf, readable, slotWord } from '#view/model/words.ts';
+import { fateOf, readable } from '#view/model/words.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
 import { namedText } from '#kit/named-text.ts';
 import { operationsOf } from '../database/operations.ts';
 import { valueMissedByRead } from '#service/stale-reads.ts';
 import { islandKey, periodIndexOf } from './chapters.ts';
 import { decisionEntries } from './decisions.ts';
+import { discardEntries } from './discards.ts';
 import { mergeAlike, type StoryEntry } from './entries.ts';
-import { OverwriteTracker } from './overwrites.ts';
 import { RankTeller } from './ranks.ts';
 import { defeatOf, proposalProgress, unfinished } from './requests.ts';
 import { trackVoters } from './voters.ts';
@@ -64,7 +64,6 @@ export class Story {
   private readonly isLesson: boolean;
   /** The number of latest entries that are kept. */
   private readonly most: number;
-  private readonly overwrites: OverwriteTracker;
   private readonly voters: ReturnType<typeof trackVoters> | undefined;
   private readonly ranks: RankTeller | undefined;
   private drafts: Draft[] = [];
@@ -90,7 +89,6 @@ export class Story {
     this.session = session;
     this.isLesson = isLesson;
     this.most = most;
-    this.overwrites = new OverwriteTracker(protocol);
     this.ranks = this.face.phases && new RankTeller(protocol, this.face, this.face.phases);
     this.voters = protocol.leaders && this.face.elections ? trackVoters(protocol, this.face.elections) : undefined;
   }
@@ -102,7 +100,11 @@ export class Story {
       return revision === null ? [] : { ...draft, ...revision };
     });
     const ranks = this.ranks?.entries(world, periods, from) ?? [];
-    const told = [...drafts, ...ranks].sort((a, b) => a.seq - b.seq);
+    const told = [
+      ...drafts,
+      ...ranks,
+      ...discardEntries(this.protocol, periods.slice(periodIndexOf(periods, from))),
+    ].sort((a, b) => a.seq - b.seq);
     const isAsked = ({ slot, value }: ChosenWorld): boolean =>
       this.asked.size > 0 && (this.asked.has(slot) || this.asked.has(value.split(' ', 1)[0]!));
     const stretchOf = (seq: number): number =>
@@ -123,7 +125,7 @@ export class Story {
     this.next = event.seq + 1;
     if (event.type === 'handStep') this.stepStart = event.seq;
     const losesSave = event.type === 'crash' && this.saves.waiting.has(event.node);
-    const records = savedBy(this.saves, event);
+    savedBy(this.saves, event);
     this.voters?.take(event);
     switch (event.type) {
       case 'request':
@@ -155,18 +157,13 @@ export class Story {
       case 'lead':
         return this.onLead(event);
       case 'given':
-        this.overwrites.onSave({ ...event, type: 'save' });
         return event.seq === 0 ? this.add(event, 'The run starts from a given state', { node: null }) : undefined;
-      case 'save':
-      case 'synced':
-        return this.face.entries && records ? this.onSave({ ...event, type: 'save', records }) : undefined;
       case 'crash':
         if (!losesSave && event.error === '' && (event.point === 'now' || event.point === 'orderly')) return;
         return this.add(event, this.textOf({ ...row, event: { ...event, error: event.error.split('\n')[0]! } }), {
           detail: losesSave ? 'It lost what its disk had not synced.' : undefined,
         });
       case 'start':
-        if (event.disk !== 'kept' && event.incarnation > 1) this.overwrites.forget(event.node);
         // A log server whose disk was erased returns as a new member, which is safe.
         if (event.disk === 'new' || event.disk === 'kept' || (event.disk === 'erased' && this.protocol.leaders)) return;
         return this.add(event, this.textOf(row));
@@ -338,18 +335,6 @@ export class Story {
     const last = this.drafts.at(-1);
     const before = last?.title === DROPPED && this.isSameMoment(last, row.event) ? `${this.drafts.pop()!.detail} ` : '';
     this.add(row.event, DROPPED, { tone: 'fault', detail: `${before}${this.textOf(row).replace(/^.*?: /, '')}.` });
-  }
-
-  private onSave(event: Event<'save'>): void {
-    const gone = this.overwrites.onSave(event);
-    if (gone.length === 0) return;
-    const last = gone.length === 1 ? '' : ` ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
-    const which = `${slotWord(this.protocol, gone.length)} ${gone[0]!.slot}${last}`;
-    const what = gone.map(({ command }) => readable(this.face, this.protocol.votes!.valueOf(command)));
-    // The leader may hold the same command elsewhere, from a client's retry.
-    this.add(event, `${nameOf(event.node)} ${this.face.entries!.replacedVerb} ${which}`, {
-      detail: `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? `that copy of ${what.join(' or ')}` : 'them'}.`,
-    });
   }
 
   private add(event: RunEvent, title: string, more: Partial<Draft> = {}): void {

@@ -6,7 +6,7 @@ import { actText } from './act-text.ts';
 import { undoes, type Change } from './changes.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
 import type { CatchUp, Island, IslandRow, Period } from './period.ts';
-import type { ServiceRecord, ServiceRequest, Situation } from './records.ts';
+import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
 
 /** Acts this close together are one, if the cluster did nothing between them. */
 const QUIET_US = 2_000_000;
@@ -26,8 +26,8 @@ interface OpenPeriod {
   /** Whether a request, campaign or decision has happened in it. */
   isBusy: boolean;
   askedSinceAct: number;
-  /** Kept until the period is busy, because another act may yet redraw its islands. */
-  readonly earlyEnds: EndRecord[];
+  /** What was counted before the period got busy. Until then, another act may redraw its islands. */
+  readonly early: { readonly node: NodeId; readonly count: (tally: IslandTally) => void }[];
   readonly catchUps: Map<NodeId, CatchUp>;
   readonly incumbents: Map<NodeId, number | null>;
   readonly counts: { dropped: number; violation: number };
@@ -40,6 +40,8 @@ export class Account {
   #open!: OpenPeriod;
   /** Each waiting request, with the index of its period. */
   readonly #waiting = new Map<ServiceRequest, number>();
+  /** Each participant's open doubt, with whether it has timed out. */
+  readonly #doubts = new Map<Doubt, boolean>();
   readonly #leading = new Set<NodeId>();
 
   constructor({ names }: Pick<RunHeader, 'names'>) {
@@ -108,6 +110,20 @@ export class Account {
         });
         return;
       }
+      case 'up to date': {
+        const catchUp = open.catchUps.get(record.node)!;
+        if (catchUp.learned === 0) open.catchUps.delete(record.node);
+        else open.catchUps.set(record.node, { ...catchUp, left: 0 });
+        return;
+      }
+      case 'discarded':
+        return this.#countAt(record.node, (tally) => tally.addDiscarded(record));
+      case 'doubt':
+        return void this.#doubts.set(record.doubt, record.isOverdue);
+      case 'resolved':
+        if (record.hasLearned && this.#doubts.get(record.doubt))
+          this.#countAt(record.doubt.node, (tally) => tally.unblocked.add(record.doubt, record.at));
+        return void this.#doubts.delete(record.doubt);
       case 'dropped':
       case 'violation':
         open.counts[record.type]++;
@@ -117,9 +133,15 @@ export class Account {
   #addEnd(record: EndRecord): void {
     const period = this.#waiting.get(record.request);
     if (period === undefined) return;
-    this.#tallyAt(record.request.node).addEnd(record, period !== this.#closed.length);
+    const isEarlier = period !== this.#closed.length;
+    this.#countAt(record.request.node, (tally) => tally.addEnd(record, isEarlier));
     this.#waiting.delete(record.request);
-    if (!this.#open.isBusy) this.#open.earlyEnds.push(record);
+  }
+
+  /** Counts something that does not keep two acts apart. */
+  #countAt(node: NodeId, count: (tally: IslandTally) => void): void {
+    count(this.#tallyAt(node));
+    if (!this.#open.isBusy) this.#open.early.push({ node, count });
   }
 
   #addChosen(node: NodeId, count: number, value: string | undefined): void {
@@ -142,7 +164,7 @@ export class Account {
       open.catchUps.set(node, { node, learned: 0, us: 0, ...open.catchUps.get(node), left: count });
     if (open.isBusy) return;
     open.tallies = act.islands.map((island) => new IslandTally(island));
-    for (const end of open.earlyEnds) this.#tallyAt(end.request.node).addEnd(end, true);
+    for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);
   }
 
   #begin(act: Act): void {
@@ -160,7 +182,7 @@ export class Account {
       tallies: [],
       isBusy: false,
       askedSinceAct: 0,
-      earlyEnds: [],
+      early: [],
       catchUps: new Map(),
       incumbents: new Map([...this.#leading].map((node) => [node, null])),
       counts: { dropped: 0, violation: 0 },
@@ -199,8 +221,12 @@ export class Account {
     const [own, earlier]: [ServiceRequest[], ServiceRequest[]] = [[], []];
     for (const [request, period] of this.#waiting)
       if (tally.has(request.node)) (period === this.#closed.length ? own : earlier).push(request);
+    const isRunning = (node: NodeId): boolean => tally.has(node) && !tally.island.down.includes(node);
+    const doubts = [...this.#doubts].flatMap(([doubt, isOverdue]) =>
+      isRunning(doubt.node) && (isOverdue || !isRunning(doubt.coordinator)) ? doubt : [],
+    );
     return {
-      ...tally.row(own, earlier, now),
+      ...tally.row(own, earlier, doubts, now),
       promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
       catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),
       incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),

@@ -35,9 +35,13 @@ export class CatchUpWatch {
     this.#highest = from.#highest;
   }
 
-  /** Call it before `take`, for each slot that an event at the node `by` has decided. */
-  decided(slot: number, by: NodeId, world: World): void {
+  /**
+   * Call it before `take`, for each slot that an event at the node `by` has decided.
+   * @param by `null` if the run starts with the decision, which nobody has missed then
+   */
+  decided(slot: number, by: NodeId | null, world: World): void {
     this.#highest = Math.max(this.#highest, slot);
+    if (by === null) return;
     // A follower learns from its leader, whoever cast the deciding vote.
     const source = leaderOf(world)?.node ?? by;
     for (const { node, up, incarnation } of world.nodes.values()) {
@@ -57,6 +61,7 @@ export class CatchUpWatch {
     if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
     else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
     else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
+    else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
     else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased'))
       this.#learners.set(event.node, { missing: this.#highest ? [[1, this.#highest]] : [], owed: [], wasAway: true });
   }
@@ -76,6 +81,12 @@ export class CatchUpWatch {
         return learner.owed.length === 0 ? [] : { node, count: sizeOf(learner.owed) };
       }),
     );
+  }
+
+  /** The election rule lets only a server win whose log already has every chosen entry. */
+  #onElected(node: NodeId): void {
+    if (this.#learners.get(node)?.owed.length) this.#add({ type: 'up to date', node });
+    this.#learners.delete(node);
   }
 
   #learn(node: NodeId, first: number, last: number): void {

@@ -1,25 +1,63 @@
 import type { NodeId } from '#kit/protocol.ts';
+import { operationIn } from '#service/command.ts';
+import { isUserSession } from '#service/operation.ts';
 import { Latencies } from './latencies.ts';
-import type { Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
-import type { ServiceRecord, ServiceRequest } from './records.ts';
+import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
+import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
 
 /** A sentence names no more values than this. */
 const SAMPLE_MAX = 6;
 const NONE: Sample<never> = { count: 0, some: [] };
+const DISCARD_STEPS_MAX = 30;
 
 export type EndRecord = Exclude<Extract<ServiceRecord, { request: ServiceRequest }>, { type: 'asked' }>;
+
+/** Sums up the waits of blocked participants. */
+class BlockedTally {
+  readonly #nodes = new Set<NodeId>();
+  readonly #slots = new Set<number>();
+  #transactions: Blocked['transactions'] = NONE;
+  #least = Infinity;
+  #most = 0;
+
+  add({ node, slot, value, at }: Doubt, now: number): void {
+    if (!this.#slots.has(slot)) this.#transactions = withItem(this.#transactions, { value, isOwn: false });
+    this.#slots.add(slot);
+    this.#nodes.add(node);
+    this.#least = Math.min(this.#least, now - at);
+    this.#most = Math.max(this.#most, now - at);
+  }
+
+  blocked(): Blocked {
+    const nodes = [...this.#nodes].sort((a, b) => a - b);
+    return { nodes, transactions: this.#transactions, least: Math.min(this.#least, this.#most), most: this.#most };
+  }
+}
 
 /** Counts what happens on one island during one period. */
 export class IslandTally {
   readonly island: Island;
-  readonly counts = { asked: 0, answered: 0, lost: 0, failed: 0, campaigns: 0, preVotes: 0, won: 0, aborts: 0 };
+  readonly counts = {
+    asked: 0,
+    answered: 0,
+    lost: 0,
+    failed: 0,
+    rejected: 0,
+    campaigns: 0,
+    preVotes: 0,
+    won: 0,
+    aborts: 0,
+  };
   readonly candidates = new Set<NodeId>();
   readonly winners = new Set<NodeId>();
+  readonly unblocked = new BlockedTally();
   lastElected: IslandRow['lastElected'] = null;
   promisesMax = 0;
   readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
   readonly #latencies = new Latencies();
   readonly #failures: { [fate in Fate]?: number } = {};
+  readonly #discards = new Map<NodeId, Discards>();
+  #latestDiscards: readonly DiscardStep[] = [];
   #slowestRead = 0;
   #chosen: IslandRow['chosen'] = NONE;
   #losers: IslandRow['losers'] = NONE;
@@ -40,6 +78,21 @@ export class IslandTally {
     this.#chosen = { count: this.#chosen.count + count, some };
   }
 
+  addDiscarded({ seq, at, node, entries }: Extract<ServiceRecord, { type: 'discarded' }>): void {
+    const before = this.#discards.get(node);
+    let operations = before?.operations ?? NONE;
+    for (const command of new Set(entries.map(({ value }) => value))) {
+      const operation = operationIn(command);
+      const isOwn = isUserSession(Number(operation?.session.split('.').at(-1)));
+      if (operation !== null) operations = withItem(operations, { value: operation.text, isOwn });
+    }
+    const count = entries.length;
+    const wasChosen = before?.wasChosen === true || entries.some((entry) => entry.wasChosen);
+    this.#discards.set(node, { node, count: (before?.count ?? 0) + count, wasChosen, operations });
+    const ends = entries.filter((_, i) => i === 0 || i === count - 1);
+    this.#latestDiscards = [...this.#latestDiscards, { seq, at, node, count, ends }].slice(-DISCARD_STEPS_MAX);
+  }
+
   /** @param isEarlier whether the request was made in an earlier period */
   addEnd(record: EndRecord, isEarlier: boolean): void {
     const { request } = record;
@@ -51,6 +104,7 @@ export class IslandTally {
       this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
     if (record.type !== 'answered') {
       counts.failed++;
+      if (!isEarlier && record.type === 'rejected') this.counts.rejected++;
       if (!request.isOwn) this.#failures[fateOf(record)] = (this.#failures[fateOf(record)] ?? 0) + 1;
       if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
       return;
@@ -65,10 +119,14 @@ export class IslandTally {
     } else if (isEarlier && isProposal) this.#lateWinners = withItem(this.#lateWinners, { us, ...toldOf(request) });
   }
 
-  /** @param own the requests of this period that wait here at `now`, and `earlier` those of earlier periods */
+  /**
+   * @param own the requests of this period that wait here at `now`, and `earlier` those of earlier periods
+   * @param doubts those that block a participant here at `now`
+   */
   row(
     own: readonly ServiceRequest[],
     earlier: readonly ServiceRequest[],
+    doubts: readonly Doubt[],
     now: number,
   ): Omit<IslandRow, 'catchUps' | 'incumbents' | 'promises'> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
@@ -85,6 +143,8 @@ export class IslandTally {
           ...toldOf(request),
         });
     }
+    const blocked = new BlockedTally();
+    for (const doubt of doubts) blocked.add(doubt, now);
     return {
       ...this.island,
       ...this.counts,
@@ -93,6 +153,10 @@ export class IslandTally {
       earlier: { ...this.#earlier, waiting: earlier.length },
       slowestRead: this.#slowestRead,
       failures: { ...this.#failures },
+      discards: [...this.#discards.values()].sort((a, b) => a.node - b.node),
+      latestDiscards: this.#latestDiscards,
+      blocked: blocked.blocked(),
+      unblocked: this.unblocked.blocked(),
       chosen: this.#chosen,
       losers: this.#losers,
       lateWinners: this.#lateWinners,

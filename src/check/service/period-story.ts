@@ -5,6 +5,7 @@ import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
+import { sameJson } from '#util/json.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
 import type { IslandRow, Period, Sample, ToldValue } from './period.ts';
@@ -31,8 +32,8 @@ export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = f
 export function briefStory(period: Period, protocol: AnyProtocol): string[] {
   const { islands, violations } = period;
   const story = periodStory(period, protocol);
-  const isIdle = ({ quorum, chosen, won, aborts, answered, own }: IslandRow): boolean =>
-    !quorum && chosen.count + won + aborts + answered + own.count === 0;
+  const isIdle = ({ quorum, chosen, won, aborts, answered, own, blocked }: IslandRow): boolean =>
+    !quorum && chosen.count + won + aborts + answered + own.count + blocked.nodes.length === 0;
   if (islands.length < 3 || violations > 0 || !islands.every(isIdle)) return story;
   const sum = (count: (row: IslandRow) => number): number => islands.reduce((all, row) => all + count(row), 0);
   const [tried, waiting] = [sum((row) => row.campaigns), sum((row) => row.waiting + row.earlier.waiting)];
@@ -75,6 +76,24 @@ export function catchUpSentences(
   });
 }
 
+/** `n1 and n2 overwrote 1 uncommitted entry, with “put x = 3”.` Servers that fared alike share a sentence. */
+export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol): string[] {
+  const face = faceOf(protocol);
+  return discards.flatMap((first) => {
+    const alike = discards.filter((one) => sameJson({ ...one, node: 0 }, { ...first, node: 0 }));
+    if (alike[0] !== first) return [];
+    const { count, wasChosen, operations } = first;
+    const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries ? slotWord(face, protocol) : 'value'}`;
+    const isNamed = operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
+    const held = operations.count > 0 && isNamed ? `, with ${valuesText(operations, 'command')}` : '';
+    return `${nodeList(alike.map(({ node }) => node))} ${discardVerb(protocol)} ${plural(count, noun)}${held}.`;
+  });
+}
+
+export function discardVerb(protocol: AnyProtocol): string {
+  return faceOf(protocol).entries?.replacedVerb ?? 'dropped';
+}
+
 /** `Saffron and umber lost to pebble.` Empty if no value lost. */
 export function loserSentence({ losers }: IslandRow): string {
   if (losers.count === 0) return '';
@@ -114,7 +133,9 @@ class IslandStory {
     return [
       row.nodes.length > 0 && (row.quorum || isExplained) ? '' : this.#lack(),
       ...(this.#protocol.leaders ? attempts : []),
+      ...discardSentences(row, this.#protocol),
       ...catchUpSentences(row, this.#protocol, { isByHand: this.#period.isByHand, isCurrent: this.#isCurrent }),
+      ...this.#blocked(),
       this.#decisions(),
       this.#earlier(),
       loserSentence(row),
@@ -147,6 +168,19 @@ class IslandStory {
     if (this.#isSplit && quorum && aborts === 0) return `${this.#who} ${verb === 'chosen' ? 'chose' : verb} ${what}.`;
     const late = quorum || this.#period.violations > 0 ? '' : ', with the help of earlier votes';
     return `${capital(what)} ${was(chosen.count)} ${verb}${where}${late}${aborted && `, and ${aborted}`}.`;
+  }
+
+  #blocked(): string[] {
+    const { unblocked, blocked } = this.#row;
+    return [unblocked, blocked].flatMap((one) => {
+      const { nodes, transactions, least, most } = one;
+      if (nodes.length === 0) return [];
+      const be = one === blocked && this.#isCurrent ? (nodes.length === 1 ? 'is' : 'are') : was(nodes.length);
+      const [state, span] = one === blocked ? ['still blocked', 'after'] : ['blocked', 'for'];
+      const upTo = latencyText(least) === latencyText(most) ? '' : 'up to ';
+      const time = this.#period.isByHand || most === 0 ? '' : ` ${span} ${upTo}${latencyText(most)}`;
+      return `${nodeList(nodes)} ${be} ${state}${time}, waiting for the outcome of ${valuesText(transactions, 'transaction')}.`;
+    });
   }
 
   #lacksPromises(): boolean {

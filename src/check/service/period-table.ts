@@ -69,8 +69,12 @@ export function periodColumns(periods: readonly Period[], protocol: AnyProtocol)
     key,
     title,
     meaning: `The ${which} time of this row’s ${protocol.leaders ? 'writes' : 'proposals'}, counting those that still wait. “Over” marks a lower bound.`,
-    cell: ({ latency }, { isByHand }) =>
-      latency === null || isByHand || (latency[key].open && latency[key].us === 0) ? '–' : estimateText(latency[key]),
+    cell: ({ latency, answered, rejected }, { isByHand }) => {
+      if (isByHand) return '–';
+      // The short wait of the one request that is not aborted yet would make the row look fast.
+      if (rejected > 0 && answered === 0) return 'no commit';
+      return latency === null || (latency[key].open && latency[key].us === 0) ? '–' : estimateText(latency[key]);
+    },
   });
   const hasFailures = periods.some(({ islands }) => islands.some(({ failed }) => failed > 0));
   const isTimed = periods.some(({ isByHand, from, to }) => !isByHand && to > from) || !periods.at(-1)?.isByHand;
@@ -109,11 +113,8 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
   };
 }
 
-function noteOf(
-  { nodes, down, quorum, lost, earlier, catchUps, latency, slowestRead }: IslandRow,
-  { isByHand, violations }: Period,
-  protocol: AnyProtocol,
-): string {
+function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyProtocol): string {
+  const { nodes, down, quorum, answered, rejected, lost, earlier, catchUps, blocked, latency, slowestRead } = row;
   const caughtUp = catchUps.filter(({ left }) => left === 0);
   const slowest = isByHand
     ? ''
@@ -123,6 +124,8 @@ function noteOf(
     violations > 0 && 'a check failed in this period',
     !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
     down.length > 0 && `${nodeList(down)} down`,
+    blocked.nodes.length > 0 && `${nodeList(blocked.nodes)} blocked`,
+    rejected > 0 && answered > 0 && !isByHand && `times omit ${rejected} aborted`,
     lost > 0 && `${lost} lost to another value`,
     slowestRead > 2 * (latency?.worst.us ?? 0) && `a read took ${latencyText(slowestRead)}`,
     earlier.answered > 0 && `${earlier.answered} earlier answered${slowest}`,

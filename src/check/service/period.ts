@@ -39,6 +39,8 @@ export interface IslandRow extends Island {
   readonly waiting: number;
   /** Refused, aborted, given up, or lost in a crash. */
   readonly failed: number;
+  /** The failed ones that were aborted. */
+  readonly rejected: number;
   /** Of writes and proposals; `null` if none has a time. */
   readonly latency: { readonly median: Estimate; readonly worst: Estimate } | null;
   /** The longest time to answer one of the row's reads; 0 if none was answered. */
@@ -53,7 +55,14 @@ export interface IslandRow extends Island {
   readonly aborts: number;
   readonly earlier: EarlierRequests;
   readonly catchUps: readonly CatchUp[];
-  /** Clients' values whose deciding vote was cast here. */
+  /** For each server that gave up entries of its log for those of another leader: how many, and their commands. */
+  readonly discards: readonly Discards[];
+  /** The latest saves in which they did so. */
+  readonly latestDiscards: readonly DiscardStep[];
+  /** The participants that are blocked at the end, and those that were until they learned the outcome here. */
+  readonly blocked: Blocked;
+  readonly unblocked: Blocked;
+  /** Clients' values whose deciding vote was cast here. A retry that enters a log again does not count. */
   readonly chosen: Sample<ToldValue>;
   /** Proposals, of any period, that were told here that another value was chosen. */
   readonly losers: Sample<ToldValue & { readonly winner: string }>;
@@ -92,6 +101,41 @@ export interface CatchUp {
   readonly left: number;
   /** From the start of the period to the last one learned. */
   readonly us: number;
+}
+
+export interface Discards {
+  readonly node: NodeId;
+  readonly count: number;
+  /** Whether any of them had been chosen, which is a violation. */
+  readonly wasChosen: boolean;
+  /** The clients' operations among them. One that a save discards several times counts once. */
+  readonly operations: Sample<ToldValue>;
+}
+
+export interface DiscardedEntry {
+  readonly slot: number;
+  /** As the protocol's `chosen` event would have it. */
+  readonly value: string;
+  /** Only a faulty protocol discards a chosen entry. */
+  readonly wasChosen: boolean;
+}
+
+export interface DiscardStep {
+  readonly seq: number;
+  readonly at: number;
+  readonly node: NodeId;
+  readonly count: number;
+  /** The first entry and, if there are more, the last. */
+  readonly ends: readonly DiscardedEntry[];
+}
+
+/** Participants that have said yes, and have timed out or have no coordinator on their island. */
+export interface Blocked {
+  readonly nodes: readonly NodeId[];
+  readonly transactions: Sample<ToldValue>;
+  /** The shortest and the longest time since a yes. */
+  readonly least: number;
+  readonly most: number;
 }
 
 /** A count, with a few of the counted items for sentences. The user's own are preferred. */

@@ -1,7 +1,7 @@
 /** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
 import type { NodeId } from '#kit/protocol.ts';
 import type { Change } from './changes.ts';
-import type { Island } from './period.ts';
+import type { DiscardedEntry, Island } from './period.ts';
 
 export interface ServiceRequest {
   /** The client or, in a protocol without clients, the server that was asked. */
@@ -36,6 +36,15 @@ interface Decision {
   readonly origin: 'votes' | 'given' | 'belief';
 }
 
+/** A participant has said yes at the time `at`, and can neither commit nor abort by itself. */
+export interface Doubt {
+  readonly node: NodeId;
+  readonly coordinator: NodeId;
+  readonly at: number;
+  readonly slot: number;
+  readonly value: string;
+}
+
 export type RecordBody =
   | ({ readonly request: ServiceRequest } & ({ readonly type: 'asked' } | RequestEnd))
   | ({ readonly type: 'decided' } & Decision)
@@ -52,6 +61,13 @@ export type RecordBody =
   | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
   /** A server has learned `count` of the decisions that it lacked at the last act. */
   | { readonly type: 'learned'; readonly node: NodeId; readonly count: number }
+  /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
+  | { readonly type: 'up to date'; readonly node: NodeId }
+  | { readonly type: 'discarded'; readonly node: NodeId; readonly entries: readonly DiscardedEntry[] }
+  /** `isOverdue` is set each time that the participant times out. */
+  | { readonly type: 'doubt'; readonly doubt: Doubt; readonly isOverdue: boolean }
+  /** The participant has learned the outcome, or lost its disk. */
+  | { readonly type: 'resolved'; readonly doubt: Doubt; readonly hasLearned: boolean }
   | { readonly type: 'dropped' | 'violation' }
   | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
 

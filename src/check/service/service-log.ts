@@ -3,11 +3,14 @@ import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
 import { isAborted } from '#kit/face/face.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { operationIn } from '#service/command.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { withNames } from '#util/names.ts';
 import { CampaignWatch } from './campaigns.ts';
 import { CatchUpWatch } from './catch-up.ts';
 import { changesOf, conditionsIn, mayBeAct, type Change, type Conditions } from './changes.ts';
+import { DiscardWatch } from './discards.ts';
+import { DoubtWatch } from './doubts.ts';
 import { struckBy } from './faults.ts';
 import { islandsIn, promisesNeeded } from './islands.ts';
 import { leadershipIn, type ErasedServers, type Leadership } from './leadership.ts';
@@ -28,6 +31,10 @@ export class ServiceLog {
   private readonly requests: RequestWatch;
   private readonly campaigns: CampaignWatch;
   private readonly catchUps: CatchUpWatch;
+  private readonly discards: DiscardWatch | undefined;
+  private readonly doubts: DoubtWatch | undefined;
+  /** The latest operation of each client's session that is in the log. */
+  private readonly sequences: Map<string, number>;
   private conditions: Conditions;
   /** The event that is being read. The first record, which describes the start, precedes all events. */
   private place: EventPlace = { seq: -1, at: 0 };
@@ -57,6 +64,10 @@ export class ServiceLog {
     this.requests = new RequestWatch(this.protocol, record, log?.requests);
     this.campaigns = new CampaignWatch(this.protocol, record, log?.campaigns);
     this.catchUps = new CatchUpWatch(this.protocol, record, log?.catchUps);
+    if (this.protocol.leaders && this.protocol.votes)
+      this.discards = new DiscardWatch(this.protocol, record, log?.discards);
+    if (faceOf(this.protocol).doubtIn) this.doubts = new DoubtWatch(this.protocol, record, log?.doubts);
+    this.sequences = new Map(log?.sequences);
     if (!isCopy) this.recordAct([], from);
   }
 
@@ -108,6 +119,8 @@ export class ServiceLog {
       this.record({ type: 'dropped' });
     this.requests.take(event, world);
     this.campaigns.take(event);
+    this.discards?.take(event, world, chosen);
+    this.doubts?.take(event);
     if (this.protocol.leaders) this.followLeaders(event, world);
   }
 
@@ -118,12 +131,22 @@ export class ServiceLog {
     const origin = event.type === 'given' ? 'given' : isReported && world.votes !== null ? 'belief' : 'votes';
     this.chosenCount = world.chosenCount;
     for (const { slot, value, sort, conflict } of isReported ? [world.chosen.get(event.slot)!] : chosen) {
-      if (conflict === null) this.catchUps.decided(slot, node, world);
-      if (sort !== 'command') continue;
+      if (conflict === null) this.catchUps.decided(slot, origin === 'given' ? null : node, world);
+      if (sort !== 'command' || (conflict === null && this.isRetry(value))) continue;
       const told = this.protocol.leaders ? undefined : (conflict?.value ?? face.outcome?.(value).value ?? value);
       if (conflict !== null) this.record({ type: 'conflict', node, value: told });
       else this.record({ type: isAborted(face, value) ? 'aborted' : 'decided', count: 1, node, value: told, origin });
     }
+  }
+
+  /** A client's retry can enter the log again. It takes no effect, and is no new decision. */
+  private isRetry(value: string): boolean {
+    const operation = this.protocol.leaders ? operationIn(value) : null;
+    if (operation === null) return false;
+    const { session, sequence } = operation;
+    if (sequence <= (this.sequences.get(session) ?? -1)) return true;
+    this.sequences.set(session, sequence);
+    return false;
   }
 
   private followActs(event: RunEvent, world: World): void {

@@ -22,6 +22,8 @@ export interface Service {
   readonly answered: number;
   /** Operations that still wait, or were refused, given up or lost in a crash. */
   readonly unfinished: number;
+  /** Those of the unfinished operations that still wait. */
+  readonly waiting: number;
   /** Answered operations that took at least the client's timeout, and so were sent again. */
   readonly timedOut: number;
   /** Operations that ended in an abort; absent if none did. They are not answers, have no latency, and end no outage. */
@@ -95,6 +97,7 @@ export class ServiceTally {
     const wait = spanOf(this.#waitFrom, now, true);
     return {
       ...this.#counts,
+      waiting: this.#waiting.reads.size + this.#waiting.writes.size,
       ...(this.#rejected > 0 && { aborted: this.#rejected }),
       latency: this.#latencyFigures(now),
       firstAnswer: this.#firstAnswer,

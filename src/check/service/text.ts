@@ -8,13 +8,17 @@ interface ServiceFact {
   readonly text: string;
 }
 
-export function serviceFacts(service: Service): ServiceFact[] {
-  const { answered, aborted = 0, unfinished, timedOut, latency, firstAnswer, outage, failover } = service;
+/** Has the words of the table of periods. @param aborts counts transactions, also those whose request was lost before */
+export function serviceFacts(service: Service, aborts: number): ServiceFact[] {
+  const { answered, aborted = 0, unfinished, waiting, timedOut, latency, firstAnswer, outage, failover } = service;
   const late = timedOut === 0 ? '' : ` (${timedOut} after the client's timeout)`;
-  const aborts = aborted === 0 ? '' : `, ${aborted} aborted`;
+  const failed = unfinished - waiting + aborted;
   const facts = {
     Operations:
-      answered + aborted + unfinished === 0 ? null : `${answered} answered${late}${aborts}, ${unfinished} unfinished`,
+      answered + waiting + failed === 0
+        ? null
+        : `${answered} answered${late}, ${waiting} waiting${failed === 0 ? '' : `, ${failed} failed`}`,
+    Aborts: aborts === 0 ? null : plural(aborts, 'transaction'),
     'First answer': firstAnswer === null ? null : `at ${latencyText(firstAnswer)}`,
     Latency: latency && latencySummary(service),
     'Longest outage': outage && spanText(outage),

@@ -81,7 +81,8 @@ const fileColumns: readonly MeasureColumn[] = [
   {
     id: 'decisions',
     title: 'Decisions',
-    meaning: 'Client values that were chosen. An aborted transaction does not count.',
+    meaning:
+      'Client values that were chosen. An aborted transaction does not count, nor does a retry that enters a log again.',
     unit: '',
     value: ({ decisions }) => decisions,
     text: count,
@@ -157,7 +158,7 @@ const fileColumns: readonly MeasureColumn[] = [
   {
     id: 'unfinished',
     title: 'Unfinished',
-    meaning: 'Operations that still wait for an answer, or were refused, given up or lost in a crash.',
+    meaning: 'Operations that are waiting for an answer, or have failed: refused, given up or lost in a crash.',
     unit: '',
     value: ({ service }) => service.unfinished,
     text: count,

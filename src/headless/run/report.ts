@@ -332,7 +332,7 @@ export class RunReport {
     for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
-    for (const fact of serviceFacts(this.#account.totals.service(ending.at)))
+    for (const fact of serviceFacts(this.#account.totals.service(ending.at), this.#account.totals.aborts))
       if (isTimed && (!program || fact.label !== 'Operations'))
         this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
     const reality = realityOf(this.#header, this.#world.exposure);

@@ -280,6 +280,11 @@ export interface Face {
   focus?(cluster: FaceCluster): number | null;
   /** Splits a decision such as `abort red` into its subject (`red`) and its fate (`aborted`). */
   outcome?(value: string): { readonly value: string; readonly fate: string };
+  /**
+   * Returns the transaction whose outcome the sender of a message waits for, having said yes; otherwise `null`.
+   * `isOverdue` is set if it has timed out. @default no server can be blocked
+   */
+  doubtIn?(message: never): { readonly slot: number; readonly value: string; readonly isOverdue: boolean } | null;
   /** Explains a decision of a protocol without quorums, in one sentence. */
   whyDecided?(cluster: FaceCluster, outcome: SlotOutcome): Statement;
   /** Explains why an outcome is final, in a protocol without quorums. @default no outcome is described as final */

@@ -250,6 +250,8 @@ export const twophaseFace: Face = {
   owner: (_, from, to) => Math.min(from, to),
   pendingProposal,
   outcome,
+  doubtIn: ({ type, slot, value }: TwoPhaseMessage) =>
+    type === 'yes' || type === 'ask' ? { slot, value, isOverdue: type === 'ask' } : null,
   whyDecided,
   whyFinal: (decided) =>
     outcome(decided).fate === 'committed'

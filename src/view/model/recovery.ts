@@ -1,5 +1,5 @@
 /** What the headline says after a fault has ended: who catches up, and which values lost or must be given up. */
-import { catchUpSentences, loserSentence } from '#check/service/period-story.ts';
+import { catchUpSentences, discardSentences, loserSentence } from '#check/service/period-story.ts';
 import type { IslandRow, Period } from '#check/service/period.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { say, type Statement } from '#kit/face/claim.ts';
@@ -25,11 +25,13 @@ export interface Recovery {
 
 /** @param period the current period; `null` is returned if no island recovers in it */
 export function recoveryOf(world: World, period: Period): Recovery | null {
-  const isRecovering = ({ quorum, catchUps, earlier }: IslandRow): boolean =>
-    quorum && (catchUps.length > 0 || (period.kind === 'repair' && earlier.lost + earlier.waiting > 0));
+  const isRecovering = ({ quorum, catchUps, earlier, discards }: IslandRow): boolean =>
+    quorum &&
+    (catchUps.length > 0 || (period.kind === 'repair' && earlier.lost + earlier.waiting + discards.length > 0));
   const row = period.islands.find(isRecovering);
   if (row === undefined || period.isByHand || period.kind === 'setting') return null;
-  const sentences = catchUpSentences(row, protocolNamed(world.protocol), { isCurrent: true });
+  const protocol = protocolNamed(world.protocol);
+  const sentences = catchUpSentences(row, protocol, { isCurrent: true });
   const isBehind = row.catchUps.some(({ left }) => left > 0);
   // The first line names everybody until the last has caught up, so that it does not change with each value.
   const nodes = row.catchUps.map(({ node }) => node);
@@ -37,19 +39,22 @@ export function recoveryOf(world: World, period: Period): Recovery | null {
   const brief = `${shortList(nodes)} ${isBehind ? `${are} catching` : `${have} caught`} up.`;
   const lead = isBehind || sentences.length > 1 ? brief : (sentences[0] ?? '');
   const forced = row.earlier.waiting > 0 ? forcedOn(world, row) : [];
-  const details = [loserSentence(row), ...sentences].filter((one) => one !== '' && one !== lead);
+  const details = [loserSentence(row), ...discardSentences(row, protocol), ...sentences].filter(
+    (one) => one !== '' && one !== lead,
+  );
   if (lead === '' && details.length + forced.length === 0) return null;
   return { lead, details, forced, isNews: forced.length > 0 || period.to < latestNews(world, period, row) + NEWS_US };
 }
 
 /** Returns the time of the latest value that was learned, or that beat a waiting one, µs. */
-function latestNews(world: World, { from }: Period, { catchUps, losers, earlier }: IslandRow): number {
+function latestNews(world: World, { from }: Period, { catchUps, losers, earlier, latestDiscards }: IslandRow): number {
   const defeats = (earlier.lost === 0 ? [] : [...world.chosen.values()]).filter(
     ({ value, at }) => at <= from + earlier.longest! && losers.some.some(({ winner }) => winner === value),
   );
   // A server that is still behind gets longer, but not for ever: without gossip it may never catch up.
   const learned = catchUps.map(({ us, left }) => from + us + (left > 0 ? 2 * NEWS_US : 0));
-  return Math.max(from, ...learned, ...defeats.map(({ at }) => at));
+  // Later discards come of other elections, and not of the fault that has ended.
+  return Math.max(from, ...learned, ...defeats.map(({ at }) => at), latestDiscards[0]?.at ?? 0);
 }
 
 function forcedOn(world: World, { nodes, down }: IslandRow): Recovery['forced'] {

@@ -118,3 +118,37 @@ export function mostPromises(events, nodes) {
     ...ballots.map((ballot) => new Set(promises.filter((one) => one[2] === ballot).map((one) => one[1])).size),
   );
 }
+
+/** Returns each entry that a server gave up without its having been chosen, with the event at which it did. */
+export function discardsIn(protocol, events) {
+  const [logs, winners] = [{}, new Map()];
+  const nameOf = ({ term, epoch, command }) =>
+    command?.operation
+      ? `${term ?? epoch ?? ''} c${command.client - 15}.${command.session}#${command.sequence}`
+      : `${term ?? epoch ?? ''} no-op`;
+  return events.flatMap(({ type, node, seq, records, slot, value, to }) => {
+    const log = (logs[node] ??= new Map());
+    if (type === 'chosen' && !winners.has(slot))
+      winners.set(slot, protocol === 'multipaxos' ? ` ${value.split(' ')[0]}` : log.get(slot));
+    const before = new Map(log);
+    for (const record of type === 'save' ? records.filter(({ key }) => key.startsWith('log.')) : [])
+      log[record.value === null ? 'delete' : 'set'](Number(record.key.slice(4)), record.value && nameOf(record.value));
+    if (type === 'apply' && protocol === 'multipaxos') for (const one of before.keys()) if (one <= to) log.delete(one);
+    const gone = [...before].filter(([one, name]) => log.get(one) !== name && winners.get(one) !== name);
+    return gone.map(([, name]) => ({ node, seq, name }));
+  });
+}
+
+/** Returns each yes of two-phase commit, with the first event at which its sender asked for the outcome or knew it. */
+export function doubtsIn(events) {
+  return events
+    .filter(({ type, records }) => type === 'save' && records[0]?.value.stage === 'ready')
+    .map(({ node, seq, at, records: [{ key, value }] }) => ({
+      node,
+      seq,
+      at,
+      value: value.value,
+      asked: events.find((one) => one.node === node && one.kind === 'ask' && one.text.endsWith(` ${key})`))?.seq,
+      end: events.find((one) => one.node === node && one.type === 'decided' && one.slot === Number(key)),
+    }));
+}

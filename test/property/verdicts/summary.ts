@@ -253,10 +253,14 @@ export function checkText(text: string, summary: Summary, history: History, comp
     [sent, duplicated, delivered, sum(lost)],
     [packets.sent, packets.duplicated, packets.delivered, sum(Object.values(packets.lost))],
   );
-  const operations = numbersIn(/^ {2}service {2}operations/);
+  const operations = lines.find((line) => /^ {2}service {2}operations/.test(line)) ?? '';
   // A trace takes no time, so it has no figures of service.
   if (!history.scene.world.byHand)
-    compare('operations', [operations[0] ?? 0, operations.at(-1) ?? 0], [service.answered, service.unfinished]);
+    compare(
+      'operations',
+      ['answered', 'waiting', 'failed'].map((word) => Number(new RegExp(`(\\d+) ${word}`).exec(operations)?.[1] ?? 0)),
+      [service.answered, service.waiting, service.unfinished - service.waiting + (service.aborted ?? 0)],
+    );
   const violated = lines.flatMap(
     (line) => /^ {2}VIOLATED (\w+), (?:step \d+, )?event (\d+)/.exec(line)?.slice(1).join() ?? [],
   );

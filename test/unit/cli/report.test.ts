@@ -64,7 +64,7 @@ test('the text report has a line per event and a summary', async () => {
   expect(lines.at(-8)).toMatch(
     /^ {2}chosen {3}in 1: "red", ballot 1\.1, accepted by n1, n2 and n3; known to n1 and n3$/,
   );
-  expect(lines.at(-7)).toBe('  service  operations: 1 answered, 0 unfinished');
+  expect(lines.at(-7)).toBe('  service  operations: 1 answered, 0 waiting');
   expect(lines.at(-4)).toMatch(
     /^ {2}packets {2}\d+ sent, 0 duplicated, \d+ arrived; lost: 0 on a link, 0 at a cut, \d+ at a node that was down$/,
   );

@@ -18,7 +18,7 @@ const CROSS = 'path://M1 0 4 3 7 0 8 1 5 4 8 7 7 8 4 5 1 8 0 7 3 4 0 1Z';
 
 export function serviceKey(all: readonly NamedSeries[]): string {
   const rings = all.some(({ series }) => series.aborts.length > 0) ? ' Rings mark aborts.' : '';
-  return `Crosses mark when unfinished operations were sent.${rings} A bar spans the longest outage.`;
+  return `Crosses mark when the operations that wait or failed were sent.${rings} A bar spans the longest outage.`;
 }
 
 /** @param height if given, the plots share it one above the other, which leaves room for the faults' whole names */

@@ -27,7 +27,7 @@ it('a write that still waits counts as longer than it has waited', () => {
   const waiting = [400, 500].map((at) => operation(at, END)[0]!);
   const service = serviceIn(operation(0, 10), waiting);
   expect(service.latency).toEqual({ samples: 1, median: 600, p99: null, max: 600, bounds: ['median', 'max'] });
-  expect(serviceFacts(service)[2]!.text).toContain('median over 600 µs, slowest over 600 µs');
+  expect(serviceFacts(service, 0)[2]!.text).toContain('median over 600 µs, slowest over 600 µs');
   expect(serviceIn(operation(END, END)[0]!).latency).toBeNull();
 });
 

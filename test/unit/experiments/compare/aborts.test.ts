@@ -53,7 +53,10 @@ test('aborts are no decisions or answers, and end no outage', () => {
     biases: ['no-clients'],
     service: { answered: 0, unfinished: 0, latency: null, outage: { from: S, us: 39 * S, open: true } },
   });
-  expect(serviceFacts(measured.service)[0].text).toBe('0 answered, 3 aborted, 0 unfinished');
+  expect(serviceFacts(measured.service, measured.aborts).slice(0, 2)).toEqual([
+    { label: 'Operations', text: '0 answered, 0 waiting, 3 failed' },
+    { label: 'Aborts', text: '3 transactions' },
+  ]);
   expect(tableCell(columnNamed('outage'), measured, 0).text).toBe('over 39 s');
   for (const chart of [seriesOf({}, measures.service.records(), 40 * S), leaderTimelineOf(measures.world, [], 30 * S)])
     expect([chart.decisions.length, chart.aborts.length]).toEqual([0, 3]);

@@ -57,6 +57,86 @@ until: 120 s`);
   expect(flat(reported(cluster))).toContain('Cut A ↔ B A and B took the lead from each other in 14 elections');
 });
 
+it('two-phase commit tells who is blocked, and a row of aborts has no time', () => {
+  const text = flat(
+    reported(
+      play(`protocol: twophase
+nodes: 3
+network: { latency: 100 ms }
+commands:
+  - { at: 1 s, type: propose, node: n1, value: red, slot: 1 }
+  - { at: 1.15 s, type: crash, node: n1 }
+  - { at: 11.1 s, type: restart, node: n1 }
+  - { at: 20 s, type: crash, node: n3 }
+  - { at: 21 s, type: propose, node: n1, value: blue, slot: 2 }
+  - { at: 29 s, type: propose, node: n1, value: green, slot: 3 }
+until: 30 s`),
+    ),
+  );
+  expect(text).toContain('n2 and n3 were still blocked after 10 s, waiting for the outcome of red.');
+  expect(text).toContain('n2 and n3 were blocked for 12.1 s, waiting for the outcome of red.');
+  expect(text).toContain('n1 down; n2 and n3 blocked');
+  expect(text).toMatch(/0:20 all 2 0 1 1 no commit no commit 1/);
+  // Red's request was lost in the crash, and its transaction was aborted later.
+  expect(text).toContain('operations: 0 answered, 1 waiting, 2 failed service aborts: 2 transactions');
+});
+
+it('a retry that enters the log again is no new decision', () => {
+  const cluster = play(`protocol: raft
+nodes: 3
+clients: 1
+seed: 1
+network: { latency: 500 ms }
+config: { clientTimeout: 300 ms, load: { sessions: 0 } }
+commands:
+  - { at: 15 s, type: request, node: c1, request: { type: operate, operation: put x = red } }
+  - { at: 16.4 s, type: crash, node: leader }
+until: 30 s`);
+  const { summary, events } = reportedJson(cluster);
+  const slots = events.filter(({ type, sort }) => type === 'chosen' && sort === 'command').map(({ slot }) => slot);
+  expect(new Set(slots).size).toBeGreaterThan(1);
+  expect(summary.periods.reduce((sum, { islands }) => sum + islands[0].decisions, 0)).toBe(1);
+});
+
+it('in figure 8, the leader that overwrites the others does not catch up', () => {
+  const { islands } = reportedJson(played(libraryRun('trace-figure-8'))).summary.periods.at(-1);
+  expect(islands[0].catchUps).toEqual([]);
+  expect(islands[0].discarded).toEqual([2, 3].map((node) => ({ node, count: 1 })));
+});
+
+const put = (at: number) =>
+  `{ at: ${at} s, type: request, node: c1, request: { type: operate, operation: put x = ${at}, server: leader } }`;
+
+it.each([
+  [
+    'a stall that hardly moves the median',
+    'protocol: raft\nnodes: 3\nclients: 1\nconfig: { load: { sessions: 0 } }\nnetwork: { latency: 10 ms }',
+    `{ at: 15 s, type: fault, node: leader, fault: freeze, settings: { duration: 1 s } }, ${[15, 20, 21].map(put)}`,
+    /One request had to wait for 1.03 s\./,
+  ],
+  [
+    'a read that took longer than any write',
+    'protocol: raft\nnodes: 3\nclients: 1\nconfig: { load: { sessions: 0 } }\nnetwork: { latency: 1 s }',
+    '{ at: 20 s, type: request, node: c1, request: { type: operate, operation: get x, server: leader } }',
+    /a read took 4 s/,
+  ],
+  [
+    'a request of the client that a crash loses',
+    'protocol: paxos\nnodes: 3\nclient: {}\nnetwork: { latency: 20 s }',
+    '{ at: 5 s, type: crash, node: n1 }',
+    /1 request was lost in a crash\./,
+  ],
+  [
+    'a proposal that is refused',
+    'protocol: paxos\nnodes: 3',
+    '{ at: 1 s, type: propose, node: n1, value: red }, { at: 1 s, type: propose, node: n1, value: blue, slot: 1 }',
+    /Blue was refused\./,
+  ],
+])('the account tells of %s', (_, fields, commands, sentence) => {
+  expect(flat(reported(play(`${fields}\nseed: 1\ncommands: [${commands}]\nuntil: 30 s`)))).toMatch(sentence);
+  expect(flat(reported(play(`${fields}\nseed: 1\nuntil: 30 s`)))).not.toMatch(sentence);
+});
+
 it('the table folds many periods, and fits 100 columns with long and wide names', () => {
   const names = Array.from({ length: 15 }, (_, i) => `東京東京${i}`);
   const commands = Array.from({ length: 14 }, (_, i) => ({

@@ -1,0 +1,25 @@
+import { discardVerb } from '#check/service/period-story.ts';
+import type { Period } from '#check/service/period.ts';
+import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { readable, slotWord } from '#view/model/words.ts';
+import type { StoryEntry } from './entries.ts';
+
+/** Returns an entry for each step in which a server gave up entries of its log for those of another leader. */
+export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]): StoryEntry[] {
+  const face = faceOf(protocol);
+  const steps = periods.flatMap(({ islands }) => islands.flatMap(({ latestDiscards }) => latestDiscards));
+  return steps.map(({ seq, at, node, count, ends }) => {
+    const slots = `${slotWord(protocol, count)} ${ends.map(({ slot }) => slot).join(count === 2 ? ' and ' : ' to ')}`;
+    const values = [...new Set(ends.map(({ value }) => readable(face, value)))].join(' or ');
+    return {
+      seq,
+      at,
+      node,
+      tone: 'node',
+      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
+      // The leader may hold the same command elsewhere, from a client's retry.
+      detail: `The ${face.words.proposer} does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
+    };
+  });
+}
