@@ -84,6 +84,14 @@ it('a sweep folder reuses its results, and keeps its runs', SLOW, async () => {
   expect(folderContents(join(cwd, 'sweep'))).toEqual(before);
 });
 
+it('a sweep says how many of its runs have the figures of an earlier version', SLOW, async () => {
+  const errorsOf = async (more: string) => (await run(`${SWEEP.replace('--seeds 2', more)} --csv`)).errors;
+  expect(await errorsOf('--seeds 2 --out sweep')).toContain('These runs were measured by Synod 1.2 or earlier');
+  expect(await errorsOf('--seeds 3 --resume sweep')).toContain('2 of 3 runs were measured by Synod 1.2 or earlier');
+  expect(await errorsOf('--seeds 2')).not.toContain('measured by');
+  expect((await run('compare --merge compare-shard-1.json compare-shard-2.json')).output).toContain('Synod 1.2');
+});
+
 it('a half-finished atlas is completed with the same cells and runs as in the release', SLOW, async () => {
   expect((await run(`${ATLAS} --out half-atlas`)).code).toBe(0);
   const [made, released] = ['half-atlas', 'poster'].map((name) => folderContents(join(cwd, name)));

@@ -21,6 +21,15 @@ const BIAS_TEXTS: Record<Bias, string> = {
   'no-clients': 'no clients, so the load differs from that of the other clusters.',
 };
 
+/** Shards and resume folders keep the figures of the version that played them. @param earlier how many of `all` runs */
+export function earlierNotes(earlier: number, all: number): string[] {
+  if (earlier === 0) return [];
+  const runs = earlier === all ? 'These runs' : `${earlier} of ${all} runs`;
+  return [
+    `${runs} were measured by Synod 1.2 or earlier, which left unanswered requests out, so the figures may look too good. To correct them, run the job again in a new folder.`,
+  ];
+}
+
 export function biasNotes(titles: readonly string[], biases: readonly (readonly Bias[])[]): string[] {
   return BIASES.flatMap((bias) => {
     const affected = titles.filter((_, i) => biases[i]!.includes(bias));
@@ -136,6 +145,8 @@ export function repeatNotes(results: readonly SeedResult[], titles: readonly str
   }
   const seedsWith = (has: (measured: Measured) => boolean) =>
     clusters.map((seeds) => seeds.filter(has).length || undefined);
+  const all = clusters.flat();
+  notes.unshift(...earlierNotes(all.filter(({ asked }) => asked === undefined).length, all.length));
   const violated = seedsWith(({ violations }) => violations > 0);
   if (violated.some(Boolean)) say('A check failed', violated);
   const unanswered = seedsWith(isUnanswered);

@@ -1,5 +1,5 @@
 /** The measures of every run of a sweep, at about 200 bytes a run, and their statistics. */
-import { biasNotes, lackNotes, regionNotes } from '../compare/caveats.ts';
+import { biasNotes, earlierNotes, lackNotes, regionNotes } from '../compare/caveats.ts';
 import { aborts, campaigns, columns, decided, needlessElections, type MeasureColumn } from '../compare/columns.ts';
 import { BIASES, isUnanswered, type Measured } from '../compare/measured.ts';
 import { seedAt, type RecordPiece, type RepeatPiece } from '../compare/run/repeat.ts';
@@ -173,7 +173,9 @@ export class SweepResults {
     const { cells, clusters, warnings } = this.sweep;
     const masks = clusters.map(() => 0);
     const hits = clusters.map((): RegionHit[] => []);
+    let earlier = 0;
     for (let run = 0; run < runCount(this.sweep); run++) {
+      if (!Number.isNaN(this.#rows[run * WIDTH + OPEN]) && Number.isNaN(this.#rows[run * WIDTH + DECIDED])) earlier++;
       const { cluster, start } = cells[run % cells.length]!;
       masks[cluster]! |= this.#rows[run * WIDTH + BIASED]!;
       start.header.regions?.forEach(({ name: region }, i) => {
@@ -185,6 +187,7 @@ export class SweepResults {
     const differences = realities.flatMap((one) => one?.differences ?? []);
     const biases = masks.map((mask) => BIASES.filter((_, i) => (mask >> i) & 1));
     return [
+      ...earlierNotes(earlier, this.runs),
       ...pointRealityNotes(this.sweep, realities),
       ...warnings.filter((text) => !differences.some((one) => text.includes(one))),
       ...biasNotes(clusters, biases),
