@@ -1,5 +1,5 @@
 /** The colours of values, as design tokens, and the words that name them. */
-import { withoutLap } from '#engine/cluster/client/demo-values.ts';
+import { parityOfValue, withoutLap } from '#engine/cluster/client/demo-values.ts';
 
 /** Each colour with its other names. Neighbours in the list are similar. */
 const NAMES = {
@@ -36,6 +36,8 @@ const HUE_OF_WORD = new Map(
 const SPARE: readonly Hue[] = ['purple', 'orange', 'cyan', 'lime'];
 /** Teal comes last, because it also means *chosen*. */
 const RESERVE: readonly Hue[] = ['pink', 'brown', 'blue', 'yellow', 'red', 'green', 'magenta', 'indigo', 'grey', 'black', 'white', 'teal']; // prettier-ignore
+/** The client's values of odd slots keep to these, and those of even slots to the rest, so that neighbours differ. */
+const ODD: readonly Hue[] = ['green', 'blue', 'pink', 'cyan', 'indigo', 'grey', 'white', 'teal'];
 /** As text, these must be too dark or too light to be recognised. So areas get a paint, the same in both themes. */
 const PAINTED: readonly Hue[] = ['black', 'orange', 'yellow', 'lime', 'cyan', 'pink', 'white'];
 
@@ -82,6 +84,12 @@ export function rivalInks(values: readonly string[]): ReadonlyMap<string, string
 }
 
 function choicesFor(value: string): Hue[] {
+  const parity = parityOfValue(value);
+  const isNeighbours = (hue: Hue): number => Number(parity === Number(!ODD.includes(hue)));
+  return huesFor(value).sort((a, b) => isNeighbours(a) - isNeighbours(b));
+}
+
+function huesFor(value: string): Hue[] {
   const named = hueNamedBy(value);
   if (named !== undefined) {
     const distance = (hue: Hue): number => Math.abs(HUES.indexOf(hue) - HUES.indexOf(named));

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { singleBranchTree } from '#engine/cluster/run-file/branches.ts';
 import { packetInks } from '#picture/inks.ts';
 import { lightInk } from '#picture/svg.ts';
+import { demoValue } from '#engine/cluster/client/demo-values.ts';
 import { rivalInks, solidOf } from '#picture/value-palette.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
@@ -93,4 +94,13 @@ it.each(['multipaxos', 'raft', 'zab'])('in %s, only an entry that names a colour
     .map((slot) => slotContents(source, slot).cells[2])
     .filter((cell) => cell?.label.includes('='));
   expect(cells).toMatchObject([{ hue: '--value-blue', stripe: '--node-3' }, { hue: '--node-3' }]);
+});
+
+it('the client’s values of neighbouring slots differ in colour, even among eight rivals', () => {
+  for (let seed = 0; seed < 24; seed++) {
+    const inks = [0, 1].flatMap((slot) => [
+      ...rivalInks(Array.from({ length: 8 }, (_, used) => demoValue(seed, slot, used))).values(),
+    ]);
+    expect(new Set(inks).size).toBe(16);
+  }
 });

@@ -35,6 +35,12 @@ export function demoValue(seed: number, slot: number, used: number): string {
   return `${words[(seed + used) % words.length]}${lap === 1 ? '' : lap}`;
 }
 
+/** Returns 0 for a value of the even slots, 1 for one of the odd slots, and -1 for one that is not the client's. */
+export function parityOfValue(value: string): number {
+  const word = withoutLap(value);
+  return WORDS.findIndex((words) => words.includes(word));
+}
+
 /** Returns `maple` for `maple2`, and any value that is not the client's unchanged. */
 export function withoutLap(value: string): string {
   const word = value.replace(/\d+$/, '');
