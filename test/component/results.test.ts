@@ -217,22 +217,30 @@ describe('the periods of the story', () => {
     ]);
   });
 
-  it('a reopened long run has every heading, and unfolds events that the window does not hold', SLOW, async () => {
-    const on = await played(MINORITY, 40);
-    await on.run.command({ type: 'client', settings: { enabled: true } });
-    await play(on, 300 * SECOND);
-    await on.files.save(false);
-    await on.run.newRun({ protocol: 'paxos', nodes: 3, seed: 1 });
-    await on.files.open();
-    await play(on, 0);
-    show(StoryPanel);
-    await flushThrottled();
-    expect(on.run.rows.at(on.run.rows.start)!.event.at).toBeGreaterThan(40 * SECOND);
-    expect(texts('.act').slice(0, 3)).toEqual(ACTS);
-    one('.act', ACTS[1]).click();
-    await flushThrottled();
-    expect(texts('.chapter:nth-child(2) .title')).toEqual(expect.arrayContaining(['n1 wants red', 'Blue is chosen']));
-  });
+  it(
+    'a reopened run of an hour has every heading, and unfolds events that the window does not hold',
+    SLOW,
+    async () => {
+      const on = await played(MINORITY, 40);
+      // With little gossip, a quiet hour is cheap. The client then pushes its start out of the window's events.
+      await on.run.command({ type: 'configure', config: { learnEvery: 60 * SECOND } });
+      await play(on, 3300 * SECOND);
+      await on.run.command({ type: 'client', settings: { enabled: true } });
+      await play(on, 300 * SECOND);
+      await on.files.save(false);
+      await on.run.newRun({ protocol: 'paxos', nodes: 3, seed: 1 });
+      await on.files.open();
+      await play(on, 0);
+      show(StoryPanel);
+      await flushThrottled();
+      expect(on.run.world!.at).toBeGreaterThan(3600 * SECOND);
+      expect(on.run.rows.at(on.run.rows.start)!.event.at).toBeGreaterThan(40 * SECOND);
+      expect(texts('.act').slice(0, 3)).toEqual(ACTS);
+      one('.act', ACTS[1]).click();
+      await flushThrottled();
+      expect(texts('.chapter:nth-child(2) .title')).toEqual(expect.arrayContaining(['n1 wants red', 'Blue is chosen']));
+    },
+  );
 });
 
 describe('the headline after a heal', () => {
@@ -246,6 +254,34 @@ describe('the headline after a heal', () => {
     );
     expect(told.at(-1)).not.toContain('caught up');
   });
+
+  for (const [protocol, leader] of [
+    ['raft', 1],
+    ['multipaxos', 1],
+    ['zab', 3],
+  ] as const)
+    it(
+      `tells, as the story does, which write a leader of ${protocol} lost`,
+      slowUnless(protocol === 'zab'),
+      async () => {
+        const rest = [1, 2, 3].filter((node) => node !== leader);
+        const campaign = protocol === 'zab' ? '' : '{ at: 0 s, type: request, node: n1, request: { type: campaign } },';
+        const scenario = `{ synod: 1, title: T, protocol: ${protocol}, nodes: 3, clients: 2, seed: 3, commands: [${campaign}
+        { at: 15 s, type: partition, groups: [[${leader}, c1], [${rest}, c2]] },
+        { at: 15 s, type: request, node: c1, request: { type: operate, operation: put x = red, server: ${leader} } },
+        { at: 40 s, type: partition, groups: [[n1, n2, n3, c1, c2]] } ] }`;
+        const on = await played(scenario, 40);
+        show(StageHeadline, { slotNumber: 1 });
+        show(StoryPanel);
+        const told: string[] = [];
+        for (let step = 0; step < 6; step++) told.push((await play(on, 2 * SECOND), one('.headline').textContent));
+        const loss = new RegExp(`n${leader} (overwrote|removed|dropped) \\d un[^.]*“put x = red”`);
+        expect(told.join()).toMatch(loss);
+        expect(one('.current .sentences').textContent).toMatch(loss);
+        await unfoldStory();
+        expect(texts('.title').join()).toMatch(new RegExp(`n${leader} (overwrote|removed|dropped) `));
+      },
+    );
 
   it('stays long enough to be read, even if a fast run has left the recovery behind', async () => {
     const on = await played(MINORITY, 29);
