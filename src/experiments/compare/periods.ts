@@ -14,13 +14,12 @@ export function mergedPeriods(clusters: readonly TitledHeader[], periods: readon
     .flatMap((table) => table.own.map((period) => ({ ...table, period })))
     .sort((a, b) => a.period.from - b.period.from);
   const moments = momentTexts(all.map(({ period }) => period));
-  const lines = all.flatMap(({ title, protocol, columns, period }, i) =>
+  const groups = all.map(({ title, protocol, columns, period }, i) =>
     periodLines(period, moments[i]!, columns, protocol).map((line) => ({
       ...line,
       cluster: title,
-      opensMoment: line.isFirst && moments[i] !== moments[i - 1],
       cells: heads.map((head) => line.cells[columns.findIndex((one) => one.title === head.title)] ?? '–'),
     })),
   );
-  return { columns: heads, lines };
+  return { columns: heads, groups };
 }

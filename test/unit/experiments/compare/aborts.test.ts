@@ -90,12 +90,12 @@ test('tables show aborts only with a protocol that has them, and CSV keeps their
 
 test('the merged table of periods is in order of time, and keeps each protocol’s own column', () => {
   const runs = played(fileWith([{ ...CRASH, at: '8 s' }]));
-  const { columns, lines } = mergedPeriods(
+  const { columns, groups } = mergedPeriods(
     runs,
     runs.map(({ measures }) => measures.periods(40 * S)),
   );
   const at = ['Answered', 'Ballots', 'Aborts'].map((name) => columns.findIndex(({ title }) => title === name));
-  expect(lines.map(({ from, cells }) => [from, ...at.map((i) => cells[i])].join(' '))).toEqual([
+  expect(groups.flat().map(({ from, cells }) => [from, ...at.map((i) => cells[i])].join(' '))).toEqual([
     '0:00 1 1 –',
     '0:00 1 – 0',
     '0:08 2 2 –',
