@@ -15,6 +15,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'session:attach': true,
   'session:new': true,
   'session:command': true,
+  'session:commands': true,
   'playback:set': true,
   'playback:step': true,
   'playback:advance': true,

@@ -53,6 +53,8 @@ export interface Action {
   readonly title: string | ((context: ActionContext) => string);
   /** One sentence for the tooltip, shown after the title. */
   readonly meaning: string;
+  /** Other words by which *Find* knows it. */
+  readonly keywords?: string;
   readonly icon: Component;
   readonly chords?: readonly Chord[];
   readonly chordsText?: string;

@@ -1,4 +1,4 @@
-import { Grid3x3, Link } from '@lucide/vue';
+import { Grid3x3 } from '@lucide/vue';
 import type { CommandPlace } from '#contract/index.ts';
 import type { CutFault } from '#engine/network/faults/fault.ts';
 import { cutFaults } from '#engine/network/faults/registry.ts';
@@ -15,10 +15,8 @@ export function cut(run: RunStore, links: readonly Direction[], what = 'Cut the 
   return links.length === 0 ? Promise.resolve(null) : run.command({ type: 'cut', links: [...links] }, what);
 }
 
-/** Mends the given links, or all cut links by default. */
-export function mend(run: RunStore, links?: readonly Direction[], what = 'Mend the link'): LinkCommandResult {
-  if (links?.length === 0) return Promise.resolve(null);
-  return run.command({ type: 'mend', ...(links !== undefined && { links: [...links] }) }, what);
+export function healLinks(run: RunStore, links: readonly Direction[], what = 'Heal the link'): LinkCommandResult {
+  return links.length === 0 ? Promise.resolve(null) : run.command({ type: 'mend', links: [...links] }, what);
 }
 
 export function cutPattern(run: RunStore, pattern: CutFault, nodes: readonly NodeId[]): LinkCommandResult {
@@ -39,16 +37,6 @@ export function patternsFor(picked: readonly NodeId[], cluster: number): readonl
 }
 
 export const linkActions: readonly Action[] = [
-  {
-    id: 'mend',
-    group: 'Network',
-    title: 'Mend all cuts',
-    meaning: 'Restores every link that was cut. Islands stay separate.',
-    icon: Link,
-    chords: ['Shift+K'],
-    blocked: ({ run }) => ((run.world?.cuts.size ?? 0) === 0 ? 'No link is cut.' : null),
-    perform: ({ run }) => mend(run, undefined, 'Mend all cuts'),
-  },
   {
     id: 'link-matrix',
     group: 'Network',

@@ -1,8 +1,8 @@
 import { CircleStop, Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
-import { isolate, type Groups } from '#engine/network/topology.ts';
+import type { Groups } from '#engine/network/topology.ts';
 import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
-import { isAlone, moveToIsland, partition, withCompanions } from './partition.ts';
+import { afterMove, isAlone, islandsOf, moveToIsland, rearrange } from './partition.ts';
 import { hostHas } from '../lib/host.ts';
 
 export function needsTcp({ run }: ActionContext): string | null {
@@ -201,8 +201,7 @@ export const nodeActions: readonly Action[] = [
       if (node === null) return needsNode;
       return isAlone(run, node) ? `${nameOf(node)} is already alone on its island.` : null;
     },
-    perform: ({ run, node }) =>
-      partition(run, isolate(run.world?.groups ?? [], withCompanions(run, [node!])), `Isolate ${nameOf(node!)}`),
+    perform: ({ run, node }) => rearrange(run, afterMove(run, [node!], []), `Isolate ${nameOf(node!)}`),
   },
   {
     id: 'join',
@@ -214,11 +213,12 @@ export const nodeActions: readonly Action[] = [
     perNode: true,
     blocked: ({ node, run }) => {
       if (node === null) return needsNode;
-      return run.world && joinTarget(run.world.groups, node) === undefined ? 'All nodes are on one island.' : null;
+      if (run.world === null || joinTarget(islandsOf(run), node) !== undefined) return null;
+      return islandsOf(run).length === 1 ? 'All nodes are on one island.' : `${nameOf(node)} is on both islands.`;
     },
     perform: ({ run, node }) => {
-      const host = joinTarget(run.world?.groups ?? [], node!)?.[0];
-      return host === undefined ? null : moveToIsland(run, [node!], host);
+      const island = joinTarget(islandsOf(run), node!);
+      return island === undefined ? null : moveToIsland(run, [node!], island);
     },
   },
 ];

@@ -1,21 +1,57 @@
-/**
- * Sends partition commands. If the main process refuses one, the nodes on the stage return to their previous islands.
- */
+/** Sends the commands that change the islands. If one is refused, the nodes on the stage return to where they were. */
 import type { CommandPlace } from '#contract/index.ts';
-import { join, sameGroups, type Groups } from '#engine/network/topology.ts';
+import type { ChallengeMove, CommandInput } from '#engine/cluster/commands/moves.ts';
+import { shownIslands } from '#engine/network/bridges.ts';
+import { unpartitioned, type Groups } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { companionsOf } from '#protocols/program/names.ts';
+import { commandsBetween, inStepSizes, movedTo, topologyWith } from '#view/model/island-moves.ts';
 import type { RunStore } from '../stores/run.ts';
 
+type Sent = Promise<CommandPlace | null>;
+
+/** A challenge lists its moves, and a lesson's step that asks for some takes any other for straying. */
+function allows({ session, askedTypes }: RunStore, move: ChallengeMove): boolean {
+  return session?.header.challenge?.moves.includes(move) ?? (askedTypes.length === 0 || askedTypes.includes(move));
+}
+
+export function islandsOf({ world }: RunStore): Groups {
+  return world === null ? [] : shownIslands(world);
+}
+
+/** Whether a node may be put on two islands that are still apart, which takes cuts. */
+export function allowsBridge(run: RunStore): boolean {
+  return allows(run, 'cut') && allows(run, 'partition');
+}
+
+/** Returns the topology that `rearrange` would give. Where moves are counted, it takes as few as it can. */
+export function plannedTopology(run: RunStore, islands: Groups) {
+  return topologyWith(run.world!, islands, run.session?.header.challenge !== undefined || !allows(run, 'mend'));
+}
+
 /**
- * Partitions the network into `groups`.
- * @param what names the command in the toast if it is refused
- * @returns the command's position in the run; `null` if it was refused or changes nothing
+ * Changes the partition and the cuts, in one act, so that they give these islands.
+ * @param what names the act in the toast if it is refused
+ * @returns its position in the run; `null` if it was refused or changes nothing
  */
-export async function partition(run: RunStore, groups: Groups, what: string): Promise<CommandPlace | null> {
-  if (run.world === null || sameGroups(run.world.groups, groups)) return null;
-  return run.command({ type: 'partition', groups: groups.map((group) => [...group]) }, what);
+export async function rearrange(run: RunStore, islands: Groups | null, what: string): Sent {
+  if (run.world === null || islands === null) return null;
+  const commands = commandsBetween(run.world, plannedTopology(run, islands));
+  // A challenge counts each repair as a move, and cuts by the link.
+  const isSplit = ({ type }: CommandInput): boolean =>
+    run.world!.byHand && (type === 'cut' || run.session?.header.challenge === undefined);
+  return run.command(
+    commands.flatMap((one) => (isSplit(one) ? inStepSizes(one) : one)),
+    what,
+  );
+}
+
+/** Ends the partition and all cuts, in one act. Where only one of the two is allowed, it does that one. */
+export function heal(run: RunStore): Sent {
+  const all = commandsBetween(run.world!, { groups: unpartitioned(run.actors), cuts: new Set() });
+  const allowed = all.filter(({ type }) => allows(run, type as ChallengeMove));
+  return run.command(allowed.length > 0 ? allowed : all, 'Heal the network');
 }
 
 /**
@@ -33,10 +69,15 @@ export function isAlone(run: RunStore, node: NodeId): boolean {
   return run.world?.groups.find((group) => group.includes(node))?.length === withCompanions(run, [node]).length;
 }
 
-export function moveToIsland(run: RunStore, nodes: readonly NodeId[], host: NodeId): Promise<CommandPlace | null> {
-  return partition(
+/** Returns the islands after the nodes have moved to these: none, one, or two for a bridge. */
+export function afterMove(run: RunStore, nodes: readonly NodeId[], targets: Groups): Groups | null {
+  return movedTo(islandsOf(run), withCompanions(run, nodes), targets);
+}
+
+export function moveToIsland(run: RunStore, nodes: readonly NodeId[], island: readonly NodeId[]): Sent {
+  return rearrange(
     run,
-    join(run.world?.groups ?? [], withCompanions(run, nodes), host),
-    `Move ${nodeList(nodes)} to the island of ${nameOf(host)}`,
+    afterMove(run, nodes, [island]),
+    `Move ${nodeList(nodes)} to the island of ${nameOf(island[0]!)}`,
   );
 }

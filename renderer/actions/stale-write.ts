@@ -2,6 +2,7 @@
 import { PenLine } from '@lucide/vue';
 import { computed, type ComputedRef } from 'vue';
 import type { World } from '#engine/cluster/world/world.ts';
+import { shownIslands } from '#engine/network/bridges.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { reachableVoters } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
@@ -51,7 +52,13 @@ async function sendWrite(run: RunStore, leader: NodeId): Promise<void> {
   const candidates = run.clients.map((node) => {
     const links = cutDirections(world, directionsOf([node, leader]));
     const steps = [
-      !islandOf(world, leader).includes(node) && (() => moveToIsland(run, [node], leader)),
+      !islandOf(world, leader).includes(node) &&
+        (() =>
+          moveToIsland(
+            run,
+            [node],
+            shownIslands(world).find((nodes) => nodes.includes(leader))!,
+          )),
       links.length > 0 && (() => run.command({ type: 'mend', links: [...links] }, what)),
       !world.nodes.get(node)?.up && (() => run.command({ type: 'restart', node, disk: 'kept' }, what)),
     ];

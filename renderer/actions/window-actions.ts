@@ -20,12 +20,11 @@ import {
   ZoomIn,
   ZoomOut,
 } from '@lucide/vue';
-import { unpartitioned } from '#engine/network/topology.ts';
 import { latestSlot, slotInFocus } from '#view/model/slots.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action } from './action.ts';
-import { partition } from './partition.ts';
+import { heal } from './partition.ts';
 import { hostHas } from '../lib/host.ts';
 
 /**
@@ -77,11 +76,13 @@ export const windowActions: readonly Action[] = [
     id: 'heal',
     group: 'Network',
     title: 'Heal the network',
-    meaning: 'Ends the partition: moves all nodes back to one island.',
+    meaning: 'Ends every partition and cut, so that all nodes reach each other again.',
+    keywords: 'mend all cuts restore links',
     icon: Link2,
-    chords: ['Shift+J'],
-    blocked: ({ run }) => ((run.world?.groups.length ?? 1) === 1 ? 'All nodes are together.' : null),
-    perform: ({ run }) => partition(run, unpartitioned(run.actors), 'Heal the network'),
+    chords: ['Shift+J', 'Shift+K'],
+    blocked: ({ run: { world } }) =>
+      world === null || (world.groups.length === 1 && world.cuts.size === 0) ? 'All nodes are connected.' : null,
+    perform: ({ run }) => heal(run),
   },
   {
     id: 'toggle-theme',

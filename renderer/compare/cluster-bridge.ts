@@ -15,9 +15,11 @@ export const NEEDS_SINGLE_RUN = 'open this cluster alone to do that: use the arr
 export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterBridgeHost): SynodBridge {
   const answer = async (channel: string, argument: unknown): Promise<IpcResult<unknown>> => {
     switch (channel) {
-      case 'session:command': {
-        const command = argument as WindowArgument<'session:command'>;
-        const done = await main.request('compare:command', { cluster, all: host.together(), command });
+      case 'session:command':
+      case 'session:commands': {
+        const [command, ...rest] = [argument].flat() as WindowArgument<'session:commands'>;
+        const gesture = { command: command!, ...(rest.length > 0 && { rest }) };
+        const done = await main.request('compare:command', { cluster, all: host.together(), ...gesture });
         if (done.ok) host.followed(done.value);
         return done;
       }

@@ -53,7 +53,7 @@ export function paletteEntries({ actions, run, ui, scenarios, files, kinds, sele
         id,
         title,
         kind: 'Action',
-        about: `${id} ${action.meaning}`,
+        about: `${action.keywords ?? ''} ${id} ${action.meaning}`.trim(),
         chord: action.chordsText === undefined ? action.chords?.[0] : undefined,
         blocked,
         perform,

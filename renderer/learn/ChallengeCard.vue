@@ -24,7 +24,7 @@ const controls: Readonly<Record<ChallengeMove, string>> = {
   'damage-disk': 'node menu',
   partition: 'drag, or I and J',
   cut: 'K, M or node menu',
-  mend: 'M or node menu',
+  mend: 'Heal, M or node menu',
   drop: 'click it',
   duplicate: 'click it',
   delay: 'click it',

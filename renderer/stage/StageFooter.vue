@@ -8,14 +8,12 @@ import { useUi } from '../stores/ui.ts';
 import HoldBar from './packets/HoldBar.vue';
 import StageLegend from './packets/StageLegend.vue';
 import StageTools from './StageTools.vue';
-import { cutLinkCount } from '#view/model/links.ts';
 
 const props = defineProps<{ held: number }>();
 
 const run = useRun();
 const ui = useUi();
 const byHand = useByHand();
-const cuts = computed(() => (run.world === null || run.world.cuts.size === 0 ? 0 : cutLinkCount(run.world)));
 /** Whether packets are held, singly or by a scripted command, while virtual time keeps running. */
 const holding = computed(() => run.world?.byHand === false && (run.world.holding || props.held > 0));
 const offersByHand = computed(
@@ -28,9 +26,6 @@ const offersByHand = computed(
     <StageLegend />
     <HoldBar v-if="holding" :held="held" />
     <div class="right flex-row gap-2 no-shrink">
-      <ActionButton v-if="cuts > 0" name="mend" side="top"
-        >Mend {{ cuts === 1 ? '1 link' : `${cuts} links` }}</ActionButton
-      >
       <span v-if="offersByHand" :class="{ offer: !byHand.active }">
         <ActionButton name="by-hand" side="top" :look="byHand.active ? 'plain' : 'ghost'" word />
       </span>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Blend, LayoutGrid } from '@lucide/vue';
+import { Blend, LayoutGrid, Waypoints } from '@lucide/vue';
 import {
   ContextMenuContent,
   ContextMenuItem,
@@ -11,7 +11,7 @@ import { computed } from 'vue';
 import { nodeList } from '#kit/face/listing.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { useActions } from '../actions/actions.ts';
-import { moveToIsland } from '../actions/partition.ts';
+import { afterMove, allowsBridge, islandsOf, moveToIsland, rearrange } from '../actions/partition.ts';
 import UiKeys from '../components/UiKeys.vue';
 import { useRun } from '../stores/run.ts';
 import CutItems from './menu/CutItems.vue';
@@ -31,8 +31,20 @@ const moved = computed<readonly NodeId[]>(() => {
   if (props.subject.type === 'node') return [props.subject.node];
   return props.subject.type === 'island' ? props.subject.nodes : [];
 });
+const homes = computed(() => islandsOf(run).filter((nodes) => moved.value.every((one) => nodes.includes(one))));
+/** A node on two islands can move to either. */
 const otherIslands = computed(() =>
-  moved.value.length === 0 ? [] : (run.world?.groups ?? []).filter((group) => !group.includes(moved.value[0]!)),
+  moved.value.length === 0
+    ? []
+    : islandsOf(run).filter((nodes) => homes.value.length > 1 || nodes.join() !== homes.value[0]?.join()),
+);
+const bridges = computed(() =>
+  node.value === null || homes.value.length !== 1 || !allowsBridge(run)
+    ? []
+    : otherIslands.value.flatMap((island) => {
+        const after = afterMove(run, moved.value, [homes.value[0]!, island]);
+        return after === null ? [] : { island, after };
+      }),
 );
 const picked = computed<readonly NodeId[]>(() => {
   const together = [...props.together].sort((a, b) => a - b);
@@ -54,7 +66,6 @@ function closed(event: Event): void {
 const whole = computed(() =>
   [
     'heal',
-    'mend',
     ...(run.hasLeaders ? ['leader-crash', 'leader-isolate'] : []),
     'by-hand',
     'knife',
@@ -86,9 +97,18 @@ const whole = computed(() =>
           :key="group.join()"
           class="menu-item"
           :disabled="run.locked !== null"
-          @select="moveToIsland(run, moved, group[0]!)"
+          @select="moveToIsland(run, moved, group)"
         >
           <Blend aria-hidden="true" />{{ node === null ? 'Merge with' : 'Move to' }} the island of {{ nodeList(group) }}
+        </ContextMenuItem>
+        <ContextMenuItem
+          v-for="{ island, after } in bridges"
+          :key="`bridge ${island.join()}`"
+          class="menu-item"
+          :disabled="run.locked !== null"
+          @select="rearrange(run, after, 'Make a bridge')"
+        >
+          <Waypoints aria-hidden="true" />Bridge to the island of {{ nodeList(island) }}
         </ContextMenuItem>
         <template v-if="node === null">
           <ContextMenuItem

@@ -3,9 +3,10 @@
 import { Hand } from '@lucide/vue';
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
 import { computed, nextTick, provide, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { shownIslands } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { heldCount } from '../actions/packet-actions.ts';
-import { partition, withCompanions } from '../actions/partition.ts';
+import { allowsBridge, plannedTopology, rearrange, withCompanions } from '../actions/partition.ts';
 import { stableList } from '../lib/stable.ts';
 import { useByHand } from '../stores/by-hand.ts';
 import { useLecture } from '../stores/lecture.ts';
@@ -116,6 +117,7 @@ const drag = useDrag({
   motion: scene.motion,
   together,
   along: (nodes) => withCompanions(run, nodes),
+  allowsBridge: () => allowsBridge(run),
   finish: finishDrag,
 });
 const knife = useKnife({ root, groups: shown, motion: scene.motion, pointOf: drag.pointOf, show: scene.showStroke });
@@ -197,8 +199,8 @@ function finishDrag(outcome: DragOutcome, at: Point): void {
     case 'partition':
       hasDragged.value = true;
       together.value = new Set();
-      void arrangement.drop(outcome.groups, outcome.nodes, at, () =>
-        partition(run, outcome.groups, 'Partition the network'),
+      void arrangement.drop(shownIslands(plannedTopology(run, outcome.groups)), outcome.nodes, at, () =>
+        rearrange(run, outcome.groups, 'Partition the network'),
       );
       return;
     case 'add':
@@ -208,7 +210,7 @@ function finishDrag(outcome: DragOutcome, at: Point): void {
       members.remove(outcome.nodes);
       return scene.aim();
     case 'move': {
-      const island = layout.value?.islands.find(({ nodes }) => islandKey(nodes) === islandKey(outcome.nodes));
+      const island = layout.value?.islands.find(({ group }) => islandKey(group) === islandKey(outcome.nodes));
       if (island === undefined) return scene.aim();
       const { centre } = island;
       arrangement.put(outcome.nodes, {
@@ -388,6 +390,12 @@ function showMenuFor(event: MouseEvent): void {
         @contextmenu.capture="showMenuFor"
       >
         <svg class="ground" aria-hidden="true">
+          <path
+            v-for="island in islands"
+            :key="island.id"
+            :ref="(el) => scene.bindShore(island.id, 'shallows', el)"
+            class="shallows"
+          />
           <g
             v-for="island in islands"
             :key="island.id"
@@ -395,9 +403,14 @@ function showMenuFor(event: MouseEvent): void {
             class="island"
             :class="{ able: island.status.able, receives: island.receives }"
           >
-            <path :ref="(el) => scene.bindShore(island.id, 'shallows', el)" class="shallows" />
             <path :ref="(el) => scene.bindShore(island.id, 'shore', el)" class="shore" />
           </g>
+          <path
+            v-for="island in islands.filter(({ partners }) => partners.length > 0)"
+            :key="island.id"
+            :ref="(el) => scene.bindShore(island.id, 'rim', el)"
+            class="rim"
+          />
           <RegionBands
             v-if="regions.length > 1 && layout !== null"
             :regions="regions"
@@ -459,6 +472,7 @@ function showMenuFor(event: MouseEvent): void {
             :class="{ away: drag.held.value.length > 0 }"
             :layout="layout"
             :cards="cards"
+            :has-cuts="hasCuts"
           />
           <StageGhost
             v-if="dock.ghost.value !== null"
@@ -489,7 +503,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
           {{ knife.text.value }}
         </p>
-        <p v-else-if="cast !== '' && isReady" class="cast" :class="{ narrow: hasCuts, 'by-hand': byHand.active }">
+        <p v-else-if="cast !== '' && isReady" class="cast" :class="{ 'by-hand': byHand.active }">
           {{ cast }}
         </p>
         <StageTip
@@ -516,6 +530,7 @@ function showMenuFor(event: MouseEvent): void {
             !byHand.active &&
             run.locked === null &&
             !isParted &&
+            !hasCuts &&
             isReady &&
             !knife.isOut.value &&
             stage.cards.size === 0

@@ -1,8 +1,9 @@
 /**
  * Builds screen reader announcements of violations, decisions, leaders, network faults, crashes and membership changes.
  */
-import { nodeChanges } from '#engine/cluster/events/fault-text.ts';
+import { bridgeText, nodeChanges } from '#engine/cluster/events/fault-text.ts';
 import type { World } from '#engine/cluster/world/world.ts';
+import { bridgesOf } from '#engine/network/bridges.ts';
 import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { violationText } from '#kit/proofs/violation-text.ts';
@@ -18,6 +19,12 @@ import { namedMembers } from '#kit/named-text.ts';
 /** With more decisions than this at once, only their number is announced. */
 const DECISIONS_MAX = 3;
 
+function bridgesText(world: World): string {
+  return bridgesOf(world)
+    .map((bridge) => `${bridgeText(bridge)}: ${bridge.sides.map((side) => nodeList(side)).join(' cannot reach ')}.`)
+    .join(' ');
+}
+
 export class Announcer {
   private groups: Groups = [];
   private readonly up = new Map<NodeId, boolean>();
@@ -25,6 +32,7 @@ export class Announcer {
   private term = -1;
   private violations = 0;
   private cuts = 0;
+  private bridges = '';
   private holding = false;
   private byHand = false;
   private first = true;
@@ -49,6 +57,7 @@ export class Announcer {
     this.term = world.terms.at(-1)?.seq ?? -1;
     this.violations = world.violations.length;
     this.cuts = world.cuts.size;
+    this.bridges = bridgesText(world);
     this.holding = world.holding;
     this.byHand = world.byHand;
     this.up.clear();
@@ -95,7 +104,7 @@ export class Announcer {
 
   private partitions(world: World, withholds: boolean): string[] {
     if (this.groups === world.groups || sameGroups(this.groups, world.groups)) return [];
-    if (world.groups.length === 1) return ['The partition is healed.'];
+    if (world.groups.length === 1) return bridgesText(world) === '' ? ['The partition is healed.'] : [];
     const islands = world.groups.map((group) =>
       withholds ? nodeList(group) : `${nodeList(group)}: ${islandStatus(world, group).verdict}`,
     );
@@ -105,9 +114,10 @@ export class Announcer {
   private links(world: World): string[] {
     const { size } = world.cuts;
     const cuts =
-      size === 0 ? 'All cuts are mended.' : `${size} ${size === 1 ? 'link direction is' : 'link directions are'} cut.`;
+      size === 0 ? 'All cuts are healed.' : `${size} ${size === 1 ? 'link direction is' : 'link directions are'} cut.`;
+    const bridges = bridgesText(world);
     return [
-      ...(size === this.cuts ? [] : [cuts]),
+      ...(bridges !== '' && bridges !== this.bridges ? [bridges] : size === this.cuts ? [] : [cuts]),
       ...(world.byHand === this.byHand
         ? []
         : [world.byHand ? 'By hand: every message waits.' : 'The cluster runs by itself.']),

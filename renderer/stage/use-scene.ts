@@ -60,6 +60,7 @@ type Bound = Element | ComponentPublicInstance | null;
 const packetRadii: Record<NodeForm, number> = { full: 8, medium: 7.5, small: 7, tiny: 6 };
 /** The height of an island's caption, px. */
 const CAPTION_HEIGHT = 32;
+const SHORE_PARTS = ['shallows', 'shore', 'rim'] as const;
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** The highest device pixel ratio used. More costs time without a visible gain. */
 const RATIO_MAX = 2;
@@ -238,16 +239,16 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   }
 
   function placeShores(): void {
-    for (const { id } of shown) {
+    for (const { id, partners } of shown) {
       const shore = shores.shoreOf(id);
       if (shore === undefined || Number.isNaN(shore[0])) continue;
       const path = shorePath(shore);
-      for (const part of ['shallows', 'shore']) {
+      for (const part of SHORE_PARTS) {
         const element = paths.get(`${id}.${part}`);
         // Setting the attribute causes a repaint even if the value is equal.
         if (element !== undefined && element.getAttribute('d') !== path) element.setAttribute('d', path);
       }
-      const foot = footOf(shore);
+      const foot = footOf(shore, shores.shoreOf(shown.find(({ nodes }) => nodes === partners)?.id ?? 0));
       const caption = captions.get(id);
       if (caption === undefined) continue;
       // Keep the caption on the stage when its island is dragged to the edge.
@@ -384,7 +385,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       place();
     },
     captionRef: refsInto(captions),
-    bindShore(id: number, part: 'shallows' | 'shore', bound: Bound): void {
+    bindShore(id: number, part: (typeof SHORE_PARTS)[number], bound: Bound): void {
       const key = `${id}.${part}`;
       if (!(bound instanceof Element)) paths.delete(key);
       else if (paths.get(key) !== bound) {

@@ -129,6 +129,7 @@ export const useLesson = defineStore('lesson', () => {
     const kept = next?.isNew === true ? resume(next) : 0;
     if (kept > 0) return void act({ type: 'go', step: kept }, next!.outline);
     view.value = next;
+    run.askedTypes = next?.askedTypes ?? [];
     if (next === null || next.phase === 'away') return;
     keepPlace(next);
     // Pause explicitly when the step is done: a fast run can reach the step's end before any frame has confirmed that

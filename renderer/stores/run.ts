@@ -32,6 +32,8 @@ import { runTraits } from './run-traits.ts';
 import { useUi } from './ui.ts';
 import { useFuture } from './future.ts';
 
+type CommandInput = WindowArgument<'session:command'>;
+
 export const useRun = defineStore('run', () => {
   const ui = useUi();
   const future = useFuture();
@@ -54,6 +56,8 @@ export const useRun = defineStore('run', () => {
   const changes = shallowRef(0);
   /** The steps that have a note. No click joins them, or a question would come to stand after its answer. */
   const notedSteps = shallowRef<readonly number[]>([]);
+  /** The types of command that a lesson's step asks for. Set by the lesson's store, which depends on this one. */
+  const askedTypes = shallowRef<readonly string[]>([]);
   const paintedVersion = shallowRef(0);
   const clock = new VirtualClock();
   const asked = new OptimisticPlayback();
@@ -220,36 +224,43 @@ export const useRun = defineStore('run', () => {
     return true;
   }
 
+  /** By hand, a command that a trace can say is taken as a step, so that it is written down. */
+  function asStep(given: CommandInput): CommandInput {
+    // To a challenge, cutting off a region is another move than a partition.
+    const isOwnMove = session.value?.header.challenge !== undefined && given.type.endsWith('-region');
+    const step = world.value?.byHand && !isOwnMove ? stepForCommand(world.value, given) : null;
+    return step === null ? given : { type: 'step', step };
+  }
+
   /**
-   * Sends a command to the cluster. In the past, it first forks a branch at the shown moment.
+   * Sends a command to the cluster, or several as one act. In the past, it first forks a branch at the shown moment.
    * @param what the action as an imperative, such as `Crash n1`, for the toast if it is refused
    * @returns the command's position in the run; `null` if it was refused
    */
-  async function command(
-    given: WindowArgument<'session:command'>,
-    what = 'Run the command',
-  ): Promise<CommandPlace | null> {
+  async function command(given: CommandInput | CommandInput[], what = 'Run the command'): Promise<CommandPlace | null> {
     if (locked.value !== null) {
       refuse(what, locked.value);
       return null;
     }
-    // By hand, a command that a trace can say is taken as a step, so that it is written down.
     const isByHand = world.value?.byHand === true;
-    // To a challenge, cutting off a region is another move than a partition.
-    const isOwnMove = session.value?.header.challenge !== undefined && given.type.endsWith('-region');
-    const said = isByHand && !isOwnMove ? stepForCommand(world.value!, given) : null;
-    const impossible = said === null ? null : whyNotStep(world.value!, said);
-    if (impossible !== null) {
-      refuse('', asSentences(impossible));
-      return null;
+    const all: CommandInput[] = [];
+    for (const one of [given].flat()) {
+      const said = asStep(one);
+      const impossible = said !== one && said.type === 'step' ? whyNotStep(world.value!, said.step) : null;
+      if (impossible !== null) {
+        refuse('', asSentences(impossible));
+        return null;
+      }
+      const forbidden = session.value && world.value && whyAgainstRulesAt(session.value.header, world.value, said);
+      if (forbidden !== null) {
+        ui.toast({ tone: 'hint', title: 'That move is not allowed', detail: asSentences(forbidden) });
+        return null;
+      }
+      all.push(said);
     }
-    const argument = said === null ? given : ({ type: 'step', step: said } as const);
-    const forbidden = session.value && world.value && whyAgainstRulesAt(session.value.header, world.value, argument);
-    if (forbidden !== null) {
-      ui.toast({ tone: 'hint', title: 'That move is not allowed', detail: asSentences(forbidden) });
-      return null;
-    }
-    if (past.value !== null) {
+    const [argument, ...rest] = all;
+    if (argument === undefined) return null;
+    if (past.value !== null && rest.length === 0) {
       const { at, seq } = past.value;
       if (argument.type === 'step' && followsAhead(argument.step)) return { at, seq };
     }
@@ -266,7 +277,10 @@ export const useRun = defineStore('run', () => {
       !notedSteps.value.includes(live.steps.length) &&
       canJoin(live, argument.step);
     const sent = joins ? { ...argument, step: { ...argument.step, joins } } : argument;
-    const answer = await withErrorToast(what, bridge.request('session:command', sent));
+    const answer = await withErrorToast(
+      what,
+      rest.length === 0 ? bridge.request('session:command', sent) : bridge.request('session:commands', all),
+    );
     if (!answer.ok) return null;
     freshRun = null;
     changes.value++;
@@ -442,6 +456,7 @@ export const useRun = defineStore('run', () => {
     jumps,
     changes,
     notedSteps,
+    askedTypes,
     locked,
     notice,
     branching,

@@ -85,6 +85,7 @@ export function requestHandlers({
     'session:attach': (what) => (what?.cluster === undefined ? service.attach() : comparisons.attach(what.cluster)),
     'session:new': (choices) => service.begin(runFromChoices(choices)),
     'session:command': (command) => service.command(command),
+    'session:commands': ([first, ...rest]) => service.command(first!, rest),
     'session:undo': () => service.undo(),
     'session:redo': () => service.redo(),
     'playback:set': (change) => service.setPlayback(change),

@@ -62,7 +62,7 @@ export function commandText(command: Command): string {
     case 'cut-pattern':
       return `cut “${command.pattern}”`;
     case 'mend':
-      return 'mending of cut links';
+      return 'healing of cut links';
     case 'fault':
       return `${nodeFaultNamed(command.fault)?.label.toLowerCase() ?? command.fault} of ${nameOf(command.node)}`;
     case 'hold':
@@ -81,6 +81,15 @@ export function commandText(command: Command): string {
     case 'configure':
       return 'protocol change';
   }
+}
+
+/** Names the commands of one gesture, which either changes the islands or heals the network. */
+export function gestureText(commands: readonly Command[]): string {
+  const [first, ...rest] = commands;
+  if (rest.length === 0) return commandText(first!);
+  const [own, last] = [first!, rest.at(-1)!].map((one) => (one.type === 'step' ? one.step : one));
+  const joins = own!.type === 'heal' || (own!.type === 'partition' && own!.groups.length === 1);
+  return joins && !('links' in last! || 'from' in last!) ? 'healing of the network' : 'change of the islands';
 }
 
 /** Like `commandText`, but for a partition names only the servers outside the largest island. */

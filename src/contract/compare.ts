@@ -113,7 +113,12 @@ export const compareRequests = {
   /** Returns the open comparison, or null. */
   'compare:state': z.undefined(),
   /** Applies a command to one cluster or, with `all`, to every cluster at the same virtual time. */
-  'compare:command': z.strictObject({ cluster, all: z.boolean(), command: commandSchema }),
+  'compare:command': z.strictObject({
+    cluster,
+    all: z.boolean(),
+    command: commandSchema,
+    rest: z.array(commandSchema).max(100).optional(),
+  }),
   'compare:playback': playbackSchema,
   /** Pauses and steps. `next`: the next event in any cluster. `due`: only events due now. `back`: one step back. */
   'compare:step': z.strictObject({ which: z.enum(['next', 'due', 'back']) }),

@@ -129,6 +129,8 @@ export const windowRequests = {
     paused: z.boolean().default(false),
   }),
   'session:command': commandSchema,
+  /** The commands of one gesture. They run at one moment, and are undone together. */
+  'session:commands': z.array(commandSchema).min(1).max(100),
   'playback:set': playbackSchema,
   /**
    * Pauses, then runs one node step or network event. With `due`, runs everything due now without advancing virtual
@@ -281,6 +283,7 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'session:attach': SessionInfo;
   'session:new': SessionInfo;
   'session:command': CommandPlace;
+  'session:commands': CommandPlace;
   'playback:set': null;
   'playback:step': null;
   /** The virtual time reached, µs. */

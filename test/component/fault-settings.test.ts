@@ -175,12 +175,12 @@ describe('the matrix of links', () => {
     expect(loss().value).toBe('0');
   });
 
-  it('the link matrix cuts and mends a link', async () => {
+  it('the link matrix cuts and heals a link', async () => {
     const on = await matrix();
     one<HTMLButtonElement>('.editor .state button', 'Cut').click();
     await settled();
     expect([...on.run.world!.cuts]).toEqual([directionKey(1, 2)]);
-    one<HTMLButtonElement>('.editor .state button', 'Mend').click();
+    one<HTMLButtonElement>('.editor .state button', 'Heal').click();
     await settled();
     expect(on.run.world!.cuts.size).toBe(0);
   });

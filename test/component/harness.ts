@@ -154,7 +154,9 @@ export class InlineBridge implements SynodBridge {
   }
 
   get commands(): unknown[] {
-    return this.requests.filter(({ channel }) => channel === 'session:command').map(({ argument }) => argument);
+    return this.requests
+      .filter(({ channel }) => channel.startsWith('session:command'))
+      .flatMap(({ argument }) => argument);
   }
 
   get cluster(): InlineCluster {

@@ -61,7 +61,7 @@ test('a drag previews the links that it would cut, and Escape cancels it @slow',
   await expect.poll(() => person.logCount()).toBe(1);
   await person.dragOntoIsland(4, 1, () => expect(person.preview).toContainText('4 links'));
   await app.expectIslands([[1, 2, 3, 4, 5]]);
-  await person.expectLogged('the network is whole again');
+  await person.expectLogged('the partition ended');
 });
 
 test('selected nodes are dragged together, and dropping an island on another heals them @slow', async ({ person }) => {

@@ -4,6 +4,7 @@ import { cutWithKnife, onLink } from './gestures.ts';
 import { rank } from './numbers.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
+import { expectReadable } from './readable/index.ts';
 
 test('dragging the Loss slider to 100 % stops decisions until it is reset @slow', async ({ person }) => {
   const { app, page } = person;
@@ -147,7 +148,7 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await app.advanceToChosen(2, [1, 2, 3, 4, 5]);
 });
 
-test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once @slow', async ({
+test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are healed at once @slow', async ({
   person,
 }) => {
   const { page } = person;
@@ -156,17 +157,44 @@ test('the knife cuts the link it is drawn across, one way with Shift, and all cu
   await person.expectLogged('cut: n1 ↔ n2');
   await cutWithKnife(person, 3, 4, { oneWay: true, before: () => expect(person.preview).toHaveText('cuts n3 → n4') });
   await person.expectLogged('cut: n3 → n4');
-  await expect(page.getByRole('button', { name: 'Mend 2 links' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Heal', exact: true })).toBeVisible();
 
   await person.propose(3, 'around');
   await person.app.advance(2);
   await person.expectLogged("lost at the cut: n3's prepare to n4");
   await person.app.advanceToChosen(1);
-  await page.getByRole('button', { name: 'Mend 2 links' }).click();
-  await expect(page.getByRole('button', { name: /^Mend/ })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Heal', exact: true })).toHaveCount(0);
 });
 
-test('a mute node learns decisions, but its proposals succeed only after mending @long', async ({ person }) => {
+test('a node that is dropped between two islands is a bridge, also while the run plays @slow', async ({ person }) => {
+  const { app, page } = person;
+  const heal = page.getByRole('button', { name: 'Heal', exact: true });
+  await person.begin({ seed: 7, client: {} });
+  await person.dragOffIsland(1);
+  await person.dragOntoIsland(2, 1);
+  await app.advance(5);
+  await person.waitForStillStage();
+  const { x, y, width, height } = (await heal.boundingBox())!;
+  await app.playAt(1);
+  await app.drag(3, { x: x + width / 2, y: y + height / 2 }, () =>
+    expect(person.preview).toContainText('a bridge: n3 reaches both sides'),
+  );
+  await expect(page.getByLabel('Story')).toContainText('n3 is a bridge');
+  await app.advance(5);
+  await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
+  await expectReadable(person, 'a bridge');
+
+  await page.keyboard.press('ControlOrMeta+z');
+  await app.expectIslands([[1, 2], [3, 4, 5]]); // prettier-ignore
+  await page.keyboard.press('ControlOrMeta+Shift+z');
+  await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
+  await heal.click();
+  await app.expectIslands([[1, 2, 3, 4, 5]]);
+  await expect(page.getByLabel('Story')).toContainText('Healed');
+});
+
+test('a mute node learns decisions, but its proposals succeed only after healing @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 28 });
   await person.chooseWithin(1, 'Cut around n1', /^Mute/);
@@ -175,7 +203,7 @@ test('a mute node learns decisions, but its proposals succeed only after mending
   await person.expectLogged("lost at the cut: n1's prepare to n3");
   await person.propose(2, 'loud');
   expect((await app.advanceToChosen(1, [1, 2, 3, 4, 5])).value).toBe('loud');
-  await page.getByRole('button', { name: /^Mend 4 links/ }).click();
+  await page.getByRole('button', { name: 'Heal', exact: true }).click();
   await person.propose(1, 'heard', 2);
   expect((await app.advanceToChosen(2)).value).toBe('heard');
 });

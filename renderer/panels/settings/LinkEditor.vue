@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import type { Direction } from '#engine/network/topology.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { cut, mend } from '../../actions/link-actions.ts';
+import { cut, healLinks } from '../../actions/link-actions.ts';
 import {
   cutDirections,
   directionsOf,
@@ -95,8 +95,14 @@ async function reset(): Promise<void> {
       >
         <Unlink aria-hidden="true" />Cut
       </button>
-      <button v-if="closed.length > 0" type="button" class="button" :aria-disabled="locked" @click="mend(run, closed)">
-        <Link aria-hidden="true" />Mend
+      <button
+        v-if="closed.length > 0"
+        type="button"
+        class="button"
+        :aria-disabled="locked"
+        @click="healLinks(run, closed)"
+      >
+        <Link aria-hidden="true" />Heal
       </button>
     </div>
     <p v-if="run.notice !== null" class="note small-print">{{ run.notice }}</p>

@@ -197,7 +197,7 @@ const signs: Record<DirectionState, string> = { open: '', parted: '/', cut: '×'
         </ul>
         <p v-if="parted" class="note">Islands: {{ run.world!.groups.map((group) => nodeList(group)).join(' | ') }}</p>
         <div class="all">
-          <ActionButton name="mend" look="plain" />
+          <ActionButton name="heal" look="plain" />
           <button v-if="own > 0" type="button" class="button" :aria-disabled="run.locked !== null" @click="resetAll">
             Reset all links
           </button>

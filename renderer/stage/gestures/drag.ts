@@ -1,19 +1,22 @@
 /** A DOM-free state machine for dragging on the stage. */
-import { isolate, join, normalise, sameGroups, type Groups } from '#engine/network/topology.ts';
+import { groupsBehind, tidyIslands } from '#engine/network/bridges.ts';
+import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
+import { movedTo } from '#view/model/island-moves.ts';
 import { rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 
 export type Grip =
   | { readonly type: 'nodes'; readonly nodes: readonly NodeId[] }
-  /** A whole island, gripped by its ground or caption. */
+  /** A whole island, gripped by its ground or caption. The other island of a bridge comes along. */
   | { readonly type: 'island'; readonly nodes: readonly NodeId[] }
   | { readonly type: 'spare'; readonly node: NodeId }
   /** The background: dragging draws a selection rectangle. */
   | { readonly type: 'sea' };
 
-/** The drop target under the pointer: an island (identified by its nodes), the bin, or the background. */
+/** The drop target under the pointer: an island (identified by its nodes), two at once, the bin, or the background. */
 export type DropTarget =
   | { readonly type: 'island'; readonly nodes: readonly NodeId[] }
+  | { readonly type: 'bridge'; readonly islands: Groups }
   | { readonly type: 'bin' }
   | { readonly type: 'sea' };
 
@@ -27,14 +30,14 @@ export type Drag =
       readonly at: Point;
       readonly adding: boolean;
       readonly target: DropTarget;
-      /** The partition that a drop here would create, which may equal the current one. */
+      /** The islands that a drop here would create, which may equal the current ones. */
       readonly preview: Groups;
     };
 
 export type DragOutcome =
   | { readonly type: 'nothing' }
   | { readonly type: 'click'; readonly grip: Grip; readonly adding: boolean }
-  /** `nodes` were dropped at `at`, which partitions the network into `groups`. */
+  /** `nodes` were dropped at `at`, which gives the islands `groups`. */
   | { readonly type: 'partition'; readonly groups: Groups; readonly nodes: readonly NodeId[]; readonly at: Point }
   /** The spare server was dropped at `at` on the island of `beside`. `groups` includes it. */
   | {
@@ -62,7 +65,7 @@ export function press(grip: Grip, at: Point, adding = false): Drag {
 
 /**
  * Returns the state after the pointer moves to `at`.
- * @param groups the current partition
+ * @param groups the current islands, of which two may overlap
  * @param hit returns the drop target at a point; called only while dragging
  */
 export function move(drag: Drag, at: Point, groups: Groups, hit: (at: Point) => DropTarget): Drag {
@@ -77,8 +80,8 @@ export function move(drag: Drag, at: Point, groups: Groups, hit: (at: Point) => 
 
 export function regroup(drag: Drag, groups: Groups): Drag {
   if (drag.phase !== 'dragging') return drag;
-  const target: DropTarget =
-    drag.target.type === 'island' && !groups.some((g) => sameNodes(g, nodesOf(drag.target))) ? sea : drag.target;
+  const isThere = islandsOf(drag.target).every((nodes) => groups.some((group) => sameNodes(group, nodes)));
+  const target = isThere ? drag.target : sea;
   return { ...drag, target, preview: previewOf(drag.grip, target, groups) };
 }
 
@@ -94,8 +97,9 @@ export function release(drag: Drag, groups: Groups): DragOutcome {
   }
   if (target.type === 'bin') return { type: 'bin', nodes: grip.nodes };
   if (!sameGroups(preview, groups)) return { type: 'partition', groups: preview, nodes: grip.nodes, at };
-  const wholeIsland = groups.some((group) => sameNodes(group, grip.nodes));
-  return wholeIsland && groups.length > 1 ? { type: 'move', nodes: grip.nodes, at, from } : { type: 'nothing' };
+  const parted = groupsBehind(groups);
+  const wholeIsland = parted.some((group) => sameNodes(group, grip.nodes));
+  return wholeIsland && parted.length > 1 ? { type: 'move', nodes: grip.nodes, at, from } : { type: 'nothing' };
 }
 
 export function heldNodes(drag: Drag): readonly NodeId[] {
@@ -109,24 +113,26 @@ export function fitsBin(grip: Grip): boolean {
 
 function previewOf(grip: Grip, target: DropTarget, groups: Groups): Groups {
   if (grip.type === 'sea' || target.type === 'bin') return groups;
+  const targets = islandsOf(target);
   if (grip.type === 'spare') {
-    if (target.type === 'sea') return groups;
-    return normalise(groups.map((group) => (sameNodes(group, target.nodes) ? [...group, grip.node] : group)));
+    // No link of a new server is cut, so it reaches both sides of a bridge.
+    const hosts = targets.flat();
+    return tidyIslands(
+      groups.map((nodes) => (nodes.some((node) => hosts.includes(node)) ? [...nodes, grip.node] : nodes)),
+    );
   }
-  if (target.type === 'sea') {
-    // A dragged island stays whole, while dragged nodes form a new island.
-    return grip.type === 'island' ? groups : isolate(groups, grip.nodes);
-  }
-  const host = target.nodes.find((node) => !grip.nodes.includes(node));
-  return host === undefined ? groups : join(groups, grip.nodes, host);
+  const isHome = targets.length === 1 && targets[0]!.every((node) => grip.nodes.includes(node));
+  // In the water, a dragged island stays as it is, while dragged nodes form a new island.
+  if (isHome || (grip.type === 'island' && targets.length === 0)) return groups;
+  return movedTo(groups, grip.nodes, targets) ?? groups;
 }
 
-function nodesOf(target: DropTarget): readonly NodeId[] {
-  return target.type === 'island' ? target.nodes : [];
+function islandsOf(target: DropTarget): Groups {
+  return target.type === 'bridge' ? target.islands : target.type === 'island' ? [target.nodes] : [];
 }
 
 function sameTarget(a: DropTarget, b: DropTarget): boolean {
-  return a.type === b.type && sameNodes(nodesOf(a), nodesOf(b));
+  return a.type === b.type && sameGroups(islandsOf(a), islandsOf(b));
 }
 
 function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {

@@ -39,6 +39,8 @@ export function crossings(stroke: readonly Point[], groups: Groups, places: Node
     for (let i = 0; i < group.length; i++) {
       for (let j = i + 1; j < group.length; j++) {
         if (!isLinked(group[i]!, group[j]!)) continue;
+        // The two islands of a bridge both have the links between its shared nodes.
+        if (found.some(({ link }) => link[0] === group[i] && link[1] === group[j])) continue;
         const crossing = crossedBy(stroke, group[i]!, group[j]!, places);
         if (crossing !== null) found.push(crossing);
       }

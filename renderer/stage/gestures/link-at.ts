@@ -1,4 +1,5 @@
 import type { World } from '#engine/cluster/world/world.ts';
+import { shownIslands } from '#engine/network/bridges.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import { isLinked, type LinkPair } from '#view/model/links.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
@@ -16,7 +17,7 @@ export function linkAt(world: World, motion: NodeDiscs, at: Point): LinkPair | n
   let least = REACH;
   let toClient: LinkPair | null = null;
   let leastToClient = CLIENT_REACH;
-  for (const group of world.groups) {
+  for (const group of shownIslands(world)) {
     for (let i = 0; i < group.length; i++) {
       for (let j = i + 1; j < group.length; j++) {
         const a = group[i]!;

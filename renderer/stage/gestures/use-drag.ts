@@ -1,4 +1,5 @@
 import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
+import { groupsBehind, partnerOf } from '#engine/network/bridges.ts';
 import type { Groups } from '#engine/network/topology.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import {
@@ -16,9 +17,10 @@ import {
 } from './drag.ts';
 import { isWithin, rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
-import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
-import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
+import { contains, shoreAround } from '#view/stage/layout/shore.ts';
+import { movedTo } from '#view/model/island-moves.ts';
+import { straitAt } from './strait.ts';
 import { elementBounds, unscaled } from '../../lib/scale.ts';
 
 interface DragOptions {
@@ -31,6 +33,8 @@ interface DragOptions {
   readonly together: Ref<ReadonlySet<NodeId>>;
   /** Returns the nodes plus those that always move with them. */
   readonly along: (nodes: readonly NodeId[]) => readonly NodeId[];
+  /** Whether two islands that are apart may be bridged. */
+  readonly allowsBridge: () => boolean;
   readonly finish: (outcome: DragOutcome, at: Point) => void;
 }
 
@@ -57,6 +61,8 @@ export function useDrag(options: DragOptions) {
    * their movement. `own` marks an island that only some of its nodes are leaving.
    */
   let shores: { readonly nodes: readonly NodeId[]; readonly shore: Float64Array; readonly own: boolean }[] = [];
+  /** Whether the pointer has been away from where the drag began. */
+  let hasLeft = false;
   /** The bin's bounds, if it exists and accepts the dragged nodes. */
   let bin: Rect | null = null;
   let pointer: number | null = null;
@@ -81,6 +87,7 @@ export function useDrag(options: DragOptions) {
     const grip = gripOf(event.target);
     if (grip === null) return;
     pointer = event.pointerId;
+    hasLeft = false;
     root.value?.setPointerCapture(event.pointerId);
     drag.value = press(grip, pointOf(event), event.shiftKey || event.ctrlKey || event.metaKey);
     window.addEventListener('keydown', escape, true);
@@ -155,7 +162,7 @@ export function useDrag(options: DragOptions) {
     shores = (now?.islands ?? []).map(({ nodes }) => {
       const staying = nodes.filter((node) => !moving.includes(node));
       const own = staying.length > 0 && staying.length < nodes.length;
-      return { nodes, shore: shoreOf(now!, own ? staying : nodes, now!.look), own };
+      return { nodes, shore: shoreAround(now!, own ? staying : nodes, partnerOf(groups.value, nodes)), own };
     });
   }
 
@@ -164,8 +171,21 @@ export function useDrag(options: DragOptions) {
     const now = drag.value;
     const leave = LEAVE_DISTANCE_RADII * (layout.value?.look.radius ?? 0);
     const near = now.phase !== 'idle' && Math.hypot(at.x - now.from.x, at.y - now.from.y) < leave;
-    const found = shores.find(({ shore, own }) => (own && near) || contains(shore, at, DROP_TOLERANCE_PX));
+    hasLeft ||= !near;
+    const homes = shores.filter(({ own }) => own && near).map(({ nodes }) => nodes);
+    if (homes.length === 2 && partnerOf(homes, homes[0]!) !== undefined) return { type: 'bridge', islands: homes };
+    if (homes.length > 0) return { type: 'island', nodes: homes[0]! };
+    const islands = hasLeft && now.phase !== 'idle' && now.grip.type === 'nodes' ? bridgedAt(at, now.grip.nodes) : null;
+    if (islands !== null) return { type: 'bridge', islands };
+    const found = shores.find(({ shore }) => contains(shore, at, DROP_TOLERANCE_PX));
     return found === undefined ? { type: 'sea' } : { type: 'island', nodes: found.nodes };
+  }
+
+  function bridgedAt(at: Point, moving: readonly NodeId[]): Groups | null {
+    const staying = shores.filter(({ nodes }) => nodes.some((node) => !moving.includes(node)));
+    const pair = straitAt(staying, at, layout.value?.look.radius ?? 0)?.map(({ nodes }) => nodes);
+    if (pair === undefined || (!options.allowsBridge() && partnerOf(pair, pair[0]!) === undefined)) return null;
+    return movedTo(groups.value, moving, pair) === null ? null : pair;
   }
 
   function gripOf(target: EventTarget | null): Grip | null {
@@ -180,8 +200,8 @@ export function useDrag(options: DragOptions) {
         nodes: options.along(options.together.value.has(node) ? [...options.together.value] : [node]),
       };
     const island = target.closest<HTMLElement | SVGElement>('[data-island]')?.dataset.island;
-    if (island !== undefined) return { type: 'island', nodes: island.split(',').map(Number) };
-    return { type: 'sea' };
+    const nodes = groupsBehind(groups.value).find((group) => group.includes(Number(island?.split(',')[0])));
+    return nodes === undefined ? { type: 'sea' } : { type: 'island', nodes };
   }
 
   function rectOf(element: Element | null): Rect | null {
@@ -202,14 +222,4 @@ export function useDrag(options: DragOptions) {
   onUnmounted(() => window.removeEventListener('keydown', escape, true));
 
   return { drag, held, carried, binFits, frame, pointOf, down, moved, up, cancel, step, follow };
-}
-
-function shoreOf(layout: StageLayout, nodes: readonly NodeId[], look: NodeLook): Float64Array {
-  const shore = new Float64Array(DIRECTIONS);
-  const residents = nodes.flatMap((node) => {
-    const place = layout.nodes.get(node);
-    return place === undefined ? [] : [{ node, ...place }];
-  });
-  outline(residents, look, look.radius, shore);
-  return shore;
 }

@@ -1,12 +1,14 @@
 /** Previews a drop: the links that it would cut and heal, and a description. */
 import { computed, type Ref } from 'vue';
-import { cutLinks, healedLinks, type Groups } from '#engine/network/topology.ts';
+import { shownIslands, tidyIslands } from '#engine/network/bridges.ts';
+import type { Groups } from '#engine/network/topology.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { plannedTopology } from '../../actions/partition.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Drag } from './drag.ts';
-import { dropText } from '#view/model/islands.ts';
-import { isLinked, type LinkPair } from '#view/model/links.ts';
+import { dropText, partedLinks } from '#view/model/islands.ts';
 import { addText, removeText } from '#view/model/member-texts.ts';
 
 const none: readonly NodeId[] = [];
@@ -22,15 +24,20 @@ export function usePreview(drag: Ref<Drag>, shown: Ref<Groups>) {
     const now = drag.value;
     return now.phase === 'dragging' && now.grip.type === 'nodes' && now.target.type === 'bin' ? now.grip.nodes : none;
   });
-  const groups = computed<Groups>(() => {
-    if (binned.value.length === 0) return after.value;
-    return after.value
-      .map((group) => group.filter((node) => !binned.value.includes(node)))
-      .filter((group) => group.length > 0);
-  });
-  const cuts = computed(() => linksOf(cutLinks(shown.value, after.value)));
-  const heals = computed(() => linksOf(healedLinks(shown.value, after.value)));
+  const cuts = computed(() => partedLinks(shown.value, after.value));
+  const heals = computed(() => partedLinks(after.value, shown.value));
   const changes = computed(() => cuts.value.length + heals.value.length > 0);
+  /** The network after a drop that changes it. */
+  const topology = computed(() => (changes.value && run.world !== null ? plannedTopology(run, after.value) : null));
+  const groups = stableList(
+    () => {
+      const islands = topology.value === null ? after.value : shownIslands(topology.value);
+      return tidyIslands(islands.map((nodes) => nodes.filter((node) => !binned.value.includes(node)))).filter(
+        ({ length }) => length > 0,
+      );
+    },
+    (a, b) => a.join() === b.join(),
+  );
   const text = computed(() => {
     const now = drag.value;
     if (now.phase !== 'dragging' || now.grip.type === 'sea' || run.world === null) return '';
@@ -43,9 +50,5 @@ export function usePreview(drag: Ref<Drag>, shown: Ref<Groups>) {
     return changes.value ? dropText(run.world, shown.value, now.preview, run.withholds) : '';
   });
   const onBin = computed(() => binned.value.length > 0);
-  return { groups, cuts, heals, changes, text, onBin };
-}
-
-function linksOf(pairs: readonly LinkPair[]): readonly LinkPair[] {
-  return pairs.filter(([a, b]) => isLinked(a, b));
+  return { groups, topology, cuts, heals, changes, text, onBin };
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a partition offers: *Heal* between the islands, and a write for a leader that is cut off. */
+/** What a partition or a cut offers: *Heal* on the water, and a write for a leader that is cut off. */
 import { computed } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
@@ -7,16 +7,23 @@ import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
 import { offerRect } from '#view/stage/layout/offer.ts';
+import { spotBeside } from '#view/stage/layout/water.ts';
 import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useActing } from '../../stores/acting.ts';
 import { useLesson } from '../../stores/lesson.ts';
+import { useStage } from '../../stores/stage.ts';
 
-const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[] }>();
+const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; hasCuts: boolean }>();
 
 const acting = useActing();
 const lesson = useLesson();
+const stage = useStage();
+const heal = computed(() => {
+  const { heal, islands, look, room } = props.layout;
+  return heal ?? (props.hasCuts ? spotBeside(islands[0]!.box, look, room, [...stage.cards.values()]) : null);
+});
 const { leader, send } = useStaleWrite();
 const hasWords = computed(() =>
   props.cards.some((card) => card.node === leader.value && figureOf(card, props.layout.look).lines.length > 0),
@@ -30,7 +37,7 @@ const at = ({ x, y }: Point) => ({ left: `${Math.round(x)}px`, top: `${Math.roun
 
 <template>
   <div data-no-drag>
-    <div v-if="layout.heal !== null" class="heal" data-control :style="at(layout.heal)">
+    <div v-if="heal !== null" class="heal" data-control :style="at(heal)">
       <ActionButton name="heal" look="primary">Heal</ActionButton>
     </div>
     <div

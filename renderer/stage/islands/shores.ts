@@ -1,4 +1,5 @@
 /** Tracks the identity of islands as the partition changes, and animates their outlines. */
+import { partnerOf } from '#engine/network/bridges.ts';
 import type { Groups } from '#engine/network/topology.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
@@ -10,6 +11,8 @@ export interface ShownIsland {
   /** Stays the same while an island gains and loses nodes. */
   readonly id: number;
   readonly nodes: readonly NodeId[];
+  /** The nodes of the island that shares nodes with this one; empty if there is none. */
+  readonly partners: readonly NodeId[];
 }
 
 /** The exponential rate at which an outline approaches its target, per second. */
@@ -50,9 +53,10 @@ export class Shores {
     }
     this.islands = groups.map((nodes, group): AnimatedIsland => {
       const heir = heirs.get(group);
+      const partners = partnerOf(groups, nodes) ?? [];
       return heir === undefined
-        ? { id: this.nextId++, nodes, shore: new Float64Array(DIRECTIONS).fill(NaN) }
-        : { id: heir.id, nodes, shore: heir.shore };
+        ? { id: this.nextId++, nodes, partners, shore: new Float64Array(DIRECTIONS).fill(NaN) }
+        : { id: heir.id, nodes, partners, shore: heir.shore };
     });
     this.settled = false;
     return this.islands;
@@ -72,15 +76,16 @@ export class Shores {
     atOnce: boolean,
   ): boolean {
     if (this.settled && !moved) return false;
+    const residentOf = (node: NodeId): Resident => ({
+      node,
+      x: motion.x[node]!,
+      y: motion.y[node]!,
+      side: sideOf(node),
+    });
     let left = 0;
     for (const island of this.islands) {
-      const residents = island.nodes.map((node): Resident => ({
-        node,
-        x: motion.x[node]!,
-        y: motion.y[node]!,
-        side: sideOf(node),
-      }));
-      outline(residents, look, motion.radius, this.target);
+      const residents = island.nodes.map(residentOf);
+      outline(residents, look, motion.radius, this.target, true, island.partners.map(residentOf));
       if (Number.isNaN(island.shore[0])) {
         // A new island grows from slightly below its final size. The initial islands do not, because startup is busy.
         outline(residents, this.shown ? { ...look, pad: 0 } : look, motion.radius, island.shore);

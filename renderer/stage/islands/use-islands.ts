@@ -24,7 +24,7 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
   const run = useRun();
   const shownIslands = shallowRef(regroup(shown.value));
   const change = computed(() => (run.world === null ? null : pendingChange(run.world)));
-  const worldAfterDrop = () => (preview.changes.value ? { ...run.world!, groups: preview.groups.value } : run.world!);
+  const worldAfterDrop = () => (preview.topology.value ? { ...run.world!, ...preview.topology.value } : run.world!);
   const islands = stableList(
     () =>
       shownIslands.value.map((island): IslandView => {
@@ -54,5 +54,12 @@ function isSame(a: IslandView, b: IslandView): boolean {
   const said = (Object.keys(status) as (keyof typeof status)[]).every(
     (field) => field === 'shares' || a.status[field] === status[field],
   );
-  return said && a.id === b.id && a.key === b.key && a.captionWidth === b.captionWidth && a.receives === b.receives;
+  return (
+    said &&
+    a.id === b.id &&
+    a.key === b.key &&
+    a.partners.length === b.partners.length &&
+    a.captionWidth === b.captionWidth &&
+    a.receives === b.receives
+  );
 }

@@ -1,6 +1,7 @@
-/** Recomputes the layout when the partition or the stage's size changes, or the user moves an island. */
+/** Recomputes the layout when the islands or the stage's size change, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { CommandPlace } from '#contract/index.ts';
+import { groupsBehind, shownIslands } from '#engine/network/bridges.ts';
 import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { useLesson } from '../../stores/lesson.ts';
@@ -33,14 +34,14 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
   /** Whether the user has positioned anything in this run. */
   let byHand = false;
 
-  /** The confirmed partition. The array keeps its identity across snapshots while the partition is equal. */
+  /** The confirmed islands. The array keeps its identity across snapshots while they are equal. */
   let confirmed: Groups = [];
   const groups = computed<Groups>(() => {
-    const now = run.world?.groups ?? [];
+    const now = run.world === null ? [] : shownIslands(run.world);
     if (!sameGroups(now, confirmed)) confirmed = now;
     return confirmed;
   });
-  /** The partition on the stage. A drop shows at once, and is reverted if it is refused. */
+  /** The islands on the stage. A drop shows at once, and is reverted if it is refused. */
   const shown = computed<Groups>(() => pending.value?.groups ?? groups.value);
 
   function arrange(drop: { readonly nodes: readonly NodeId[]; readonly at: Point } | null = null): void {
@@ -49,7 +50,8 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
     // While the run plays, islands keep their positions and make room for each other. After a seek, or when an
     // unpartitioned cluster is split again, they return to their remembered positions.
     const afresh = moment() !== arrangedAt || Object.keys(memory?.islands ?? {}).length === 1;
-    const known = drop === null && afresh ? places.recall(shown.value) : null;
+    const parted = groupsBehind(shown.value);
+    const known = drop === null && afresh ? places.recall(parted) : null;
     if (known !== null) memory = { islands: known, nodes: memory?.nodes ?? {} };
     arrangedAt = moment();
     byHand ||= drop !== null;
@@ -68,10 +70,10 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
     };
     const cards = [...stage.cards.values()];
     const found = layOutAroundCards(cards, request);
-    const hasNewIsland = shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
+    const hasNewIsland = parted.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
     // Centre the islands if a command created them instead of a drag, because they would otherwise all move to one
     // side.
-    const isNew = !byHand && shown.value.length > 1 && hasNewIsland;
+    const isNew = !byHand && parted.length > 1 && hasNewIsland;
     layout.value = isNew ? layOutAroundCards(cards, { ...request, memory: centred(found) }) : found;
     if (found.overflows || stage.leastHeight > 0) stage.leastHeight = heightNeeded(request);
     memory = layoutMemoryOf(layout.value);

@@ -3,7 +3,7 @@ import { ArrowLeft, ArrowRight, Link, SlidersHorizontal, Unlink } from '@lucide/
 import { ContextMenuItem, ContextMenuLabel } from 'reka-ui';
 import { computed } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
-import { cut, mend } from '../../actions/link-actions.ts';
+import { cut, healLinks } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '#view/model/links.ts';
 
@@ -49,8 +49,8 @@ const name = computed(() => props.link.map(nameOf).join(' ↔ '));
     v-if="closed.length > 0"
     class="menu-item"
     :disabled="locked"
-    @select="mend(run, closed, `Mend ${name}`)"
+    @select="healLinks(run, closed, `Heal ${name}`)"
   >
-    <Link aria-hidden="true" />Mend
+    <Link aria-hidden="true" />Heal
   </ContextMenuItem>
 </template>

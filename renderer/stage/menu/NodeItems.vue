@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
-import { cut, mend } from '../../actions/link-actions.ts';
+import { cut, healLinks } from '../../actions/link-actions.ts';
 import UiKeys from '../../components/UiKeys.vue';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
@@ -47,7 +47,7 @@ const links = computed(() => {
     });
 });
 const cuttable = computed(() => links.value.filter(({ open }) => open.length > 0));
-const mendable = computed(() => links.value.filter(({ closed }) => closed.length > 0));
+const healable = computed(() => links.value.filter(({ closed }) => closed.length > 0));
 const locked = computed(() => run.locked !== null);
 
 function isCrashPoint(id: string): boolean {
@@ -118,12 +118,12 @@ function isCrashPoint(id: string): boolean {
     </ContextMenuItem>
   </SubMenu>
   <CutItems :nodes="together" />
-  <SubMenu v-if="mendable.length > 0" label="Mend link to" :icon="Link" :disabled="locked">
+  <SubMenu v-if="healable.length > 0" label="Heal link to" :icon="Link" :disabled="locked">
     <ContextMenuItem
-      v-for="{ other, closed } in mendable"
+      v-for="{ other, closed } in healable"
       :key="other"
       class="menu-item"
-      @select="mend(run, closed, `Mend ${nameOf(node)} ↔ ${nameOf(other)}`)"
+      @select="healLinks(run, closed, `Heal ${nameOf(node)} ↔ ${nameOf(other)}`)"
     >
       {{ nameOf(other) }}
     </ContextMenuItem>

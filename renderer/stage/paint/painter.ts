@@ -4,6 +4,7 @@
  * every frame.
  */
 import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
+import { shownIslands } from '#engine/network/bridges.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import type { MessageKind, NodeId } from '#kit/protocol.ts';
 import { SvgContext } from '#view/stage/paint/svg-context.ts';
@@ -152,7 +153,7 @@ export class Painter {
     const nodes = [...world.nodes.keys()];
     this.lanes.route(nodes, motion);
     this.flights.route(nodes, motion);
-    this.flights.partition(world.groups, shoreOf);
+    this.flights.partition(shownIslands(world), shoreOf);
     for (const a of nodes)
       for (const b of nodes)
         if (world.cuts.has(directionKey(a, b)) && !this.flights.isCut(a, b)) this.flights.cut(a, b);

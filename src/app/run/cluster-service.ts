@@ -154,16 +154,18 @@ export class ClusterService {
     else this.#problems.push(problem);
   }
 
-  async command(command: Command): Promise<CommandPlace> {
+  /** @param rest further commands of the same gesture. They run at the same moment, and one undo takes back all */
+  async command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
     // Only the engine may journal these commands.
-    if (command.type === 'died')
+    const types = [command, ...rest].map(({ type }) => type);
+    if (types.includes('died'))
       throw new CommandError('only a node can report its own failure; to stop a node, crash it');
-    if (command.type === 'output') throw new CommandError('only a program can print its output');
+    if (types.includes('output')) throw new CommandError('only a program can print its output');
     const onStarted = this.#document?.expectEdit();
     let applying: Promise<CommandPlace>;
     try {
       await this.#sessionWithConsent();
-      applying = this.document.command(command);
+      applying = this.document.command(command, rest);
     } finally {
       onStarted?.();
     }

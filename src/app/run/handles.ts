@@ -36,7 +36,8 @@ export interface ClusterHandle {
   onJournal: (entries: readonly JournalEntry[], mark: RunMark) => void;
   /** Called when the router thread exits unexpectedly. */
   onLost: () => void;
-  command(command: Command): Promise<CommandPlace>;
+  /** Runs `rest` directly after `command`, before time passes. Returns the place of `command`. */
+  command(command: Command, rest?: readonly Command[]): Promise<CommandPlace>;
   setPlayback(change: Partial<Playback>, stops?: readonly number[]): Promise<void>;
   step(due: boolean, hidden?: readonly number[]): Promise<void>;
   advance(by: number): Promise<number>;

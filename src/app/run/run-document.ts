@@ -86,14 +86,14 @@ export class RunDocument extends Document<RunContents> {
     return { ...this.#session.info(current, this.fileName, { ...this.#extras, notes }), about: this.#about };
   }
 
-  command(command: Command): Promise<CommandPlace> {
+  command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
     return this.edit(() => {
       const kept = withSkippedAsText(this.#session, this.tree.written);
       if (kept !== null) {
         this.tree.written = kept;
         this.#rewriteJournal();
       }
-      return this.tree.command(unlessLineEnded(command, this.#session, this.tree.notes, this.tree.written));
+      return this.tree.command(unlessLineEnded(command, this.#session, this.tree.notes, this.tree.written), rest);
     });
   }
 

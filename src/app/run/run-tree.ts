@@ -111,11 +111,11 @@ export class RunTree {
     return this.#branches.list();
   }
 
-  async command(command: Command): Promise<CommandPlace> {
+  async command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
     const session = this.#host.session();
-    const place = await session.command(command);
+    const place = await session.command(command, rest);
     if (whyUnavailable(session.header, 'undo') === null)
-      this.#undo.push({ type: 'command', entry: { ...place, command } });
+      this.#undo.push({ type: 'command', entry: { ...place, command }, rest });
     return place;
   }
 

@@ -317,9 +317,9 @@ export class RunSession {
     for (const problem of this.#problems.splice(0)) listener(problem);
   }
 
-  async command(command: Command): Promise<CommandPlace> {
+  async command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
     this.assertCanContinue();
-    return this.cluster.command(command);
+    return this.cluster.command(command, rest);
   }
 
   async setPlayback(playback: Playback, stops: readonly number[] = []): Promise<void> {

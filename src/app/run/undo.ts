@@ -1,7 +1,7 @@
 /** The undo and redo stacks, as pure data. `RunTree` applies their actions. */
-import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { noteEditText, type NoteEdit } from '#engine/cluster/run-file/note-edit.ts';
-import { commandText } from '#contract/command-text.ts';
+import { gestureText } from '#contract/command-text.ts';
 import { type RunHeader } from '#engine/cluster/run.ts';
 import { withNames } from '#util/names.ts';
 import type { DeletedBranch } from './branches.ts';
@@ -9,7 +9,8 @@ import type { DeletedBranch } from './branches.ts';
 export const UNDO_DEPTH_MAX = 1000;
 
 export type UndoableAction =
-  | { readonly type: 'command'; readonly entry: JournalEntry }
+  /** `rest` are the later commands of the same gesture. */
+  | { readonly type: 'command'; readonly entry: JournalEntry; readonly rest?: readonly Command[] }
   | { readonly type: 'fork'; readonly from: number; readonly to: number; readonly isEdit?: true }
   | { readonly type: 'delete'; readonly deleted: DeletedBranch }
   | { readonly type: 'rename'; readonly branch: number; readonly before: string }
@@ -66,7 +67,7 @@ export class UndoStack {
 export function undoLabel(action: UndoableAction, { names }: RunHeader): string {
   switch (action.type) {
     case 'command':
-      return withNames(names, () => commandText(action.entry.command));
+      return withNames(names, () => gestureText([action.entry.command, ...(action.rest ?? [])]));
     case 'fork':
       return action.isEdit ? 'edit of the steps' : 'fork';
     case 'delete':

@@ -5,8 +5,8 @@ import { withNames } from '#util/names.ts';
 import { actText } from './act-text.ts';
 import { undoes, type Change } from './changes.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
-import type { CatchUp, Island, IslandRow, Period } from './period.ts';
 import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
+import type { CatchUp, IslandRow, Period } from './period.ts';
 
 /** Acts this close together are one, if the cluster did nothing between them. */
 const QUIET_US = 2_000_000;
@@ -19,7 +19,7 @@ type Act = Extract<ServiceRecord, { type: 'act' }>;
 interface OpenPeriod {
   readonly from: number;
   readonly seq: number;
-  readonly islandsBefore: readonly Island[];
+  readonly before: Situation;
   readonly changes: Map<string, Change>;
   last: Act;
   tallies: IslandTally[];
@@ -176,7 +176,7 @@ export class Account {
     this.#open = {
       from: act.at,
       seq: Math.max(0, act.seq),
-      islandsBefore: (this.#open?.last ?? act).islands,
+      before: this.#open?.last ?? act,
       changes: new Map(),
       last: act,
       tallies: [],
@@ -199,14 +199,14 @@ export class Account {
   }
 
   #periodUntil(to: number): Period {
-    const { from, seq, last, islandsBefore, tallies, counts } = this.#open;
+    const { from, seq, last, before, tallies, counts } = this.#open;
     const changes = [...this.#open.changes.values()];
     return {
       from,
       to,
       seq,
       actEnd: last.seq + 1,
-      act: withNames(this.#names, () => actText(changes, islandsBefore, last.islands)),
+      act: withNames(this.#names, () => actText(changes, before, last)),
       kind:
         (['fault', 'repair', 'setting'] as const).find((kind) => changes.some((one) => one.kind === kind)) ?? 'start',
       isByHand: last.isByHand,

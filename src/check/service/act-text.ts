@@ -1,26 +1,38 @@
 /** Names a period by what changed. */
-import { linkList } from '#engine/cluster/events/fault-text.ts';
-import type { Direction } from '#engine/network/topology.ts';
+import { bridgeText, linkList } from '#engine/cluster/events/fault-text.ts';
+import { bridgesOf } from '#engine/network/bridges.ts';
+import { connected, type Direction } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { CUT, PARTITION, RESTORED, type Change } from './changes.ts';
+import { sameJson } from '#util/json.ts';
+import { CUT, HEALED, PARTITION, type Change } from './changes.ts';
 import type { Island } from './period.ts';
+import type { Situation } from './records.ts';
 
 const LINKS_NAMED_MAX = 4;
 const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** @param before the islands before the act */
-export function actText(changes: readonly Change[], before: readonly Island[], islands: readonly Island[]): string {
+export function actText(changes: readonly Change[], before: Situation, { islands, topology }: Situation): string {
   const servers = islands.flatMap(({ nodes }) => nodes);
   if (changes.length === 0) return startText(servers);
-  const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === RESTORED;
+  const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === HEALED;
   const isPartition = changes.some(({ key }) => key === PARTITION);
-  const isSplitByCuts = changes.some(isCutOrMend) && islands.length > before.length && !isPartition;
-  const parts = isPartition || isSplitByCuts ? [islands.length === 1 ? 'healed' : splitText(islands)] : [];
+  const isRewired = isPartition || changes.some(isCutOrMend);
+  const isSplitByCuts = isRewired && islands.length > before.islands.length && !isPartition;
+  const isWhole = isRewired && topology.groups.length === 1 && topology.cuts.size === 0;
+  const bridges = isRewired && !sameJson(bridgesOf(topology), bridgesOf(before.topology)) ? bridgesOf(topology) : [];
+  const parts = bridges.map(bridgeText);
+  if (islands.length > 1 && (isPartition || isSplitByCuts)) parts.unshift(splitText(islands));
+  else if (parts.length === 0 && (isPartition || isWhole)) parts.push(HEALED);
+  const isImplied = ({ link }: Change): boolean =>
+    isSplitByCuts ||
+    isWhole ||
+    bridges.length > 0 ||
+    (isPartition && !connected(topology.groups, link!.from, link!.to));
   const alike = new Map<string, Change[]>();
   for (const change of changes) {
-    if (change.key === PARTITION || (isSplitByCuts && isCutOrMend(change))) continue;
+    if (change.key === PARTITION || (isCutOrMend(change) && isImplied(change))) continue;
     const key = `${change.link !== undefined} ${change.text}`;
     alike.set(key, [...(alike.get(key) ?? []), change]);
   }

@@ -28,7 +28,7 @@ export interface Change {
 
 export const PARTITION = 'partition';
 export const CUT = 'cut';
-export const RESTORED = 'restored';
+export const HEALED = 'healed';
 
 /** What an event has to be compared with. Immutable. */
 export interface Conditions extends Settings, Pick<World, 'groups' | 'client' | 'holding'> {
@@ -69,7 +69,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     }
     case 'cut':
     case 'mend': {
-      const [kind, text] = event.type === 'cut' ? (['fault', CUT] as const) : (['repair', RESTORED] as const);
+      const [kind, text] = event.type === 'cut' ? (['fault', CUT] as const) : (['repair', HEALED] as const);
       return event.links.map((link) => ({ key: `cut ${directionKey(link.from, link.to)}`, kind, text, link }));
     }
     case 'network':

@@ -1,4 +1,5 @@
 /** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
+import type { Topology } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Change } from './changes.ts';
 import type { DiscardedEntry, Island } from './period.ts';
@@ -74,6 +75,7 @@ export type RecordBody =
 /** The cluster as an act has left it. */
 export interface Situation {
   readonly islands: readonly Island[];
+  readonly topology: Topology;
   readonly isByHand: boolean;
   /** The promises that make a quorum; `null` if no fixed number does. */
   readonly needed: number | null;

@@ -161,7 +161,8 @@ export class ServiceLog {
     const islands = islandsIn(world, this.conditions.down, this.erased);
     const needed = this.protocol.leaders ? null : promisesNeeded(world);
     const behind = this.catchUps.atAct(world, islands);
-    this.record({ type: 'act', changes, crashed, islands, isByHand: world.byHand, needed, behind });
+    const topology = { groups: world.groups, cuts: new Set(world.cuts) };
+    this.record({ type: 'act', changes, crashed, islands, topology, isByHand: world.byHand, needed, behind });
   }
 
   private followLeaders(event: RunEvent, world: World): void {

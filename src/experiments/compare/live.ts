@@ -66,7 +66,13 @@ export interface LiveRequests {
    * clusters continue from there.
    */
   readonly command: {
-    readonly argument: { readonly cluster: number; readonly all: boolean; readonly command: Command };
+    readonly argument: {
+      readonly cluster: number;
+      readonly all: boolean;
+      readonly command: Command;
+      /** Further commands of the same gesture, which are undone with it. */
+      readonly rest?: readonly Command[] | undefined;
+    };
     readonly answer: ComparedCommandResult;
   };
   readonly playback: { readonly argument: Partial<Playback>; readonly answer: null };

@@ -8,7 +8,10 @@ import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#kit/prot
 import { inRank, readable, slotWord } from '#kit/face/face.ts';
 import { violationText } from '#kit/proofs/violation-text.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
+import { bridgesOf, topologyAfter } from '#engine/network/bridges.ts';
+import { connected } from '#engine/network/topology.ts';
+import { sameJson } from '#util/json.ts';
+import { bridgeText, briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
@@ -70,10 +73,16 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     case 'start':
       return event.disk === 'new' ? null : mark('restart', event.node, briefFaultSentence(event), faultLabel(event));
     case 'partition':
-      return mark(event.groups.length > 1 ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
     case 'cut':
-    case 'mend':
-      return mark(event.type === 'cut' ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
+    case 'mend': {
+      const after = topologyAfter(world, event);
+      const bridge = bridgesOf(after).find((one) => !bridgesOf(world).some((old) => sameJson(old, one)));
+      if (bridge !== undefined) return mark('cut', null, bridgeText(bridge), bridgeText(bridge));
+      const cuts = event.type === 'partition' ? event.groups.length > 1 : event.type === 'cut';
+      // Healing a link between two islands of a partition opens nothing.
+      if (event.type === 'mend' && !event.links.some(({ from, to }) => connected(after.groups, from, to))) return null;
+      return mark(cuts ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
+    }
     case 'fault':
       return mark('fault', event.node, briefFaultSentence(event));
     case 'network':

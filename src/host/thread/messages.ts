@@ -69,7 +69,8 @@ export interface RouterWorkerData {
 }
 
 export type RouterRequest =
-  | { readonly type: 'command'; readonly command: Command }
+  /** `rest` follow at the same virtual time. */
+  | { readonly type: 'command'; readonly command: Command; readonly rest?: readonly Command[] }
   /** Changes play, pause or speed. Playback pauses at the next of `stops` (virtual times, µs). */
   | { readonly type: 'playback'; readonly change: Partial<Playback>; readonly stops?: readonly number[] }
   /** With `due`, runs everything due now instead of one step, without advancing virtual time. With `hidden`, a list of

@@ -72,9 +72,9 @@ export class RouterClient {
     this.router.on('exit', () => this.onRouterEnded("the router's thread ended", null));
   }
 
-  /** @throws CommandError, leaving the run unchanged */
-  command(command: Command): Promise<{ readonly at: number; readonly seq: number }> {
-    return this.ask({ type: 'command', command });
+  /** @throws CommandError. The refused command and those after it change nothing */
+  command(command: Command, rest: readonly Command[] = []): Promise<{ readonly at: number; readonly seq: number }> {
+    return this.ask({ type: 'command', command, rest });
   }
 
   setPlayback(change: Partial<Playback>, stops: readonly number[] = []): Promise<void> {

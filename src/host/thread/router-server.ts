@@ -171,6 +171,7 @@ export class RouterServer {
         if (wasByHand || this.scheduler.hand !== null) this.pause();
         this.dirty = true;
         this.journal.report();
+        for (const command of request.rest ?? []) await this.answer({ type: 'command', command });
         return place;
       }
       case 'playback':

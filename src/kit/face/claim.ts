@@ -176,6 +176,8 @@ export interface ClaimFields {
   split: { count: number };
   /** All directions that are cut, apart from the partition. */
   cuts: { links: readonly { readonly from: NodeId; readonly to: NodeId }[] };
+  /** No packet passes between the two sides. Of their group's running servers, only `nodes` reach all of both. */
+  bridge: { nodes: readonly NodeId[]; sides: readonly (readonly NodeId[])[] };
   /** The cluster has this many servers. All run, and no partition or cut separates them. */
   whole: { count: number };
   /** These servers form a quorum for `node`. */

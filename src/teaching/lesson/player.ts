@@ -92,6 +92,7 @@ export class LessonPlayer {
         ? withNames(this.#step.before.run.header.names, () => this.#attempt?.shortfall ?? null)
         : null,
       missingMoves: isPartly && kind === 'action' ? this.#missingMoves : [],
+      askedTypes: kind === 'action' && this.#phase === 'task' ? this.#step.moves.map(({ type }) => type) : [],
       say,
       hint,
       point,

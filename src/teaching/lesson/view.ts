@@ -27,6 +27,8 @@ export interface StepView {
   /** While the drift is `partly`: what an open task lacks, or else the moves that an action lacks. */
   readonly shortfall: Shortfall | null;
   readonly missingMoves: readonly Command[];
+  /** The types of command that the learner is asked to give now. */
+  readonly askedTypes: readonly Command['type'][];
   readonly say: string;
   readonly hint: string;
   readonly point: readonly string[];

@@ -1,15 +1,18 @@
 import type { World } from '#engine/cluster/world/world.ts';
-import { cutLinks, healedLinks, type Groups } from '#engine/network/topology.ts';
+import { partnerOf, serversAmong, shareIsland, shownIslands } from '#engine/network/bridges.ts';
+import { directionsWhere, type Groups } from '#engine/network/topology.ts';
 import { phrase, say, type Statement } from '#kit/face/claim.ts';
 import type { Face, IslandStatus } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { barredBy } from '#kit/face/phrases.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { hasUnknownDisk } from '#kit/votes/log-votes.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { clusterOf, faceIn, reachableVoters } from './cluster.ts';
 import { canStill, finishingOn, finishingText } from './finishing.ts';
 import { isFrozen } from './freeze.ts';
+import { topologyWith } from './island-moves.ts';
+import { isLinked, type LinkPair } from './links.ts';
 import { leaderOf, successorOf } from './leader.ts';
 import { quorumsOf } from './voters.ts';
 import { rankPhrase } from './words.ts';
@@ -24,6 +27,23 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
     finishing,
     verdict: `can still finish ${finishingText(finishing, protocolNamed(world.protocol))}`,
   };
+}
+
+/** Like `islandStatus`, but allows for the other side of a bridge, which the shared nodes reach too. */
+export function shownStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
+  const partner = partnerOf(shownIslands(world), nodes);
+  if (partner === undefined) return islandStatus(world, nodes);
+  const shared = serversAmong(nodes).filter((node) => partner.includes(node) && world.nodes.get(node)?.up);
+  const both = quorumStatus(world, [...new Set([...nodes, ...partner])]);
+  if (!both.able || shared.length === 0 || faceIn(world).isOpaque) return islandStatus(world, nodes);
+  const [own, other] = [quorumStatus(world, nodes), quorumStatus(world, partner)];
+  // The shared nodes follow the other side's leader, and may refuse to elect another.
+  if (own.able && own.leaderless && other.able && !other.leaderless)
+    return { ...own, verdict: 'has a quorum, but no leader', isStalled: true };
+  if (own.able) return own;
+  const verb = /^can (choose|commit|decide|elect a leader)/.exec(both.verdict)?.[1] ?? 'decide';
+  if (other.able) return { ...own, verdict: own.verdict.replace(/^cannot \w+$/, '$& alone') };
+  return { ...own, able: true, needed: '', missing: 0, verdict: `can ${verb} only through ${nodeList(shared)}` };
 }
 
 /** Says what can still be decided although none of these islands is able; `null` if nothing can. */
@@ -108,14 +128,30 @@ export function leaderObstacle(world: World): { readonly brief: string; readonly
   return linked.able ? null : { brief, why: say`Too few replies reach it: ${hears({ nodes, status: linked })}.` };
 }
 
-/** Describes a change of partition: `cuts 4 links · leaves 4 of 5 servers together`. */
+/** Returns the links between nodes that share an island in `before`, but not in `after`. */
+export function partedLinks(before: Groups, after: Groups): LinkPair[] {
+  const nodes = [...new Set(before.flat())].sort((a, b) => a - b);
+  return directionsWhere(
+    nodes,
+    (a, b) => a < b && isLinked(a, b) && shareIsland(before, a, b) && !shareIsland(after, a, b),
+  ).map(({ from, to }) => [from, to]);
+}
+
+/** Describes a change of islands: `cuts 4 links · leaves 4 of 5 servers together`. */
 export function dropText(world: World, before: Groups, after: Groups, withholds = false): string {
-  const cuts = linksIn(cutLinks(before, after));
-  const heals = linksIn(healedLinks(before, after));
+  const topology = topologyWith(world, after);
+  const [cuts, heals] = [partedLinks(before, after).length, partedLinks(after, before).length];
   if (cuts === 0 && heals === 0) return 'changes no link';
   const changes = [...(cuts > 0 ? [`cuts ${links(cuts)}`] : []), ...(heals > 0 ? [`heals ${links(heals)}`] : [])];
+  const isShared = (islands: Groups, node: NodeId): boolean => islands.filter((one) => one.includes(node)).length > 1;
+  const fresh = [...new Set(after.flat())].filter((node) => isShared(after, node) && !isShared(before, node));
+  if (fresh.length > 0)
+    return [
+      `${serversAmong(fresh).length > 0 ? 'a bridge: ' : ''}${nodeList(fresh)} ${fresh.length > 1 ? 'reach' : 'reaches'} both sides`,
+      ...changes,
+    ].join(' · ');
   if (withholds) return changes.join(' · ');
-  const statuses = after.map((group) => islandStatus({ ...world, groups: after }, group));
+  const statuses = shownIslands(topology).map((nodes) => shownStatus({ ...world, ...topology }, nodes));
   const largest = statuses.reduce((best, status) => (status.strength > best.strength ? status : best));
   changes.push(
     statuses.some(({ able }) => able)
@@ -125,13 +161,10 @@ export function dropText(world: World, before: Groups, after: Groups, withholds 
   return changes.join(' · ');
 }
 
-export function islandText(groups: Groups, node: NodeId): string {
-  const group = groups.find((g) => g.includes(node)) ?? [node];
-  return group.length === 1 ? 'alone on its island' : `island of ${nodeList(group)}`;
-}
-
-function linksIn(pairs: readonly (readonly [NodeId, NodeId])[]): number {
-  return pairs.filter(([a, b]) => !isClient(a) || !isClient(b)).length;
+export function islandText(islands: Groups, node: NodeId): string {
+  const [own = [node], other] = islands.filter((nodes) => nodes.includes(node));
+  if (other !== undefined) return `on the island of ${nodeList(own)}, and on that of ${nodeList(other)}`;
+  return own.length === 1 ? 'alone on its island' : `island of ${nodeList(own)}`;
 }
 
 function links(count: number): string {

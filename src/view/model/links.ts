@@ -34,15 +34,6 @@ function isCut(world: World, from: NodeId, to: NodeId): boolean {
   return world.cuts.has(directionKey(from, to));
 }
 
-export function cutLinkCount(world: World): number {
-  const { nodes } = world;
-  let count = 0;
-  for (const a of nodes.keys()) {
-    for (const b of nodes.keys()) if (a < b && isLinked(a, b) && (isCut(world, a, b) || isCut(world, b, a))) count++;
-  }
-  return count;
-}
-
 /** Returns a direction's state at virtual time `at`, µs. */
 export function directionState(world: World, from: NodeId, to: NodeId, at: number): DirectionState {
   if (isCut(world, from, to)) return 'cut';

@@ -1,5 +1,6 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
 import type { World } from '#engine/cluster/world/world.ts';
+import { bridgesOf, serversAmong } from '#engine/network/bridges.ts';
 import { connected, directionOf } from '#engine/network/topology.ts';
 import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
 import type { Face, IslandStatus } from '#kit/face/face.ts';
@@ -58,6 +59,11 @@ const linksCut = phrase('cuts', ({ links }) => {
   if (pairs.size > 1) return `${pairs.size} links are cut.`;
   return `Link ${links.length === 1 ? `${nameOf(links[0]!.from)} → ${nameOf(links[0]!.to)}` : [...pairs][0]} is cut.`;
 });
+const onlyReach = phrase(
+  'bridge',
+  ({ nodes }, list: List, hasClients: boolean) =>
+    `${hasClients ? 'Of the servers, only' : 'Only'} ${list(nodes)} ${nodes.length === 1 ? 'reaches' : 'reach'} both sides.`,
+);
 const allConnected = phrase('whole', ({ count }) =>
   count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
 );
@@ -171,7 +177,7 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
       blocked.length > 0
         ? { text: `${list(blocked.map(({ node }) => node))} ${are(blocked)} blocked.`, claims: blocked }
         : null,
-      world.cuts.size > 0 ? linksCut({ links: [...world.cuts].map(directionOf) }) : null,
+      cutsSentence(world, running, list),
     ].filter((one) => one !== null);
     return { list, faults };
   });
@@ -184,6 +190,14 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
       return { facts, remark };
     }),
   );
+}
+
+function cutsSentence(world: World, running: readonly NodeId[], list: List): Statement | null {
+  const [bridge, second] = bridgesOf(world);
+  const nodes = bridge?.shared.filter((node) => running.includes(node)) ?? [];
+  if (bridge !== undefined && second === undefined && nodes.length > 0)
+    return onlyReach({ nodes, sides: bridge.sides.map(serversAmong) }, list, bridge.shared.some(isClient));
+  return world.cuts.size > 0 ? linksCut({ links: [...world.cuts].map(directionOf) }) : null;
 }
 
 /** Returns the ways to begin a headline with its opening and the current phase, from longest to shortest. */

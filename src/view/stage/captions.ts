@@ -3,7 +3,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import type { IslandStatus } from '#kit/face/face.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { islandStatus, quorumStatus } from '../model/islands.ts';
+import { quorumStatus, shownStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';
 import { withheldStatus } from '../model/withheld.ts';
@@ -41,7 +41,7 @@ export function captionStatus(
   withholds = false,
 ): IslandStatus {
   if (withholds) return withheldStatus(world, nodes);
-  const status = islandStatus(world, nodes);
+  const status = shownStatus(world, nodes);
   if (status.shares.length !== 1) return status;
   if (change === null) {
     // Beside five discs, `3 of 3` needs its noun.
@@ -67,7 +67,7 @@ export function captionOf(status: IslandStatus, size: number, room: number) {
     [verdict, share],
     [verdict, share.replace(/ [a-z]+s$/, '')],
     [verdict, ''],
-    [verdict.split(/:| without |(?<=finish) /)[0]!, ''],
+    [verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
     ['', share],
     ['', countShort.split(',')[0]!],
   ] as const;

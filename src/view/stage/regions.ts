@@ -1,4 +1,5 @@
 /** Regions on the stage: a tinted band under each region's nodes on an island, and its label. Lengths are in px. */
+import { groupsBehind } from '#engine/network/bridges.ts';
 import type { Groups } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { RegionStatus } from '../model/regions.ts';
@@ -50,7 +51,7 @@ export function bandsOf(regions: readonly RegionStatus[], layout: StageLayout, g
     );
   }
   return regions.flatMap((region) =>
-    groups.flatMap((group) => {
+    groupsBehind(groups).flatMap((group) => {
       const nodes = region.nodes.filter((node) => group.includes(node) && layout.nodes.has(node));
       return nodes.length === 0
         ? []

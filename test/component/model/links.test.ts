@@ -80,7 +80,7 @@ describe('a direction of a link', () => {
 });
 
 describe('the screen reader announcer', () => {
-  it('the screen reader announcer reports cut links, mended links and held packets once', async () => {
+  it('the screen reader announcer reports cut links, healed links and held packets once', async () => {
     const on = await scene({ us: 1000 });
     const announcer = new Announcer();
     announcer.changes(on.run.world!, 'instance');
@@ -90,7 +90,7 @@ describe('the screen reader announcer', () => {
     await on.run.command({ type: 'mend' });
     await on.run.command({ type: 'hold', on: true });
     await settled();
-    expect(announcer.changes(on.run.world!, 'instance')).toEqual(['All cuts are mended.', 'Every packet is held.']);
+    expect(announcer.changes(on.run.world!, 'instance')).toEqual(['All cuts are healed.', 'Every packet is held.']);
     expect(announcer.changes(on.run.world!, 'instance')).toEqual([]);
   });
 });

@@ -59,10 +59,9 @@ describe('the knife', () => {
     pointer('pointerup', one('.stage'), between(1, 2));
     await settled();
     expect([...made.run.world!.cuts].sort()).toEqual([directionKey(1, 2), directionKey(2, 1)].sort());
-    expect(one('[data-action="mend"]').textContent).toContain('Mend 1 link');
     useActions().perform('knife');
     await settled();
-    one<HTMLButtonElement>('[data-action="mend"]').click();
+    one<HTMLButtonElement>('[data-action="heal"]').click();
     await settled();
     expect(made.run.world!.cuts.size).toBe(0);
   });
@@ -117,7 +116,7 @@ describe('the knife', () => {
 });
 
 describe('links', () => {
-  it('clicking a link opens a popover that cuts and mends it', async () => {
+  it('clicking a link opens a popover that cuts and heals it', async () => {
     const made = await stage();
     pointer('pointerdown', one('.stage'), between(1, 2));
     pointer('pointerup', one('.stage'), between(1, 2));
@@ -126,7 +125,7 @@ describe('links', () => {
     one<HTMLButtonElement>('.popover .state button', 'Cut').click();
     await settled();
     expect(made.run.world!.cuts.size).toBe(2);
-    one<HTMLButtonElement>('.popover .state button', 'Mend').click();
+    one<HTMLButtonElement>('.popover .state button', 'Heal').click();
     await settled();
     expect(made.run.world!.cuts.size).toBe(0);
   });

@@ -1,11 +1,13 @@
 import { slotInFocus } from '#view/model/slots.ts';
 import { clusterOf } from '#view/model/cluster.ts';
 import { headlineOf } from '#view/model/headline.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { partnerOf, shownIslands } from '#engine/network/bridges.ts';
+import { islandStatus, shownStatus } from '#view/model/islands.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { captionsOf } from '#view/stage/rows/attempts/caption.ts';
 import { checkAttempts } from './attempts.ts';
 import { checkBeaten, keepsVerdict } from './futures.ts';
+import { isTrueIsland } from './islands.ts';
 import { checkLogControls } from './log-controls.ts';
 import { checkLogs } from './logs.ts';
 import { checkNodes } from './nodes.ts';
@@ -133,6 +135,21 @@ function checkIslands(scene: AuditScene): void {
     const status = islandStatus(scene.world, nodes);
     checkStatement(scene, 'island', { text: status.verdict, claims: [{ type: 'island', nodes, status }] });
     scene.recordClaim('island: future', keepsVerdict({ nodes, status }, scene), { nodes, status });
+  }
+  const shown = shownIslands(scene.world);
+  for (const nodes of shown) {
+    const partner = partnerOf(shown, nodes);
+    if (partner === undefined) continue;
+    const status = shownStatus(scene.world, nodes);
+    const isThrough = status.verdict.includes('only through');
+    const both = [...new Set([...nodes, ...partner])];
+    const together = islandStatus(scene.world, both);
+    // What a side can do only through the bridge, both sides can do together.
+    const isTrue = isThrough
+      ? together.able && isTrueIsland({ nodes, status: { ...status, able: false } }, scene)
+      : isTrueIsland({ nodes, status }, scene);
+    scene.recordClaim(isThrough ? 'island: through a bridge' : 'island: side of a bridge', isTrue, { nodes, status });
+    if (!together.able) scene.recordClaim('island: future', keepsVerdict({ nodes, status }, scene), { nodes, status });
   }
 }
 

@@ -41,7 +41,8 @@ const LOGS = [
   ...at('service', 'operations', 'no leader', 'failover'),
   ...at('database', 'leader', 'counters', 'value'),
   ...at('headline', 'leader', 'progress'),
-  ...at('island', 'new disk'),
+  ...at('island', 'new disk', 'side of a bridge', 'through a bridge'),
+  'situation: bridge',
   ...at('node', 'compacted', 'applied', 'line', 'campaign', 'answer'),
   ...at('why', 'leader', 'elected', 'unanswered', 'erased', 'voter has leader'),
 ];

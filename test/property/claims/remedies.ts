@@ -11,8 +11,7 @@ function reachedAfter(scene: AuditScene, from: NodeId, remedies: readonly Remedy
   const has = (action: string, node: NodeId | null = null) =>
     remedies.some((one) => one.action === action && one.node === node);
   const isOpen = (a: NodeId, b: NodeId) =>
-    a === b ||
-    (!scene.losesAll(a, b) && (has('mend') || !ledger.isCut(a, b)) && (has('heal') || scene.shareIsland(a, b)));
+    a === b || (!scene.losesAll(a, b) && (has('heal') || (!ledger.isCut(a, b) && scene.shareIsland(a, b))));
   return nodesOf(
     [...ledger.servers.values()].filter((one) =>
       one.up ? ledger.responsiveServers().includes(one) : has('restart', one.node),
@@ -52,7 +51,7 @@ export function checkRemedies(scene: AuditScene, { reasons, remedies }: Explanat
     );
   }
   const all = [
-    ...['heal', 'mend'].map((action) => ({ action, node: null })),
+    { action: 'heal', node: null },
     ...[...ledger.servers.keys()].map((node) => ({ action: 'restart', node })),
   ];
   scene.recordClaim('why: no remedy', !helps(proceed([], 'some'), proceed(all, 'every')), about);

@@ -71,6 +71,17 @@ const NON_VOTING = [
   'at: 22 s, type: partition, groups: [[n1, n2, n3, n4, n5]]',
 ];
 
+/** n3 bridges two pairs. With one server of each down, it alone has a quorum. Then it fails too. */
+const BRIDGE = [
+  'at: 4 s, type: cut-pattern, pattern: bridge, nodes: [n3]',
+  `at: 5 s, ${put('red')}`,
+  'at: 8 s, type: crash, node: n1',
+  'at: 8 s, type: crash, node: n5',
+  'at: 14 s, type: crash, node: n3',
+  'at: 16 s, type: restart, node: n3',
+  'at: 17 s, type: mend',
+];
+
 const REGIONS = [
   'at: 4 s, type: fail-region, region: America',
   'at: 6 s, type: cut-off-region, region: Asia',
@@ -165,6 +176,9 @@ export const auditedRuns: readonly AuditedRun[] = [
             ...directed,
           },
         ]
+      : []),
+    ...(membership
+      ? [{ ...scenario(protocol, '22 s', BRIDGE, 'nodes: 5'), name: `${protocol}, bridge`, ...directed }]
       : []),
     ...seeds(breadth(4, 20)).map((seed) => ({
       ...sampleFuzzRun({ protocol, mutant: null }, seed),

@@ -315,6 +315,15 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
   cuts: ({ links }, { cluster: { scheduler }, ledger }) =>
     links.every(({ from, to }) => ledger.isCut(from, to)) &&
     links.length === scheduler.actors.flatMap((from) => scheduler.actors.filter((to) => ledger.isCut(from, to))).length,
+  bridge({ nodes, sides: [left = [], right = []] }, scene) {
+    const passes = (a: NodeId, b: NodeId): boolean => scene.shareIsland(a, b) && !scene.ledger.isCut(a, b);
+    const reachesAll = (a: NodeId): boolean => [...left, ...right].every((b) => passes(a, b) && passes(b, a));
+    const running = nodesOf([...scene.ledger.servers.values()].filter(({ up }) => up));
+    return (
+      left.every((a) => right.every((b) => !passes(a, b) && !passes(b, a))) &&
+      String(running.filter(reachesAll).sort((a, b) => a - b)) === String(nodes)
+    );
+  },
   whole({ count }, scene) {
     const nodes = nodesOf(scene.ledger.responsiveServers());
     const isLinked = nodes.every((a) => nodes.every((b) => scene.shareIsland(a, b) && !scene.ledger.isCut(a, b)));

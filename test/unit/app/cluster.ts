@@ -65,8 +65,9 @@ export class TestCluster implements ClusterHandle {
     return this.engine.scheduler.journal;
   }
 
-  command: ClusterHandle['command'] = async (command) => {
+  command: ClusterHandle['command'] = async (command, rest = []) => {
     const place = this.engine.command(command);
+    for (const next of rest) this.engine.command(next);
     this.changed();
     this.publish();
     return place;

@@ -13,7 +13,7 @@ export const moveTexts = {
   'damage-disk': 'restart a node with a damaged or erased disk',
   partition: 'move nodes between islands',
   cut: 'cut a link',
-  mend: 'mend links',
+  mend: 'heal cut links',
   drop: 'drop a packet',
   duplicate: 'duplicate a packet',
   delay: 'delay a packet',

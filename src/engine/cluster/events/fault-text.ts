@@ -3,6 +3,7 @@ import { plainText } from '#kit/plain-text.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
+import { serversAmong, type Bridge } from '../../network/bridges.ts';
 import { nodeFaultNamed } from '../../network/faults/conditions.ts';
 import type { Direction } from '../../network/topology.ts';
 import type { DiskAtStart, RunEvent } from './events.ts';
@@ -54,7 +55,7 @@ export function faultSentence(event: Intervention): string {
         : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
     case 'partition':
       return event.groups.length === 1
-        ? 'the network is whole again'
+        ? 'the partition ended'
         : `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
     case 'network':
       return 'the network was changed';
@@ -65,7 +66,7 @@ export function faultSentence(event: Intervention): string {
     case 'cut':
       return `cut: ${linkList(event.links)}`;
     case 'mend':
-      return `restored: ${linkList(event.links)}`;
+      return `healed: ${linkList(event.links)}`;
     case 'fault':
       return `${nameOf(event.node)} ${nodeFaultNamed(event.fault)?.describe(event.settings) ?? `has the fault ${event.fault}`}`;
     case 'hold':
@@ -97,7 +98,7 @@ export function briefFaultSentence(event: Intervention): string {
     case 'cut':
     case 'mend': {
       const { length } = event.links;
-      return `${length === 1 ? 'one link direction was' : `${length} link directions were`} ${event.type === 'cut' ? 'cut' : 'mended'}`;
+      return `${length === 1 ? 'one link direction was' : `${length} link directions were`} ${event.type === 'cut' ? 'cut' : 'healed'}`;
     }
     default:
       return faultSentence(event);
@@ -116,7 +117,7 @@ export function faultLabel(event: EventOf<'crash' | 'start' | 'partition' | 'cut
     case 'cut':
       return 'links cut';
     case 'mend':
-      return 'mended';
+      return 'healed';
   }
 }
 
@@ -126,6 +127,11 @@ export function faultState(event: EventOf<'crash' | 'partition' | 'fault'>): str
   return event.type === 'fault'
     ? faultSentence(event)
     : event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
+}
+
+export function bridgeText({ shared }: Bridge): string {
+  const servers = serversAmong(shared);
+  return `${nodeList(servers)} ${servers.length === 1 ? 'is' : 'are'} a bridge`;
 }
 
 export function directionText({ from, to }: Direction): string {

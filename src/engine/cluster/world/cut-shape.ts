@@ -1,4 +1,5 @@
 import { isClient, type NodeId } from '#kit/protocol.ts';
+import { topologyAfter, type Topology } from '../../network/bridges.ts';
 import { connected, directionKey, directionsWhere } from '../../network/topology.ts';
 import type { RunEvent } from '../events/events.ts';
 import { leaderOf } from './leader.ts';
@@ -17,10 +18,7 @@ export function cutShape(
   world: World,
   event: Extract<RunEvent, { type: 'partition' | 'cut' | 'mend' }>,
 ): string | null {
-  const groups = event.type === 'partition' ? event.groups : world.groups;
-  const cuts = new Set(world.cuts);
-  if (event.type !== 'partition')
-    for (const { from, to } of event.links) cuts[event.type === 'cut' ? 'add' : 'delete'](directionKey(from, to));
+  const { groups, cuts } = topologyAfter(world, event);
   const isDown = downIn({ groups, cuts });
   const actors = [...world.nodes.keys()];
   const servers = actors.filter((node) => !isClient(node));
@@ -50,6 +48,6 @@ export function cutShape(
   return cuts.size > 0 ? 'some links cut' : `a partition of ${sizes.sort((a, b) => b - a).join(' | ')} servers`;
 }
 
-function downIn({ groups, cuts }: Pick<World, 'groups' | 'cuts'>): LinkTest {
+function downIn({ groups, cuts }: Topology): LinkTest {
   return (from, to) => !connected(groups, from, to) || cuts.has(directionKey(from, to));
 }

@@ -129,7 +129,7 @@ export class LiveComparison {
         this.dirty = this.statusDirty = true;
         return null;
       case 'command':
-        return this.command(argument.cluster, argument.all, argument.command);
+        return this.command(argument.cluster, argument.all, argument.command, argument.rest);
       case 'playback':
         this.setPlayback({ ...this.playback, ...argument });
         return null;
@@ -198,22 +198,27 @@ export class LiveComparison {
     return this.past ?? this.live;
   }
 
-  /** @throws CommandError if the target cluster refuses; no cluster is changed then. */
-  private command(index: number, all: boolean, command: Command): ComparedCommandResult {
+  /** @throws CommandError if the target cluster refuses `command`; no cluster is changed then. */
+  private command(index: number, all: boolean, command: Command, rest: readonly Command[] = []): ComparedCommandResult {
     this.assertCluster(index);
     const { shown } = this;
     const before = { at: shown.now, commands: shown.commands };
     const place = shown.command(index, command);
     const refused: string[] = [];
-    for (const [other, follower] of shown.clusters.entries()) {
-      if (!all || other === index) continue;
-      try {
-        const own = mirrorCommand(command, shown.clusters[index]!.cluster.scheduler, follower);
-        if (own !== null) shown.command(other, own);
-      } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
-        refused.push(`${follower.start.title}: ${error.message}`);
-      }
+    for (const [turn, given] of [command, ...rest].entries()) {
+      const give = (to: number, own: () => Command | null): void => {
+        try {
+          const one = own();
+          if (one !== null) shown.command(to, one);
+        } catch (error) {
+          if (!(error instanceof CommandError)) throw error;
+          refused.push(`${shown.clusters[to]!.start.title}: ${error.message}`);
+        }
+      };
+      if (turn > 0) give(index, () => given);
+      for (const [other, follower] of shown.clusters.entries())
+        if (all && other !== index)
+          give(other, () => mirrorCommand(given, shown.clusters[index]!.cluster.scheduler, follower));
     }
     const fromPast = this.past !== null;
     this.remember({ ...before, command, left: fromPast ? this.live : null });

@@ -58,8 +58,7 @@ function repairsOf(world: World, from: NodeId, to: NodeId): Remedy[] | null {
   const isCut = world.cuts.has(directionKey(from, to)) || world.cuts.has(directionKey(to, from));
   return [
     ...(other.up ? [] : [{ action: 'restart', node: to }]),
-    ...(connected(world.groups, from, to) ? [] : [{ action: 'heal', node: null }]),
-    ...(isCut ? [{ action: 'mend', node: null }] : []),
+    ...(connected(world.groups, from, to) && !isCut ? [] : [{ action: 'heal', node: null }]),
   ];
 }
 

@@ -5,6 +5,7 @@ import { stepAt } from '#engine/cluster/place.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import { shownIslands } from '#engine/network/bridges.ts';
 import { sameGroups } from '#engine/network/topology.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { packetInks, type PacketInks } from '#picture/inks.ts';
@@ -257,7 +258,8 @@ export class Recorder {
     const { world, places } = this.options;
     if (this.placed !== undefined) {
       const shown = this.placed.layout.islands.map(({ nodes }) => nodes);
-      if (sameGroups(shown, world.groups) && world.byHand === (this.placed.layout.isSlide === true)) return this.placed;
+      if (sameGroups(shown, shownIslands(world)) && world.byHand === (this.placed.layout.isSlide === true))
+        return this.placed;
       if (!this.placed.layout.isSlide) for (const packet of world.packets.values()) this.move(packet, at);
     }
     for (const layer of [...this.ground.values(), ...this.foreground.values()]) layer.key = null;
@@ -320,7 +322,7 @@ export class Recorder {
 }
 
 function nextLayout(
-  { groups, regions, byHand }: World,
+  { groups, cuts, regions, byHand }: World,
   stage: typeof STAGE,
   places: StagePlaces,
   previous: StageLayout | undefined,
@@ -328,7 +330,7 @@ function nextLayout(
   const room = roomOf(stage.width, stage.height);
   const request = {
     ...stage,
-    groups,
+    groups: shownIslands({ groups, cuts }),
     regions,
     room: aboveRegionBar(byHand ? slideRoom(room) : { ...room, top: HEADLINE_HEIGHT }, regions),
     drop: null,

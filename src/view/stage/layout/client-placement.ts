@@ -12,13 +12,17 @@ const CLEARANCE = 6;
 /** The costs of a position, relative to one px of the island's width. */
 const COST = { height: 1.5, offCentre: 0.1, otherSide: 120, fromRegion: 3 };
 
-/** Returns the clients' places; `null` as soon as servers and clients together are wider than `width`. */
+/**
+ * Returns the clients' places; `null` as soon as servers and clients together are wider than `width`.
+ * @param only keeps the clients on the left (-1) or on the right (1)
+ */
 export function placeClients(
   clients: readonly NodeId[],
   servers: readonly Resident[],
   look: NodeLook,
   { width, height }: { readonly width: number; readonly height: number },
   regions: readonly Region[],
+  only?: -1 | 1,
 ): Resident[] | null {
   const taken = servers.flatMap((place) => rectsOf(look, place));
   // A client among the servers would look like part of a quorum.
@@ -40,7 +44,7 @@ export function placeClients(
     for (let y = -steps * STEP; y <= steps * STEP; y += STEP) {
       const high = Math.max(box.bottom, y + own.bottom) - Math.min(box.top, y + own.top);
       if (high > height + 0.01 && y !== 0) continue;
-      for (const way of [preferred, -preferred]) {
+      for (const way of only === undefined ? [preferred, -preferred] : [only]) {
         let edge = ring || -Infinity;
         for (const { left, top, right, bottom } of taken)
           if (top < y + own.bottom + below && bottom > y + own.top - CLEARANCE)

@@ -1,6 +1,8 @@
 import type { LossCause } from '#engine/cluster/events/events.ts';
+import { shareIsland } from '#engine/network/bridges.ts';
 import type { Groups } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Point } from './geometry.ts';
 import type { NodeMotion } from './motion.ts';
 import { contains } from './shore.ts';
 
@@ -84,8 +86,12 @@ export class Lanes {
     this.data[i + 5] = y[b]! - uy * Math.min(reachB, length / 2);
   }
 
-  /** Ends a freshly routed lane at its sender's shore, or half-way if no water lies on it. Its packets stop there. */
-  cut(a: NodeId, b: NodeId, shore?: Float64Array): void {
+  /**
+   * Ends a freshly routed lane at its sender's shore, or half-way if no water lies on it. Its packets stop there.
+   * @param isAhead whether the shore is the receiver's instead
+   */
+  cut(a: NodeId, b: NodeId, shore?: Float64Array, isAhead = false): void {
+    const isBefore = (point: Point): boolean => shore === undefined || contains(shore, point) !== isAhead;
     const i = (a * this.side + b) * STRIDE;
     const d = this.data;
     const pointAt = (share: number) => ({
@@ -93,20 +99,25 @@ export class Lanes {
       y: d[i + 1]! + (d[i + 5]! - d[i + 1]!) * share,
     });
     let end = CUT_AT;
-    if (shore !== undefined && !contains(shore, pointAt(1))) {
+    if (!isBefore(pointAt(1))) {
       end = 0;
-      for (let step = 1; step <= SHORE_STEPS; step++) if (contains(shore, pointAt(end + 2 ** -step))) end += 2 ** -step;
+      for (let step = 1; step <= SHORE_STEPS; step++) if (isBefore(pointAt(end + 2 ** -step))) end += 2 ** -step;
     }
     const [middle, last] = [pointAt(end / 2), pointAt(end)];
     d.set([middle.x, middle.y, last.x, last.y], i + 2);
     this.ended[a * this.side + b] = 1;
   }
 
-  /** Cuts every lane between two groups. */
-  partition(groups: Groups, shoreOf: (node: NodeId) => Float64Array | undefined): void {
-    for (const group of groups) {
-      const others = groups.filter((other) => other !== group).flat();
-      for (const a of group) for (const b of others) this.cut(a, b, shoreOf(a));
+  /** Cuts every lane between two islands. Across a bridge, a lane ends before the shared nodes, which get nothing. */
+  partition(islands: Groups, shoreOf: (node: NodeId) => Float64Array | undefined): void {
+    const nodes = new Set(islands.flat());
+    for (const a of nodes) {
+      const neighbours = islands.filter((island) => island.includes(a)).flat();
+      for (const b of nodes) {
+        if (neighbours.includes(b)) continue;
+        const isAcross = neighbours.some((node) => shareIsland(islands, node, b));
+        this.cut(a, b, shoreOf(isAcross ? b : a), isAcross);
+      }
     }
   }
 

@@ -1,12 +1,14 @@
 /**
  * Lays out nodes and islands. Each connected group is an island with its servers in a ring. Islands stand side by
- * side, and move as little as possible.
+ * side, and move as little as possible. Two islands that share nodes are placed as one.
  */
 import { lazy } from '#util/lazy.ts';
+import { groupsBehind, type Bridge } from '#engine/network/bridges.ts';
 import type { Region } from '#engine/network/regions.ts';
 import type { Groups } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
-import { boundingBox, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
+import { bridgeRing } from './bridge.ts';
+import { boundingBox, isWithin, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
 import { looks, slideLooks, type NodeForm, type NodeLook } from './look.ts';
 import { keptIn, setInRows, type Parcel } from './pack.ts';
 import type { Side } from './plate.ts';
@@ -22,6 +24,8 @@ export interface NodePlace {
 export interface Island {
   /** The island's nodes, in ascending order. */
   readonly nodes: readonly NodeId[];
+  /** Its group of the partition, which includes the other island of a bridge. `centre` is the group's. */
+  readonly group: readonly NodeId[];
   readonly centre: Point;
   readonly box: Rect;
   /** The strip that the caption may fill. */
@@ -34,9 +38,9 @@ export interface StageLayout {
   readonly room: Rect;
   readonly look: NodeLook;
   readonly nodes: ReadonlyMap<NodeId, NodePlace>;
-  /** One island for each of the partition's groups, in the same order. */
+  /** In the order of the request. */
   readonly islands: readonly Island[];
-  /** The centre of the button that heals the partition; `null` for a single island. */
+  /** The centre of the button that heals the network; `null` for a single island. */
   readonly heal: Point | null;
   /** The area is too small, so islands exceed it or overlap. */
   readonly overflows?: true;
@@ -45,12 +49,13 @@ export interface StageLayout {
 
 /** Saved positions, as fractions (0 to 1) of the available area, so that they survive a resize. */
 export interface LayoutMemory {
-  /** Each island's centre, by `islandKey`. */
+  /** Each group's centre, by `islandKey`. */
   readonly islands: Readonly<Record<string, Point>>;
   readonly nodes: Readonly<Record<NodeId, Point>>;
 }
 
 export interface LayoutRequest {
+  /** The nodes of each island. The two islands of a bridge both have its shared nodes. */
   readonly groups: Groups;
   /** A region's nodes are placed next to each other. @default none */
   readonly regions?: readonly Region[];
@@ -149,24 +154,28 @@ export function slideRoom(room: Rect): Rect {
  * 640×480.
  */
 export function layOut(request: LayoutRequest): StageLayout {
-  const { groups, width, height, room = roomOf(width, height) } = request;
+  const { width, height, room = roomOf(width, height) } = request;
+  const groups = groupsBehind(request.groups);
+  const bridges = groups.map((group) => bridgeOn(group, request));
   const styles = request.isSlide ? slideStyles() : stageStyles();
   const all = groups.flat().sort((a, b) => a - b);
   const regions = request.regions?.length === 1 ? [] : (request.regions ?? []);
   const home = homes(all, regions);
-  const preferences = preferredPositions(request, room, home);
+  const preferences = preferredPositions({ ...request, groups }, room, home);
   const ringIn = (
     nodes: readonly NodeId[],
     style: RingStyle,
     most: number,
     preference?: PreferredPosition,
+    bridge?: Bridge,
   ): Ring | null => {
     const { radius, plateGap, plateHeight, pad } = style.look;
     const floor = room.bottom - captionHeight(style.look);
     // A server that is dropped low has its plate above it, so that it need not move up.
     const lowest = Math.max((room.top + floor) / 2, floor - pad - plateHeight - plateGap - radius);
     const loneSide = preference?.byRing && preference.wanted.y > lowest + 1 ? 'above' : 'below';
-    return ringOf(nodes, style, { regions, width: most, height: floor - room.top, loneSide });
+    const site = { regions, width: most, height: floor - room.top, loneSide } as const;
+    return bridge === undefined ? ringOf(nodes, style, site) : bridgeRing(bridge, style, site);
   };
 
   const isSteady = home.size <= STEADY_MAX;
@@ -189,20 +198,20 @@ export function layOut(request: LayoutRequest): StageLayout {
       // An island that gains a node is rearranged anyway, so its old place is not worth tighter rings.
       const isKept = groups[i] !== largest && request.memory?.islands[islandKey(groups[i]!)] !== undefined;
       const stays = byRing && !request.isAutomatic && (isKept || weight === DROP_WEIGHT);
-      return stays ? sum + Math.abs(islands[i]!.centre.x - wanted.x) : sum;
+      return stays ? sum + Math.abs(islands.find(({ group }) => group === groups[i])!.centre.x - wanted.x) : sum;
     }, 0);
   let best: StageLayout | null = null;
-  for (const style of groups.length === 1 ? [whole] : new Set([...same, ...smaller])) {
+  for (const style of request.groups.length === 1 ? [whole] : new Set([...same, ...smaller])) {
     if (best !== null && (style.look !== best.look || style.spread < 1 || displacement(best) < 1)) continue;
     const rings: Ring[] = [];
     for (const [i, nodes] of orders.entries()) {
-      const ring = ringIn(nodes, style, room.right - room.left, preferences[i]);
+      const ring = ringIn(nodes, style, room.right - room.left, preferences[i], bridges[i]);
       if (ring === null) break;
       rings.push(ring);
     }
     const placement = rings.length < groups.length ? null : place(rings, preferences, style.look, room);
     if (placement === null) continue;
-    const found = finish(request, room, style.look, rings, placement);
+    const found = finish(request, groups, room, style.look, rings, placement);
     if (best === null || displacement(found) < displacement(best) - 1) best = found;
   }
   if (best !== null) return best;
@@ -210,12 +219,27 @@ export function layOut(request: LayoutRequest): StageLayout {
   const least = styles.at(-1)!;
   const site = { regions, width: Infinity, height: Infinity, loneSide: 'below' } as const;
   // In the tightest ring of four, two discs stand too near above each other, however wide it is.
-  const rings = orders.map((nodes) => ringOf(nodes, least, site) ?? ringOf(nodes, { ...least, spread: 1.2 }, site)!);
+  const rings = orders.map((nodes, i) => {
+    const ring = (style: RingStyle) => (bridges[i] ? bridgeRing(bridges[i], style, site) : ringOf(nodes, style, site));
+    return ring(least) ?? ring({ ...least, spread: 1.2 })!;
+  });
   const placement = {
     centres: preferences.map(({ wanted }) => wanted),
     heal: groups.length > 1 ? middleOf(room) : null,
   };
-  return { ...finish(request, room, least.look, rings, placement), overflows: true };
+  return { ...finish(request, groups, room, least.look, rings, placement), overflows: true };
+}
+
+/** Returns a group's bridge, if it has one. The side whose nodes stood further left comes first. */
+function bridgeOn(group: readonly NodeId[], { groups: islands, memory }: LayoutRequest): Bridge | undefined {
+  const [a, b] = islands.filter((nodes) => group.includes(nodes[0]!));
+  if (a === undefined || b === undefined) return undefined;
+  const sides = [a.filter((node) => !b.includes(node)), b.filter((node) => !a.includes(node))] as const;
+  const [first, second] = sides.map((side) => {
+    const xs = side.flatMap((node) => (isClient(node) ? [] : (memory?.nodes[node]?.x ?? [])));
+    return xs.reduce((sum, x) => sum + x, 0) / xs.length;
+  });
+  return { sides: first! > second! ? [sides[1], sides[0]] : sides, shared: a.filter((node) => b.includes(node)) };
 }
 
 function homes(all: readonly NodeId[], regions: readonly Region[]): ReadonlyMap<NodeId, number> {
@@ -241,7 +265,7 @@ export function layoutMemoryOf(layout: StageLayout, shift: Point = { x: 0, y: 0 
     y: (p.y + shift.y - room.top) / (room.bottom - room.top),
   });
   return {
-    islands: Object.fromEntries(layout.islands.map((island) => [islandKey(island.nodes), share(island.centre)])),
+    islands: Object.fromEntries(layout.islands.map((island) => [islandKey(island.group), share(island.centre)])),
     nodes: Object.fromEntries([...layout.nodes].map(([node, place]) => [node, share(place)])),
   };
 }
@@ -300,19 +324,35 @@ function boxesAt(rings: readonly Ring[], centres: readonly Point[]): Rect[] {
 }
 
 function finish(
-  { groups, width, height, isSlide }: LayoutRequest,
+  { groups: shown, width, height, isSlide }: LayoutRequest,
+  groups: Groups,
   room: Rect,
   look: NodeLook,
   rings: readonly Ring[],
-  { centres, heal }: Placement,
+  { centres, heal: between }: Placement,
 ): StageLayout {
   const nodes = new Map<NodeId, NodePlace>();
-  const boxes = boxesAt(rings, centres);
-  const captions = captionsUnder(boxes, look, room, heal);
-  const islands = groups.map((group, i): Island => {
-    const centre = centres[i]!;
-    for (const { node, x, y, side } of rings[i]!.places) nodes.set(node, { x: centre.x + x, y: centre.y + y, side });
-    return { nodes: group, centre, box: boxes[i]!, caption: captions[i]! };
+  rings.forEach(({ places }, i) => {
+    for (const { node, x, y, side } of places) nodes.set(node, { x: centres[i]!.x + x, y: centres[i]!.y + y, side });
+  });
+  const plots = shown.map((island) => {
+    const i = groups.findIndex((group) => group.includes(island[0]!));
+    const [{ box, bridge }, centre] = [rings[i]!, centres[i]!];
+    const placed = (rect: Rect): Rect => shifted(rect, centre.x, centre.y);
+    const isOn = (side: Rect): boolean => island.some((node) => isWithin(placed(side), nodes.get(node)!));
+    const own = placed(bridge?.sides.find(isOn) ?? box);
+    return { group: groups[i]!, centre, own, shared: bridge && placed(bridge.shared) };
+  });
+  const shared = plots[0]?.shared;
+  const heal = between ?? (shared ? { x: middleOf(shared).x, y: shared.bottom + HEAL_SIZE.height / 2 + 6 } : null);
+  const captions = captionsUnder(
+    plots.map(({ own }) => own),
+    look,
+    room,
+    heal,
+  );
+  const islands = plots.map(({ group, centre, own, shared }, i): Island => {
+    return { nodes: shown[i]!, group, centre, box: shared ? boundingBox([own, shared]) : own, caption: captions[i]! };
   });
   return { width, height, room, look, nodes, islands, heal, ...(isSlide && { isSlide }) };
 }

@@ -10,6 +10,8 @@ import { padded } from './shore.ts';
 export interface Ring {
   readonly places: readonly Resident[];
   readonly box: Rect;
+  /** If it holds two islands that share nodes, the boxes of their parts. These are equally high, and touch. */
+  readonly bridge?: { readonly sides: readonly [Rect, Rect]; readonly shared: Rect };
 }
 
 export interface RingStyle {

@@ -3,6 +3,7 @@
  * the origin in each of `DIRECTIONS` directions, px). Interpolating two of them morphs the shape (a Minkowski sum),
  * which animates a node leaving or joining.
  */
+import type { NodeId } from '#kit/protocol.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 import { plateRect, reachOf, type Resident } from './plate.ts';
@@ -31,6 +32,7 @@ export function padded({ left, top, right, bottom }: Rect, { pad, plateWidth }: 
  * Writes the outline around the residents (at least one) into `out`.
  * @param radius the current disc radius
  * @param full whether to expand the outline to a rounded rectangle instead of following the residents
+ * @param partners the residents of an island that overlaps this one. Both outlines get the same top and bottom
  */
 export function outline(
   residents: readonly Resident[],
@@ -38,10 +40,15 @@ export function outline(
   radius: number,
   out: Float64Array,
   full = true,
+  partners: readonly Resident[] = [],
 ): void {
+  tighten(partners, look, radius, 0);
+  const level = boxOf(tight);
   tighten(residents, look, radius, full ? 2 * look.pad : 0);
   if (!full) return out.set(tight.map((reach) => reach + look.pad));
-  const { left, top, right, bottom } = padded(boxOf(tight), look);
+  const own = boxOf(tight);
+  const box = { ...own, top: Math.min(own.top, level.top), bottom: Math.max(own.bottom, level.bottom) };
+  const { left, top, right, bottom } = padded(box, look);
   // The corners are as round as the contents allow.
   let corner = Math.min(CORNER_MAX * radius, (right - left) / 2, (bottom - top) / 2);
   for (let i = 0; i < DIRECTIONS; i++) {
@@ -73,6 +80,11 @@ function tighten(residents: readonly Resident[], look: NodeLook, radius: number,
 export function boxOf(shore: Float64Array): Rect {
   const quarter = DIRECTIONS / 4;
   return { left: -shore[2 * quarter]!, top: -shore[3 * quarter]!, right: shore[0]!, bottom: shore[quarter]! };
+}
+
+/** Returns how far `p` lies outside the outline, px; negative if it lies within. */
+export function distanceFrom(shore: Float64Array, p: Point): number {
+  return Math.max(...shore.map((reach, i) => p.x * cosines[i]! + p.y * sines[i]! - reach));
 }
 
 /** Whether `p` lies within the outline, or at most `margin` outside. */
@@ -109,9 +121,29 @@ export function shorePath(shore: Float64Array): string {
   return `${path}Q${tenth(last.x)} ${tenth(last.y)} ${tenth((last.x + first.x) / 2)} ${tenth((last.y + first.y) / 2)}Z`;
 }
 
-/** Returns the caption's anchor: the middle of the island's lower edge. */
-export function footOf(shore: Float64Array): Point {
-  return { x: (shore[0]! - shore[DIRECTIONS / 2]!) / 2, y: shore[DIRECTIONS / 4]! };
+/** Returns the caption's anchor: the middle of the island's lower edge, without the part that `partner` overlaps. */
+export function footOf(shore: Float64Array, partner?: Float64Array): Point {
+  const { left, right, bottom } = boxOf(shore);
+  const other = partner && boxOf(partner);
+  if (other === undefined) return { x: (left + right) / 2, y: bottom };
+  const isLeft = left + right < other.left + other.right;
+  return {
+    x: isLeft ? (left + Math.max(left, other.left)) / 2 : (Math.min(right, other.right) + right) / 2,
+    y: bottom,
+  };
+}
+
+/** Returns the shore of an island at rest, or of those of its nodes that stay while others are dragged. */
+export function shoreAround(
+  { look, nodes: places }: { readonly look: NodeLook; readonly nodes: ReadonlyMap<NodeId, Omit<Resident, 'node'>> },
+  nodes: readonly NodeId[],
+  partners: readonly NodeId[] = [],
+): Float64Array {
+  const residents = (some: readonly NodeId[]): Resident[] =>
+    some.filter((node) => places.has(node)).map((node) => ({ node, ...places.get(node)! }));
+  const shore = new Float64Array(DIRECTIONS);
+  outline(residents(nodes), look, look.radius, shore, true, residents(partners));
+  return shore;
 }
 
 function vertex(shore: Float64Array, i: number): Point {

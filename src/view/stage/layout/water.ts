@@ -29,6 +29,17 @@ export function captionsUnder(boxes: readonly Rect[], look: NodeLook, room: Rect
   });
 }
 
+/** Returns the spot beside a single island, for the button that heals its cuts. It avoids `cards` if it can. */
+export function spotBeside(box: Rect, look: NodeLook, room: Rect, cards: readonly Rect[]): Point {
+  const [out, { y }] = [HEAL_SIZE.width / 2 + 3 * CAPTION_GAP, middleOf(box)];
+  const isFree = (spot: Point): boolean => {
+    const button = rectAround(spot, HEAL_SIZE);
+    return button.left >= room.left && button.right <= room.right && !cards.some((card) => overlaps(card, button));
+  };
+  const corner = { x: box.right - HEAL_SIZE.width / 2, y: box.bottom + captionHeight(look) / 2 };
+  return [box.right + out, box.left - out].map((x) => ({ x, y })).find(isFree) ?? corner;
+}
+
 /** Returns the free spot between two islands that is nearest to the middle of the room; `null` if there is none. */
 export function spotBetween(boxes: readonly Rect[], look: NodeLook, room: Rect): Point | null {
   const plots = boxes.map((box) => ({ ...box, bottom: box.bottom + captionHeight(look) }));

@@ -1,3 +1,4 @@
+import { shownIslands } from '#engine/network/bridges.ts';
 import type { ChosenWorld, NodeWorld, Term, World } from '#engine/cluster/world/world.ts';
 import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
 import { regionOf } from '#engine/network/regions.ts';
@@ -418,7 +419,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
       ? []
       : [card.mistaken ? `wrongly believes ${known.value} is ${known.fate}` : `knows ${known.value} is ${known.fate}`]),
     card.rival && `in conflict with ${card.rival}`,
-    islandText(world.groups, card.node),
+    islandText(shownIslands(world), card.node),
   ];
   return parts.filter((part) => part !== '').join(', ');
 }

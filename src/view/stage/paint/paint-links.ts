@@ -1,4 +1,5 @@
 import type { World } from '#engine/cluster/world/world.ts';
+import { directionsAcross, shownIslands } from '#engine/network/bridges.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { Lanes } from '../layout/flight.ts';
@@ -67,14 +68,18 @@ export class LinkPainter {
     const down = new SvgPath();
     const closed = new SvgPath();
     const arrows = new SvgPath();
-    const many = world.cuts.size > CUTS_MANY;
+    // The shores of a bridge show its cuts.
+    const across = world.cuts.size === 0 ? [] : directionsAcross(shownIslands(world));
+    for (const { from, to } of across) previewed.add(from * 100 + to);
+    const stumps = world.cuts.size - across.length;
+    const many = stumps > CUTS_MANY;
     let count = 0;
     const busy = busyLinks(scene);
     const isWanted = (a: NodeId, b: NodeId): boolean =>
       scene.knife || scene.about === a || scene.about === b || busy.has(directionKey(a, b));
     for (const group of world.groups) {
       // If any link is cut, show all open links for contrast.
-      const isSparse = group.filter((node) => !isClient(node)).length > WEB_MAX && world.cuts.size === 0 && !scene.fast;
+      const isSparse = group.filter((node) => !isClient(node)).length > WEB_MAX && stumps === 0 && !scene.fast;
       for (let i = 0; i < group.length; i++) {
         for (let j = i + 1; j < group.length; j++) {
           const a = group[i]!;

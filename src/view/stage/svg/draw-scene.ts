@@ -1,3 +1,4 @@
+import { partnerOf } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { packetInks } from '#picture/inks.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -10,7 +11,7 @@ import { widthBound } from '#picture/shapes.ts';
 import { Lanes } from '../layout/flight.ts';
 import { islandKey, type StageLayout } from '../layout/layout.ts';
 import { HIGHEST_ACTOR, NodeMotion } from '../layout/motion.ts';
-import { DIRECTIONS, outline, shorePath } from '../layout/shore.ts';
+import { shoreAround, shorePath } from '../layout/shore.ts';
 import { LinkPainter } from '../paint/paint-links.ts';
 import { paintThreads, threadsOf } from '../paint/paint-threads.ts';
 import { paletteOf } from '../paint/palette.ts';
@@ -39,7 +40,7 @@ export function settledLayout(layout: StageLayout): SettledLayout {
   motion.aim(layout, true);
   lanes.route([...layout.nodes.keys()], motion);
   const groups = layout.islands.map(({ nodes }) => nodes);
-  const shores = groups.map((nodes) => shoreAround(nodes, layout));
+  const shores = groups.map((nodes) => shoreOf(nodes, layout));
   lanes.partition(groups, (node) => shores[groups.findIndex((nodes) => nodes.includes(node))]);
   return { layout, motion, lanes };
 }
@@ -50,13 +51,13 @@ export function drawGround(
   { motion, lanes }: SettledLayout,
   hidden: ReadonlySet<number>,
 ): SvgLayer[] {
-  const { world, layout, islands, cards, focus } = scene;
+  const { world, islands, cards, focus } = scene;
   const links = new SvgContext();
   new LinkPainter(lanes).paint(links, { ...NO_GESTURE, world, motion, hidden, now: focus.now }, palette);
   if (!world.byHand) paintThreads(links, { world, motion, threads: threadsOf(cards) }, palette);
   const able = islands.map(({ status }) => status.able).join();
   return [
-    ['islands', able, () => islands.map((island) => drawIsland(island, layout)).join('')],
+    ['islands', able, () => drawIslands(scene)],
     ['regions', JSON.stringify(scene.regions), () => drawRegions(scene)],
     ['links', links.inside, () => element('g', { class: 'links' }, links.inside)],
   ];
@@ -113,26 +114,39 @@ export function drawStill(scene: StageScene, hidden: ReadonlySet<number>): strin
   return svgFile(layout.width, layout.height, `${protocol.title}: the cluster`, parts);
 }
 
-function shoreAround(nodes: readonly NodeId[], { look, nodes: places }: StageLayout): Float64Array {
-  const shore = new Float64Array(DIRECTIONS);
-  const residents = nodes.map((node) => ({ node, ...places.get(node)! }));
-  outline(residents, look, look.radius, shore);
-  return shore;
+function shoreOf(nodes: readonly NodeId[], layout: StageLayout): Float64Array {
+  const islands = layout.islands.map((island) => island.nodes);
+  return shoreAround(layout, nodes, partnerOf(islands, nodes));
 }
 
-function drawIsland({ nodes, status }: StageScene['islands'][number], layout: StageLayout): string {
-  const d = shorePath(shoreAround(nodes, layout));
-  return element(
-    'g',
-    { 'data-island': islandKey(nodes) },
-    element('path', { d, fill: 'none', stroke: '--sea-line', 'stroke-width': 16, opacity: 0.7 }),
-    element('path', { d, fill: status.able ? '--island' : '--surface-2', stroke: '--island-line' }),
-  );
+/** Draws in three passes, so that where two islands overlap, neither hides the other's shore. */
+function drawIslands({ islands, layout }: StageScene): string {
+  const shores = islands.map(({ nodes, status }) => ({ nodes, status, d: shorePath(shoreOf(nodes, layout)) }));
+  return [
+    ...shores.map(({ d }) =>
+      element('path', { d, fill: 'none', stroke: '--sea-line', 'stroke-width': 16, opacity: 0.7 }),
+    ),
+    ...shores.map(({ d, nodes, status }) =>
+      element(
+        'g',
+        { 'data-island': islandKey(nodes) },
+        element('path', { d, fill: status.able ? '--island' : '--surface-2' }),
+      ),
+    ),
+    ...shores.map(({ d }) => element('path', { d, fill: 'none', stroke: '--island-line' })),
+  ].join('');
 }
 
-function drawCaption({ status, box, caption }: StageScene['islands'][number], { look }: StageLayout): string {
+function drawCaption(
+  { status, nodes, group, box, caption }: StageScene['islands'][number],
+  { look }: StageLayout,
+): string {
   const { verdict, count, width } = captionOf(status, look.fontSize, caption.right - caption.left);
-  const x = clamp(middleOf(box).x, caption.left + width / 2, caption.right - width / 2);
+  const x = clamp(
+    middleOf(nodes.length < group.length ? caption : box).x,
+    caption.left + width / 2,
+    caption.right - width / 2,
+  );
   const spans = [span(verdict, BOLD), span(count, { fill: '--text-2', dx: COUNT_GAP / 2 })];
   return line(x, caption.bottom - look.lineHeight / 2, look.fontSize, CENTRED, ...spans);
 }

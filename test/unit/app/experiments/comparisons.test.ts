@@ -172,6 +172,22 @@ async function work(comparisons: Comparisons, protocol = 'zab') {
   return thread.ask('whole', null);
 }
 
+test('the commands of one gesture reach every cluster, and one undo takes all back', async () => {
+  const { comparisons } = setUp();
+  await comparisons.beginFromChoices({ ...choices, clusters: [{ protocol: 'paxos' }, { protocol: 'raft' }] });
+  const journals = async () =>
+    (await comparisons.thread.ask('runs', null)).map(({ run }) => run.journal.map(({ command }) => command.type));
+  await comparisons.command({
+    cluster: 0,
+    all: true,
+    command: { type: 'cut', links: [{ from: 1, to: 2 }] },
+    rest: [{ type: 'partition', groups: [[1, 2], [3]] }],
+  });
+  expect(await journals()).toEqual(Array(2).fill(['cut', 'partition']));
+  await comparisons.undo({ redo: false });
+  expect(await journals()).toEqual([[], []]);
+});
+
 test.each(protocols)(
   'a comparison with $name gives the same runs when restored from a file, the journal or a scenario',
   async ({ name }) => {

@@ -112,6 +112,30 @@ it('a follower that only its leader could not reach catches up', () => {
   expect(islands[0].catchUps).toMatchObject([{ left: 0 }]);
 });
 
+it('the commands that make, leave and heal a bridge name one period each', () => {
+  const periods = periodsOf([
+    [3, split('12|345')],
+    [6, { type: 'cut-pattern', pattern: 'bridge', nodes: [3] }],
+    [6, split('12345')],
+    [9, split('123|45')],
+    [9, { type: 'mend' }],
+    [12, { type: 'cut', links: [{ from: 1, to: 2 }] }],
+    [15, split('12345')],
+    [15, { type: 'mend' }],
+    [18, { type: 'cut-pattern', pattern: 'bridge', nodes: [1] }],
+    [21, { type: 'mend' }],
+  ]);
+  expect(periods.slice(1).map(({ act }) => act)).toEqual([
+    'n1 n2 | n3 n4 n5',
+    'n3 is a bridge',
+    'n1 n2 n3 | n4 n5',
+    'Cut n1 → n2',
+    'Healed',
+    'n1 is a bridge',
+    'Healed',
+  ]);
+});
+
 it('a bridge is one island', () => {
   const [, { islands }] = periodsOf([[3, { type: 'cut-pattern', pattern: 'bridge', nodes: [3] }]]);
   expect(islands).toMatchObject([{ nodes: [1, 2, 3, 4, 5], quorum: true }]);

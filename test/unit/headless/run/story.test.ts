@@ -54,7 +54,7 @@ config: { preVote: false }
 seed: 1
 commands: [{ at: 10 s, type: cut-pattern, pattern: knife, nodes: [leader, follower] }]
 until: 120 s`);
-  expect(flat(reported(cluster))).toContain('Cut A ↔ B A and B took the lead from each other in 14 elections');
+  expect(flat(reported(cluster))).toContain('C is a bridge A and B took the lead from each other in 14 elections');
 });
 
 it('two-phase commit tells who is blocked, and a row of aborts has no time', () => {

@@ -1,12 +1,13 @@
 import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
+import { partnerOf } from '#engine/network/bridges.ts';
 import { isolate, normalise, unpartitioned, type Groups } from '#engine/network/topology.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
 import { boundingBox, overlaps, rectAround, type Rect } from '#view/stage/layout/geometry.ts';
 import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '#view/stage/layout/layout.ts';
 import { layOutAroundCards } from '#renderer/stage/layout/make-room.ts';
 import { discRect, plateRect, reachOf } from '#view/stage/layout/plate.ts';
-import { contains, DIRECTIONS, outline } from '#view/stage/layout/shore.ts';
+import { contains, DIRECTIONS, outline, shoreAround } from '#view/stage/layout/shore.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
@@ -49,7 +50,8 @@ function expectNothingOverlaps(layout: StageLayout): void {
     expect(rect.right).toBeLessThanOrEqual(room.right + 0.5);
     expect(rect.bottom).toBeLessThanOrEqual(room.bottom + 0.5);
     for (const other of plots.slice(i + 1)) {
-      if (other.island !== island) expect(overlaps(rect, other.rect)).toBe(false);
+      const isBridged = other.island.group === island.group && rect === island.box && other.rect === other.island.box;
+      if (other.island !== island && !isBridged) expect(overlaps(rect, other.rect)).toBe(false);
     }
   });
   const things: { node: NodeId; rect: Rect }[] = [];
@@ -84,6 +86,30 @@ describe('layout', () => {
         expectNothingOverlaps(layout);
       }),
       { numRuns: breadth(30, 150) },
+    );
+  });
+
+  it('the two islands of a bridge overlap at its shared nodes, and nowhere else', () => {
+    const parts = (most: number) => fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: most });
+    const laptop = fc.record({
+      width: fc.integer({ min: 900, max: 1500 }),
+      height: fc.integer({ min: 380, max: 900 }),
+    });
+    fc.assert(
+      fc.property(parts(12), parts(4), laptop, (servers, clients, size) => {
+        const [left, shared, right, apart] = [0, 1, 2, 3].map((part) => [
+          ...[0, 1, 2, ...servers].flatMap((at, i) => (at === part ? i + 1 : [])),
+          ...clients.flatMap((at, i) => (at === part ? CLIENT_FIRST + i : [])),
+        ]);
+        const groups = normalise([[...left!, ...shared!], [...shared!, ...right!], apart!]);
+        const layout = layOut({ groups, ...size, memory: null, drop: null });
+        expectNothingOverlaps(layout);
+        for (const nodes of groups) {
+          const shore = shoreAround(layout, nodes, partnerOf(groups, nodes));
+          for (const [node, place] of layout.nodes) expect(contains(shore, place)).toBe(nodes.includes(node));
+        }
+      }),
+      { numRuns: breadth(8, 200) },
     );
   });
 

@@ -1,0 +1,105 @@
+/** Moves nodes between islands that may overlap, and finds the commands that give the result. */
+import type { CommandInput } from '#engine/cluster/commands/moves.ts';
+import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
+import type { World } from '#engine/cluster/world/world.ts';
+import {
+  directionsAcross,
+  groupsBehind,
+  partnerOf,
+  serversAmong,
+  shownIslands,
+  tidyIslands,
+  type Topology,
+} from '#engine/network/bridges.ts';
+import {
+  connected,
+  directionKey,
+  directionOf,
+  sameGroups,
+  type Direction,
+  type Groups,
+} from '#engine/network/topology.ts';
+import type { NodeId } from '#kit/protocol.ts';
+
+type Nodes = readonly NodeId[];
+
+/**
+ * Returns the islands after `moved` have left theirs for each of `targets`: none for an island of their own, two for a
+ * bridge. `null` if the stage could not draw that.
+ */
+export function movedTo(islands: Groups, moved: Nodes, targets: Groups): Groups | null {
+  const isTarget = (nodes: Nodes): boolean => targets.some((target) => target.join() === nodes.join());
+  const after = tidyIslands([
+    ...islands.map((nodes) => [...nodes.filter((node) => !moved.includes(node)), ...(isTarget(nodes) ? moved : [])]),
+    targets.length === 0 ? moved : [],
+  ]);
+  const isChain = after.some((a) => after.filter((b) => b.some((node) => a.includes(node))).length > 2);
+  if (isChain) return null;
+  const isNewBridge = targets.length === 2 && partnerOf(islands, targets[0]!)?.join() !== targets[1]!.join();
+  const hasServer = (nodes: Nodes): boolean => serversAmong(nodes).length > 0;
+  const keepsServer = (nodes: Nodes): boolean => hasServer(nodes.filter((node) => !moved.includes(node)));
+  if (isNewBridge && !(hasServer(moved) && targets.every(keepsServer))) return null;
+  return withoutClientBridges(after);
+}
+
+/** A client passes nothing on, so it cannot be all that joins two islands, or all that sets one apart. */
+function withoutClientBridges(islands: Groups): Groups {
+  return tidyIslands(
+    islands.map((nodes, i) => {
+      const partner = partnerOf(islands, nodes);
+      if (partner === undefined) return nodes;
+      const own = nodes.filter((node) => !partner.includes(node));
+      const [all, apart] = [serversAmong(nodes).length, serversAmong(own).length];
+      if (apart === 0 && all > 0) return [...own, ...partner];
+      const others = serversAmong(partner).length;
+      const keepsClients = all > others || (all === others && i < islands.indexOf(partner));
+      return apart < all || keepsClients ? nodes : own;
+    }),
+  );
+}
+
+/**
+ * Returns the topology that has these islands. Cuts that are no part of a bridge stay, except at a node that becomes one.
+ * @param isSparing leaves a former bridge's cuts where the partition closes the link anyway, which saves a command
+ */
+export function topologyWith(before: Topology, islands: Groups, isSparing = false): Pick<World, 'groups' | 'cuts'> {
+  const [old, groups] = [shownIslands(before), groupsBehind(islands)];
+  const isShared = (some: Groups, node: NodeId): boolean => some.filter((nodes) => nodes.includes(node)).length > 1;
+  const isNewlyShared = (node: NodeId): boolean => isShared(islands, node) && !isShared(old, node);
+  const keysAcross = (some: Groups): number[] => directionsAcross(some).map(({ from, to }) => directionKey(from, to));
+  const former = new Set(keysAcross(old));
+  const kept = [...before.cuts].filter((key) => {
+    const { from, to } = directionOf(key);
+    if (!connected(groups, from, to)) return isSparing || !former.has(key);
+    return !former.has(key) && !isNewlyShared(from) && !isNewlyShared(to);
+  });
+  return { groups, cuts: new Set([...kept, ...keysAcross(islands)]) };
+}
+
+/** Splits a cut or its repair into commands that a step By hand can say: each joins all of one list to all of another. */
+export function inStepSizes(command: CommandInput): CommandInput[] {
+  if ((command.type !== 'cut' && command.type !== 'mend') || command.links === undefined) return [command];
+  const parts: Direction[][] = [];
+  const all = command.links as Direction[];
+  const lowerEnd = ({ from, to }: Direction): NodeId => Math.min(from, to);
+  for (const node of new Set(all.map(lowerEnd).sort((a, b) => a - b))) {
+    const links = all.filter((link) => lowerEnd(link) === node);
+    const joined = [...(parts.at(-1) ?? []), ...links];
+    if (parts.length > 0 && stepForLinks(command.type, joined) !== null) parts[parts.length - 1] = joined;
+    else parts.push(links);
+  }
+  const isWhole = stepForLinks(command.type, all) !== null;
+  return isWhole ? [command] : parts.map((links) => ({ type: command.type, links }));
+}
+
+/** Returns the commands between two topologies. In their order, no link opens that is to end up closed. */
+export function commandsBetween(before: Topology, after: Topology): CommandInput[] {
+  const onlyIn = (a: Topology, b: Topology) => [...a.cuts].filter((key) => !b.cuts.has(key)).map(directionOf);
+  const [cut, healed] = [onlyIn(after, before), onlyIn(before, after)];
+  const commands: CommandInput[] = [];
+  if (cut.length > 0) commands.push({ type: 'cut', links: cut });
+  if (!sameGroups(before.groups, after.groups))
+    commands.push({ type: 'partition', groups: after.groups.map((group) => [...group]) });
+  if (healed.length > 0) commands.push({ type: 'mend', ...(after.cuts.size > 0 && { links: healed }) });
+  return commands;
+}
