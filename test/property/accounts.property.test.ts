@@ -290,7 +290,7 @@ describe.each(['raft', 'zab', 'multipaxos'])('%s: a leader that is cut off with 
     const periods = replayer.periods(end, 0);
     expectTrueStory(protocol, periods, events);
     expect(periodStory(periods[2], protocol).join(' ')).toMatch(
-      new RegExp(`n${leader}[^.]* (overwrote|removed|dropped) \\d un\\w+ \\w+, with [^.]*“put x = red”`),
+      new RegExp(`n${leader}[^.]* (overwrote|removed|dropped) \\d un\\w+ \\w+, which held [^.]*“put x = red”`),
     );
   }
 

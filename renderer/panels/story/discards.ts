@@ -19,7 +19,7 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
       tone: 'node',
       title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
       // The leader may hold the same command elsewhere, from a client's retry.
-      detail: `The ${face.words.proposer} does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
+      detail: `The leader does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
     };
   });
 }

@@ -76,7 +76,7 @@ export function catchUpSentences(
   });
 }
 
-/** `n1 and n2 overwrote 1 uncommitted entry, with “put x = 3”.` Servers that fared alike share a sentence. */
+/** `n1 and n2 overwrote 1 uncommitted entry, which held “put x = 3”.` Servers that fared alike share a sentence. */
 export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol): string[] {
   const face = faceOf(protocol);
   return discards.flatMap((first) => {
@@ -85,7 +85,7 @@ export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol)
     const { count, wasChosen, operations } = first;
     const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries ? slotWord(face, protocol) : 'value'}`;
     const isNamed = operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
-    const held = operations.count > 0 && isNamed ? `, with ${valuesText(operations, 'command')}` : '';
+    const held = operations.count > 0 && isNamed ? `, which held ${valuesText(operations, 'command', quoted)}` : '';
     return `${nodeList(alike.map(({ node }) => node))} ${discardVerb(protocol)} ${plural(count, noun)}${held}.`;
   });
 }
@@ -312,15 +312,19 @@ class IslandStory {
 }
 
 /** `red and blue`, `9 values`, or `red and 8 other values`. */
-function valuesText({ count, some }: Sample<ToldValue>, noun: string): string {
+function valuesText({ count, some }: Sample<ToldValue>, noun: string, textOf = valueText): string {
   const named = count === some.length && count <= NAMED_MAX ? some : some.filter(({ isOwn }) => isOwn);
   const rest = count > named.length ? [plural(count - named.length, named.length > 0 ? `other ${noun}` : noun)] : [];
-  return listText([...named.map(({ value }) => valueText(value)), ...rest]);
+  return listText([...named.map(({ value }) => textOf(value)), ...rest]);
 }
 
 /** Only a plain word goes without quotes, so that a value cannot be read as a node or a number. */
 function valueText(value: string): string {
-  return /^[a-z]{2,16}$/.test(value) ? value : `“${shortened(oneLine(value), VALUE_LETTERS_MAX)}”`;
+  return /^[a-z]{2,16}$/.test(value) ? value : quoted(value);
+}
+
+function quoted(value: string): string {
+  return `“${shortened(oneLine(value), VALUE_LETTERS_MAX)}”`;
 }
 
 function was(count: number): string {
