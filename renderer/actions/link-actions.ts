@@ -2,7 +2,7 @@ import { Grid3x3 } from '@lucide/vue';
 import type { CommandPlace } from '#contract/index.ts';
 import type { CutFault } from '#engine/network/faults/fault.ts';
 import { cutFaults } from '#engine/network/faults/registry.ts';
-import type { presets } from '#engine/network/settings.ts';
+import type { LinkOverride, presets } from '#engine/network/settings.ts';
 import type { Direction } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { RunStore } from '../stores/run.ts';
@@ -17,6 +17,17 @@ export function cut(run: RunStore, links: readonly Direction[], what = 'Cut the 
 
 export function healLinks(run: RunStore, links: readonly Direction[], what = 'Heal the link'): LinkCommandResult {
   return links.length === 0 ? Promise.resolve(null) : run.command({ type: 'mend', links: [...links] }, what);
+}
+
+/** Changes one direction of a link, or both in one command. `null` resets them. */
+export function changeLink(
+  run: RunStore,
+  ways: readonly Direction[],
+  settings: LinkOverride | null,
+  what: string,
+): LinkCommandResult {
+  const { from, to } = ways[0]!;
+  return run.command({ type: 'link', from, to, ...(ways.length > 1 && { both: true }), settings }, what);
 }
 
 export function cutPattern(run: RunStore, pattern: CutFault, nodes: readonly NodeId[]): LinkCommandResult {

@@ -4,7 +4,7 @@ import { useStage } from '../stores/stage.ts';
 import PacketMenu from './packets/PacketMenu.vue';
 
 const LinkMatrix = onDemand(() => import('../panels/settings/LinkMatrix.vue'));
-const LinkPopover = onDemand(() => import('./LinkPopover.vue'));
+const LinkPopover = onDemand(() => import('./links/LinkPopover.vue'));
 
 const stage = useStage();
 </script>

@@ -23,6 +23,7 @@ import { presented } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
 import IslandCaption from './islands/IslandCaption.vue';
 import { islandKey, roomOf, slideRoom } from '#view/stage/layout/layout.ts';
+import { editorPlaceIn } from './links/editor-place.ts';
 import { neighbour } from './layout/neighbour.ts';
 import StageDock from './gestures/StageDock.vue';
 import StageFooter from './StageFooter.vue';
@@ -60,6 +61,7 @@ import ActionButton from '../components/ActionButton.vue';
 import PartitionActions from './islands/PartitionActions.vue';
 import RegionBands from './regions/RegionBands.vue';
 
+const LinkLabels = onDemand(() => import('./links/LinkLabels.vue'));
 const RegionBar = onDemand(() => import('./regions/RegionBar.vue'));
 const SlideHeading = onDemand(() => import('./step/SlideHeading.vue'));
 const StepMessages = onDemand(() => import('./step/StepMessages.vue'));
@@ -144,6 +146,7 @@ const held = computed(() => heldCount(run.world));
 /** Keeps the template from depending on the world, which changes on every frame. */
 const hasWorld = computed(() => run.world !== null);
 const hasCuts = computed(() => Boolean(run.world?.cuts.size));
+const hasOwnLinks = computed(() => Boolean(run.world?.links.size));
 const pointing = computed(() => scene.tip.value !== null || scene.linkTip.value !== null);
 const isParted = computed(() => shown.value.length > 1);
 const step = computed(() =>
@@ -266,7 +269,8 @@ function openPressed(): boolean {
   if (pressedThing === null) return false;
   const { subject: at, place } = pressedThing;
   if (at.type === 'packet') stage.openPacket(at.packet, place);
-  else if (at.type === 'link') stage.openLink({ from: at.link[0], to: at.link[1] }, place);
+  else if (at.type === 'link')
+    stage.openLink({ from: at.link[0], to: at.link[1] }, editorPlaceIn(root.value!, at.link, place));
   else return false;
   return true;
 }
@@ -274,7 +278,11 @@ function openPressed(): boolean {
 /** Hit-tests the stage. Nodes and controls come first, then packets, links, and islands or the background. */
 function subjectUnder(event: MouseEvent): StageSubject {
   const at = subjectAt(event.target);
-  const covered = at.type === 'node' || at.type === 'control' || (event.target as Element).closest?.('button') != null;
+  const covered =
+    at.type === 'node' ||
+    at.type === 'control' ||
+    at.type === 'link' ||
+    (event.target as Element).closest?.('button') != null;
   if (covered) return at;
   const { packet, link } = scene.find(drag.pointOf(event));
   if (packet !== null) return { type: 'packet', packet: packet.packet.packet };
@@ -429,6 +437,14 @@ function showMenuFor(event: MouseEvent): void {
           </g>
           <g class="links" />
         </svg>
+        <LinkLabels
+          v-if="hasOwnLinks && layout !== null"
+          :class="{ away: drag.held.value.length > 0 }"
+          :layout="layout"
+          :cards="cards"
+          :regions="regions"
+          :step="step"
+        />
         <canvas class="crowd" aria-hidden="true" hidden />
         <div class="air" aria-hidden="true" />
         <StageSkeleton v-if="!isReady && (!hasWorld || run.playing || run.program !== null)" :nodes="hasWorld" />
@@ -531,6 +547,7 @@ function showMenuFor(event: MouseEvent): void {
             run.locked === null &&
             !isParted &&
             !hasCuts &&
+            !hasOwnLinks &&
             isReady &&
             !knife.isOut.value &&
             stage.cards.size === 0

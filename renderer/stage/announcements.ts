@@ -13,6 +13,7 @@ import { chosenStatement, isDecided } from '#view/model/chosen.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
+import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
 import { fateOf, rankPhrase, slotWord } from '#view/model/words.ts';
 import { namedMembers } from '#kit/named-text.ts';
 
@@ -25,6 +26,8 @@ function bridgesText(world: World): string {
     .join(' ');
 }
 
+const linkSentencesOf = (world: World): string[] => linkChangesOf(world).groups.map((one) => linkSentence(one).text);
+
 export class Announcer {
   private groups: Groups = [];
   private readonly up = new Map<NodeId, boolean>();
@@ -33,6 +36,7 @@ export class Announcer {
   private violations = 0;
   private cuts = 0;
   private bridges = '';
+  private changedLinks: readonly string[] = [];
   private holding = false;
   private byHand = false;
   private first = true;
@@ -50,6 +54,7 @@ export class Announcer {
           ...this.nodes(world),
           ...this.partitions(world, withholds),
           ...this.links(world),
+          ...this.linkChanges(world),
         ];
     this.first = false;
     this.groups = world.groups;
@@ -58,6 +63,7 @@ export class Announcer {
     this.violations = world.violations.length;
     this.cuts = world.cuts.size;
     this.bridges = bridgesText(world);
+    this.changedLinks = linkSentencesOf(world);
     this.holding = world.holding;
     this.byHand = world.byHand;
     this.up.clear();
@@ -109,6 +115,13 @@ export class Announcer {
       withholds ? nodeList(group) : `${nodeList(group)}: ${islandStatus(world, group).verdict}`,
     );
     return [`The network is partitioned. ${islands.join('; ')}.`];
+  }
+
+  private linkChanges(world: World): string[] {
+    const now = linkSentencesOf(world);
+    const fresh = now.filter((text) => !this.changedLinks.includes(text));
+    if (fresh.length > 0 || now.length === this.changedLinks.length) return fresh;
+    return now.length === 0 ? ['All links are normal again.'] : ['Some links are normal again.'];
   }
 
   private links(world: World): string[] {

@@ -9,6 +9,11 @@ export interface WindowPoint {
   readonly y: number;
 }
 
+/** A point, and the side of it on which a link's editor stands. */
+export interface EditorPlace extends WindowPoint {
+  readonly side: 'left' | 'right' | 'top' | 'bottom';
+}
+
 /** A rectangle on the stage, CSS px. */
 interface Box {
   readonly left: number;
@@ -23,7 +28,7 @@ export const useStage = defineStore('stage', () => {
   const run = useRun();
   /** `away`: inactive. `held`: active while its key is down. `kept`: active until toggled off. */
   const knife = shallowRef<'away' | 'held' | 'kept'>('away');
-  const link = shallowRef<(Direction & { readonly place: WindowPoint }) | null>(null);
+  const link = shallowRef<(Direction & { readonly place: EditorPlace }) | null>(null);
   const packet = shallowRef<{ readonly packet: number; readonly place: WindowPoint; readonly text?: string } | null>(
     null,
   );
@@ -40,7 +45,7 @@ export const useStage = defineStore('stage', () => {
     cards.value = new Map(box === null ? others : [...others, [name, box]]);
   }
 
-  function openLink(direction: Direction, place: WindowPoint): void {
+  function openLink(direction: Direction, place: EditorPlace): void {
     packet.value = null;
     link.value = { ...direction, place };
   }

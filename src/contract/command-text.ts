@@ -55,7 +55,7 @@ export function commandText(command: Command): string {
     case 'link': {
       const ends = [command.from, command.to];
       const names = ends.map((end) => (end === 'all' ? end : listText(nodesAt(end).map(nameOf))));
-      return `change of the ${ends.every(isOneNode) ? 'link' : 'links'} ${names.join(' → ')}`;
+      return `change of the ${ends.every(isOneNode) ? 'link' : 'links'} ${names.join(command.both ? ' ↔ ' : ' → ')}`;
     }
     case 'cut':
       return cutText(command.links);

@@ -91,7 +91,7 @@ function linkEndsOf(node: typeof nodeSchema) {
     .union([node, z.array(node).min(1).max(ACTORS_MAX), z.literal('all')])
     .describe(`"all", a list of one or more nodes, or ${node.description}`)
     .default('all');
-  return { from: end, to: end };
+  return { from: end, to: end, both: z.boolean().optional() };
 }
 
 export const linkSettingsSchema = z.strictObject({ ...linkEndsOf(nodeSchema), settings: networkChangeSchema });

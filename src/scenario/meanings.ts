@@ -32,7 +32,7 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   timers:
     'Sets all [timers](../guide/regions.md#timers): `classroom` (the default), `auto`, `etcd` or `zookeeper`. `config` overrides single ones.',
   links:
-    'Directions of links that differ from the network, as a list of `{ from, to, settings }`. Each end is a node, a list of nodes, or `all`, the default.',
+    'Directions of links that differ from the network, as a list of `{ from, to, settings }`. Each end is a node, a list of nodes, or `all`, the default. With `both: true`, the directions back differ too.',
   client:
     'Only for protocols without clients: the built-in client that keeps proposing. Without this field there is none.',
   notes:
@@ -136,6 +136,7 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died' | 
     fields: {
       from: 'The senders: a node, a list of nodes, or `all`, the default.',
       to: 'The receivers, written in the same way.',
+      both: 'Whether the directions back change too.',
       settings: 'Overrides the network; `null` removes what was overridden.',
     },
   },

@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import type { Direction } from '#engine/network/topology.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { cut, healLinks } from '../../actions/link-actions.ts';
+import { changeLink, cut, healLinks } from '../../actions/link-actions.ts';
 import {
   cutDirections,
   directionsOf,
@@ -66,8 +66,8 @@ function choose(next: unknown): void {
   both.value = next === 'both';
 }
 
-async function reset(): Promise<void> {
-  for (const { from, to } of own.value) await run.command({ type: 'link', from, to, settings: null }, 'Reset the link');
+function reset(): void {
+  void changeLink(run, own.value, null, 'Reset the link');
 }
 </script>
 

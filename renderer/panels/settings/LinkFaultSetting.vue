@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import type { CommandPlace } from '#contract/index.ts';
+import { linkList } from '#engine/cluster/events/fault-text.ts';
 import type { FaultSettings, LinkFault } from '#engine/network/faults/fault.ts';
 import type { Direction } from '#engine/network/topology.ts';
-import { nameOf } from '#kit/protocol.ts';
 import { settingsOf } from '#view/model/links.ts';
+import { changeLink } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';
 import { useDraft } from './use-draft.ts';
@@ -17,14 +18,9 @@ const settings = useDraft<FaultSettings>(
   send,
 );
 
-async function send(value: FaultSettings): Promise<CommandPlace | null> {
-  let place: CommandPlace | null = null;
-  for (const { from, to } of props.ways) {
-    const what = `Change ${props.fault.label.toLowerCase()} from ${nameOf(from)} to ${nameOf(to)}`;
-    place = await run.command({ type: 'link', from, to, settings: { [props.fault.name]: value } }, what);
-    if (place === null) return null;
-  }
-  return place;
+function send(value: FaultSettings): Promise<CommandPlace | null> {
+  const what = `Change ${props.fault.label.toLowerCase()} on ${linkList(props.ways)}`;
+  return changeLink(run, props.ways, { [props.fault.name]: value }, what);
 }
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A sender-by-receiver table of all links, with an editor for the selected one. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import type { Direction } from '#engine/network/topology.ts';
+import { directionOf, type Direction } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import ActionButton from '../../components/ActionButton.vue';
@@ -122,13 +122,12 @@ function firstLink(row: number, column: number, [down, right]: readonly [number,
 }
 
 async function resetAll(): Promise<void> {
-  for (const from of run.actors) {
-    for (const to of run.actors) {
-      if (hasLink(from, to) && hasOwnSettings(run.world!, from, to)) {
-        await run.command({ type: 'link', from, to, settings: null }, 'Reset all links');
-      }
-    }
-  }
+  const links = [...run.world!.links.keys()].map(directionOf).filter(({ from, to }) => hasLink(from, to));
+  const endOf = (end: keyof Direction): NodeId[] => [...new Set(links.map((link) => link[end]))];
+  // A challenge counts every direction that a command names, changed or not.
+  const parts = run.session?.header.challenge === undefined ? [{ from: endOf('from'), to: endOf('to') }] : links;
+  for (const ends of links.length === 0 ? [] : parts)
+    await run.command({ type: 'link', ...ends, settings: null }, 'Reset all links');
 }
 
 const signs: Record<DirectionState, string> = { open: '', parted: '/', cut: '×', down: '~' };

@@ -13,6 +13,8 @@ export function subjectAt(target: EventTarget | null): StageSubject {
   if (!(target instanceof Element)) return { type: 'sea' };
   const node = target.closest<HTMLElement>('[data-node]')?.dataset.node;
   if (node !== undefined) return { type: 'node', node: Number(node) };
+  const link = target.closest<HTMLElement>('[data-link]')?.dataset.link?.split(',');
+  if (link !== undefined) return { type: 'link', link: [Number(link[0]), Number(link[1])] };
   const island = target.closest<HTMLElement | SVGElement>('[data-island]')?.dataset.island;
   if (island !== undefined) return { type: 'island', nodes: island.split(',').map(Number) };
   return target.closest('[data-no-drag]') === null ? { type: 'sea' } : { type: 'control' };

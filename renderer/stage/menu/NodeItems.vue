@@ -11,6 +11,7 @@ import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import { cutDirections, directionsOf, isLinked, uncutDirections } from '#view/model/links.ts';
 import { packetTitle } from '../packets/packet-text.ts';
+import AllLinksItems from './AllLinksItems.vue';
 import CutItems from './CutItems.vue';
 import FaultItems from './FaultItems.vue';
 import SubMenu from './SubMenu.vue';
@@ -128,6 +129,7 @@ function isCrashPoint(id: string): boolean {
       {{ nameOf(other) }}
     </ContextMenuItem>
   </SubMenu>
+  <AllLinksItems v-if="links.length > 0" :node="node" />
   <SubMenu v-if="links.length > 0" label="Settings of link to" :icon="SlidersHorizontal">
     <ContextMenuItem
       v-for="{ other } in links"

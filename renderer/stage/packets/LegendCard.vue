@@ -65,6 +65,7 @@ const crown = computed(() =>
         A cross at the shore is a packet that could not leave its island. A red arrow points in the direction that is
         cut.
       </p>
+      <p>An amber link differs from the rest: it is dotted if lossy, wavy if slow, and an arrow if only one way.</p>
     </div>
   </section>
 </template>

@@ -60,7 +60,7 @@ export class Painter {
   private readonly lanes = new Lanes(HIGHEST_ACTOR);
   /** The lanes of packets, which end at cuts. Arrows show past flights, so they keep the whole lanes. */
   private readonly flights = new Lanes(HIGHEST_ACTOR);
-  private readonly links = new LinkPainter(this.lanes);
+  private readonly links = new LinkPainter();
   private readonly halos: Halos;
   private readonly pulses: Pulses;
   private readonly packets: Packets;

@@ -1,6 +1,6 @@
 /** The ends of a `link` command, each of which can name several nodes. */
 import { isClient, type NodeId } from '#kit/actors.ts';
-import type { Direction } from './topology.ts';
+import { directionKey, type Direction } from './topology.ts';
 
 /** `all` is every server and client that exists when the command runs. */
 export type LinkEnd = NodeId | readonly NodeId[] | 'all';
@@ -8,6 +8,8 @@ export type LinkEnd = NodeId | readonly NodeId[] | 'all';
 export interface LinkEnds {
   readonly from: LinkEnd;
   readonly to: LinkEnd;
+  /** Whether the directions back are meant too. */
+  readonly both?: boolean | undefined;
 }
 
 export function isOneNode(end: LinkEnd): end is NodeId {
@@ -21,6 +23,12 @@ export function nodesAt(end: LinkEnd, actors: readonly NodeId[] = []): readonly 
 
 /** Returns each direction from one end to the other. A node has no link to itself, and clients talk only to servers. */
 export function directionsBetween(ends: LinkEnds, actors: readonly NodeId[]): Direction[] {
+  if (ends.both) {
+    const there = directionsBetween({ from: ends.from, to: ends.to }, actors);
+    const known = new Set(there.map(({ from, to }) => directionKey(from, to)));
+    const back = there.map(({ from, to }) => ({ from: to, to: from }));
+    return [...there, ...back.filter(({ from, to }) => !known.has(directionKey(from, to)))];
+  }
   // Saved runs may name any single pair, and must still log it.
   if (isOneNode(ends.from) && isOneNode(ends.to)) return [{ from: ends.from, to: ends.to }];
   return nodesAt(ends.from, actors)

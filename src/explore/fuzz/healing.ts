@@ -129,8 +129,7 @@ function linksIn(script: readonly TimedCommand[]): Command[] {
   const links = new Map<string, Command>();
   for (const { command } of script) {
     if (command.type !== 'link') continue;
-    const { from, to } = command;
-    links.set(JSON.stringify([from, to]), { type: 'link', from, to, settings: null });
+    links.set(JSON.stringify([command.from, command.to, command.both]), { ...command, settings: null });
   }
   return [...links.values()];
 }

@@ -12,6 +12,7 @@ import { bridgesOf, topologyAfter } from '#engine/network/bridges.ts';
 import { connected } from '#engine/network/topology.ts';
 import { sameJson } from '#util/json.ts';
 import { bridgeText, briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
+import { settingChanges } from '#engine/cluster/events/setting-changes.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
@@ -86,7 +87,10 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     case 'fault':
       return mark('fault', event.node, briefFaultSentence(event));
     case 'network':
-    case 'link':
+    case 'link': {
+      const changes = settingChanges(world, event).map(({ text }) => text);
+      return mark('command', null, [briefFaultSentence(event), changes.join(', ')].filter(Boolean).join(': '));
+    }
     case 'hold':
     case 'byHand':
     case 'client':

@@ -178,6 +178,11 @@ export interface ClaimFields {
   cuts: { links: readonly { readonly from: NodeId; readonly to: NodeId }[] };
   /** No packet passes between the two sides. Of their group's running servers, only `nodes` reach all of both. */
   bridge: { nodes: readonly NodeId[]; sides: readonly (readonly NodeId[])[] };
+  /** These directions differ from the network, and have these settings, by fault. */
+  links: {
+    links: readonly { readonly from: NodeId; readonly to: NodeId }[];
+    settings: { readonly [fault: string]: { readonly [field: string]: unknown } };
+  };
   /** The cluster has this many servers. All run, and no partition or cut separates them. */
   whole: { count: number };
   /** These servers form a quorum for `node`. */

@@ -40,7 +40,7 @@ export class MoveCount {
   }
 
   #costOf(cluster: Cluster, command: Command): number {
-    // The window changes one direction at a time, and a typed list must not beat its par.
+    // A par counts directions, however many of them one command names.
     const cost = command.type === 'link' ? directionsBetween(command, cluster.actors).length : 1;
     if (cluster.header.engine < ENGINE_STEP_RULES) return cost;
     const isByHand = cluster.hand !== null;

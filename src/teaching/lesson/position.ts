@@ -41,11 +41,15 @@ export function movesSince(now: RunPosition, start: RunPosition): Command[] {
   return entries.filter(({ scripted }) => scripted === undefined).map(({ command }) => command);
 }
 
-/** Splits each `link` command into its directions, which the learner changes one at a time. */
+/** Splits each `link` command into its directions, which the learner may change in any grouping. */
 export function byDirection(commands: readonly Command[], { header }: Run): Command[] {
   return commands.flatMap<Command>((command) =>
     command.type === 'link'
-      ? directionsBetween(command, actorsOf(header)).map((one) => ({ ...command, ...one }))
+      ? directionsBetween(command, actorsOf(header)).map((one) => ({
+          type: 'link',
+          ...one,
+          settings: command.settings,
+        }))
       : command,
   );
 }

@@ -14,6 +14,7 @@ import { isFrozen } from './freeze.ts';
 import { briefDecision, type HeadlineText } from './headline.ts';
 import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
+import { linkWordings } from './link-changes.ts';
 import { althoughWanted, leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
 import { programLine } from './program-line.ts';
 import { latestDecision, slotInFocus } from './slots.ts';
@@ -79,7 +80,14 @@ const areQuorum = phrase('island', (_, count: number) => `${count === 1 ? 'is' :
 export function situationOf(world: World, isMutant = false, isMoving = false): Situation {
   const fits = (some: readonly Statement[]): boolean => joined(some, ' ').text.length <= HEADLINE_MAX;
   // Names matter more than the closing remark, the phase more than names, and every fault more than the phase.
-  const choices = wordingsOf(world, isMutant, isMoving).flatMap(({ facts, remark }) => [[...facts, ...remark], facts]);
+  const wordings = wordingsOf(world, isMutant, isMoving);
+  // Changed links give way to every other fault, since the stage has their labels too.
+  const choices = linkWordings(world).flatMap((links) =>
+    wordings.flatMap(({ facts, remark }) => [
+      [...facts, ...remark, ...links],
+      [...facts, ...links],
+    ]),
+  );
   let sentences = choices.find((some) => some.length > 0 && fits(some)) ?? choices.at(-1)!;
   while (sentences.length > 1 && !fits(sentences)) sentences = sentences.slice(0, -1);
   return { ...joined(sentences, ' '), sentences, truths: new Set(choices.flat().map(({ text }) => text)) };

@@ -130,6 +130,43 @@ describe('links', () => {
     expect(made.run.world!.cuts.size).toBe(0);
   });
 
+  it('an edit of both directions is labelled, and is one step to undo', async () => {
+    const made = await stage();
+    pointer('pointerdown', one('.stage'), between(1, 2));
+    pointer('pointerup', one('.stage'), between(1, 2));
+    await settled();
+    const field = document.querySelector<HTMLInputElement>('.popover .fault input')!;
+    field.focus();
+    field.value = '80';
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    await advanceClock(200);
+    await settled();
+    expect(made.run.world!.links.size).toBe(2);
+    expect(one('.link-label').textContent).toBe('80 % lost');
+    expect(one('[aria-label="Changed links"]').textContent).toBe('Link n1–n2 loses 80 %.');
+    useActions().perform('undo');
+    await expect.poll(() => made.run.world!.links.size).toBe(0);
+  });
+
+  it("a node's menu makes all its links slow in one command, and normal again", SLOW, async () => {
+    const made = await stage();
+    async function choose(text: string): Promise<void> {
+      await menuOf(node(2), placeOf(2));
+      menuItem('Make all its links').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+      await settled();
+      menuItem(text).click();
+      await settled();
+    }
+    await choose('Slow: 3 s');
+    expect([made.run.world!.links.size, made.run.changes]).toEqual([8, 1]);
+    expect(one('.link-label').textContent).toBe('n2 ↔ all: 3 s');
+    expect(one('.headline .now').textContent).toContain('Links of n2 take 3 s.');
+    await choose('Normal again');
+    expect(made.run.world!.links.size).toBe(0);
+    expect(document.querySelector('.link-label')).toBeNull();
+  });
+
   it('a link shows its faults in a tooltip', async () => {
     const made = await stage();
     await made.run.command({ type: 'link', from: 1, to: 2, settings: { loss: { probability: 0.5 } } });

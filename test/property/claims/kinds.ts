@@ -57,6 +57,7 @@ const ENTRIES = [
 
 export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
   paxos: [
+    'situation: links',
     ...QUORUMS,
     'node: conflict',
     'recovery: lost',

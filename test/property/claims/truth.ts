@@ -42,7 +42,7 @@ function kindOf(claim: Claim): string {
 
 function serversIn(claim: Claim): NodeId[] {
   if (claim.type === 'cutOff') return [...claim.nodes, ...claim.from];
-  if (claim.type === 'cuts') return claim.links.flatMap(({ from, to }) => [from, to]);
+  if (claim.type === 'cuts' || claim.type === 'links') return claim.links.flatMap(({ from, to }) => [from, to]);
   const {
     node = 0,
     nodes = [],
@@ -323,6 +323,14 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
       left.every((a) => right.every((b) => !passes(a, b) && !passes(b, a))) &&
       String(running.filter(reachesAll).sort((a, b) => a - b)) === String(nodes)
     );
+  },
+  links({ links, settings }, { cluster: { scheduler } }) {
+    const { router } = scheduler;
+    return links.every(({ from, to }) => {
+      const own = router.overriddenLinks().find((link) => link.from === from && link.to === to)?.settings;
+      const has = ([fault, said]: [string, object]): boolean => equal(own![fault], { ...own![fault], ...said });
+      return own !== undefined && !equal(own, router.settings) && Object.entries(settings).every(has);
+    });
   },
   whole({ count }, scene) {
     const nodes = nodesOf(scene.ledger.responsiveServers());

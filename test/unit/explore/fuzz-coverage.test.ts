@@ -29,6 +29,7 @@ const exemptions: Record<string, readonly string[]> = {
   'It is short for settings of the protocol, which are drawn': ['key timers', 'key like', 'key native'],
   'It is short for by-hand and step commands, or for roles, which are drawn': ['key trace', 'key acceptors'],
   'It is short for link commands at time 0, which are drawn': ['key links'],
+  'It is short for a second link command, which is drawn': ['command link.both'],
   'It is the same as leaving the field out': [
     'command crash.power=false',
     'command crash.orderly=false',

@@ -37,6 +37,10 @@ describe.each([
     ['from: "A, B", to: [C]', 'n1>n3 n2>n3', `${PAXOS}\nnames: [A, B, C]`],
     ['from: n1', '', 'protocol: paxos\nnodes: 1'],
     ['from: n2', 'n2>n1 n2>n3 n2>c1 n2>c2', RAFT],
+    ['from: n2, both: true', 'n2>n1 n2>n3 n1>n2 n3>n2', PAXOS],
+    ['from: n1, to: n3, both: true', 'n1>n3 n3>n1', PAXOS],
+    ['from: [n1, n2], to: [n1, n2], both: true', 'n1>n2 n2>n1', PAXOS],
+    ['from: n2, both: false', 'n2>n1 n2>n3', PAXOS],
     ['from: c1, to: all', 'c1>n1 c1>n2 c1>n3', RAFT],
   ])('%s plays like one line for each of: %s', (ends, expected, cluster) => {
     const long = [...expected.matchAll(/(\w+)>(\w+)/g)].map(([, from, to]) => `{ from: ${from}, to: ${to}, ${LOSSY} }`);
@@ -62,11 +66,14 @@ describe.each([
     expect(() => parseComparison(textOf(line('to: [n1, c1]'), 'compare: [paxos, raft]'), 'a')).not.toThrow();
   });
 
-  it('survive a run file and an export as a scenario', () => {
-    const cluster = play(line('from: [n1, n2]'));
-    const { run } = parseRunFile(new Player(cluster.scheduler.header).at(1).text, 'a');
-    expect(played(runOf(toScenario(run, { title: 'Again', until: 20_000_000 }))).digest).toBe(cluster.digest);
-  });
+  it.each(['from: [n1, n2]', 'from: n1, to: n2, both: true'])(
+    '%s survives a run file and an export as a scenario',
+    (ends) => {
+      const cluster = play(line(ends));
+      const { run } = parseRunFile(new Player(cluster.scheduler.header).at(1).text, 'a');
+      expect(played(runOf(toScenario(run, { title: 'Again', until: 20_000_000 }))).digest).toBe(cluster.digest);
+    },
+  );
 });
 
 it('overlapping lines add their faults, and the later one wins a setting that both give', () => {
@@ -104,6 +111,8 @@ it('each direction is a move of a challenge', () => {
   const moves = new MoveCount();
   moves.begin(play('').scheduler, { type: 'link', from: [1, 2], to: 'all', settings: null })([]);
   expect(moves.total).toBe(4);
+  moves.begin(play('').scheduler, { type: 'link', from: 1, to: 2, both: true, settings: null })([]);
+  expect(moves.total).toBe(6);
 });
 
 it('a learner completes a lesson’s step one direction at a time', async () => {

@@ -81,8 +81,17 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
     z.strictObject({ type: z.literal('restore-region'), region: regionNameSchema.optional() }),
     /** Updates link fault settings. Omitted settings are unchanged. */
     z.strictObject({ type: z.literal('network'), settings: networkSchema() }),
-    /** Overrides the network's settings for each direction from one end to the other; null removes the overrides. */
-    z.strictObject({ type: z.literal('link'), from: end, to: end, settings: networkSchema().nullable() }),
+    /**
+     * Overrides the network's settings for each direction from one end to the other, and with `both` back. Null
+     * removes the overrides.
+     */
+    z.strictObject({
+      type: z.literal('link'),
+      from: end,
+      to: end,
+      both: z.boolean().optional(),
+      settings: networkSchema().nullable(),
+    }),
     /**
      * Cuts the listed directions. `cut-pattern` cuts a pattern (src/engine/network/faults/registry.ts) around `nodes`.
      */

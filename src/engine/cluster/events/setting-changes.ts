@@ -9,7 +9,7 @@ import { sameJson } from '#util/json.ts';
 import type { FaultSettings, LinkFault } from '../../network/faults/fault.ts';
 import { latency, latencyRange } from '../../network/faults/latency.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
-import { everyFault } from '../../network/settings.ts';
+import { everyFault, type NetworkSettings } from '../../network/settings.ts';
 import { directionKey } from '../../network/topology.ts';
 import { readerOf } from '../world/votes.ts';
 import type { World } from '../world/world-types.ts';
@@ -44,7 +44,12 @@ export function settingChanges(old: Settings, event: SettingsEvent): SettingChan
     );
   }
   const own = event.type === 'link' ? old.links.get(directionKey(event.from, event.to)) : undefined;
-  const [was, now] = [everyFault(own ?? old.network), everyFault(event.settings ?? old.network)];
+  return faultChanges(own ?? old.network, event.settings ?? old.network);
+}
+
+/** Returns the faults whose settings differ between two networks or links. */
+export function faultChanges(old: NetworkSettings, next: NetworkSettings) {
+  const [was, now] = [everyFault(old), everyFault(next)];
   return linkFaults.flatMap((fault) => {
     const [before, after] = [was[fault.name]!, now[fault.name]!];
     const text = faultText(fault, before, after);

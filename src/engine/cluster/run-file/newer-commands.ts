@@ -34,7 +34,8 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
       return hasSettingsAfter(settings, command.config, ENGINE_FIRST_KEPT);
     case 'network':
     case 'link':
-      if (command.type === 'link' && ![command.from, command.to].every(isOneNode)) return true;
+      if (command.type === 'link' && (command.both !== undefined || ![command.from, command.to].every(isOneNode)))
+        return true;
       return linkFaults.some(
         (fault) => !isKnownTo(ENGINE_FIRST_KEPT, fault) && Object.hasOwn(command.settings ?? {}, fault.name),
       );

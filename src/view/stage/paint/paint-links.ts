@@ -2,10 +2,11 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { directionsAcross, shownIslands } from '#engine/network/bridges.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
-import type { Lanes } from '../layout/flight.ts';
 import type { Point } from '../layout/geometry.ts';
-import { directionState, hasOwnSettings, isLinked, type LinkPair } from '../../model/links.ts';
+import { linkChangesOf } from '../../model/link-changes.ts';
+import { directionState, isLinked, type LinkPair } from '../../model/links.ts';
 import type { NodeMotion } from '../layout/motion.ts';
+import { ChangeLines, type LinkSpan } from './paint-changes.ts';
 import type { Palette } from './palette.ts';
 import { SvgPath, type SvgContext } from './svg-context.ts';
 
@@ -52,13 +53,6 @@ const ARROW = 6.5;
 const BAR = 5.5;
 
 export class LinkPainter {
-  private readonly lanes: Lanes;
-  private readonly spot = { x: 0, y: 0 };
-
-  constructor(lanes: Lanes) {
-    this.lanes = lanes;
-  }
-
   paint(c: SvgContext, scene: LinkScene, palette: Palette): void {
     const { world, motion, now, cuts, heals } = scene;
     const previewed = new Set(cuts.map(([a, b]) => a * 100 + b));
@@ -73,6 +67,8 @@ export class LinkPainter {
     for (const { from, to } of across) previewed.add(from * 100 + to);
     const stumps = world.cuts.size - across.length;
     const many = stumps > CUTS_MANY;
+    const changed = new ChangeLines(linkChangesOf(world));
+    const spanOf = (a: NodeId, b: NodeId): LinkSpan => between(motion, a, b);
     let count = 0;
     const busy = busyLinks(scene);
     const isWanted = (a: NodeId, b: NodeId): boolean =>
@@ -88,7 +84,9 @@ export class LinkPainter {
           const there = directionState(world, a, b, now);
           const back = directionState(world, b, a, now);
           const isOpen = there === 'open' && back === 'open';
-          if (isOpen && isSparse && !isWanted(a, b)) continue;
+          if (isOpen && isSparse && !isWanted(a, b) && !changed.standsOut(a, b)) continue;
+          const isChanged = changed.add(a, b, [there === 'open', back === 'open'], spanOf);
+          if (isOpen && isChanged) continue;
           if (!isClient(b)) count++;
           if (isOpen) {
             if (isClient(b) && !isWanted(a, b)) line(faint, motion, a, b);
@@ -131,7 +129,7 @@ export class LinkPainter {
     c.stroke(closed);
     c.fill(arrows);
     c.globalAlpha = 1;
-    this.paintOwnSettings(c, scene, palette);
+    changed.paint(c, palette);
     this.paintHighlight(c, scene, palette);
   }
 
@@ -150,30 +148,11 @@ export class LinkPainter {
     c.lineJoin = 'miter';
   }
 
-  private paintOwnSettings(c: SvgContext, { world, motion }: LinkScene, palette: Palette): void {
-    if (world.links.size === 0) return;
-    const radius = motion.radius < 25 ? 2.5 : 3.5;
-    c.lineWidth = 1.5;
-    c.strokeStyle = palette.accent;
-    c.fillStyle = palette.island;
-    for (const group of world.groups) {
-      for (const a of group) {
-        for (const b of group) {
-          if (a === b || !isLinked(a, b) || !hasOwnSettings(world, a, b)) continue;
-          this.lanes.point(a, b, 0.5, this.spot);
-          c.beginPath();
-          c.arc(this.spot.x, this.spot.y, radius);
-          c.fill();
-          c.stroke();
-        }
-      }
-    }
-  }
-
   private paintHighlight(c: SvgContext, { lit, struck, motion }: LinkScene, palette: Palette): void {
     if (lit !== null) {
-      c.globalAlpha = 0.5;
-      c.lineWidth = 3;
+      // A band, through which a changed link still shows.
+      c.globalAlpha = 0.18;
+      c.lineWidth = 11;
       c.strokeStyle = palette.accent;
       c.stroke(paths([lit], motion));
     }
@@ -300,7 +279,7 @@ function bar(path: SvgPath, x: number, y: number, ux: number, uy: number): void 
   path.lineTo(x + uy * BAR, y - ux * BAR);
 }
 
-function between(motion: NodeMotion, a: NodeId, b: NodeId) {
+function between(motion: NodeMotion, a: NodeId, b: NodeId): LinkSpan {
   const dx = motion.x[b]! - motion.x[a]!;
   const dy = motion.y[b]! - motion.y[a]!;
   const far = Math.hypot(dx, dy) || 1;

@@ -18,6 +18,7 @@ import { paletteOf } from '../paint/palette.ts';
 import { SvgContext } from '../paint/svg-context.ts';
 import { queueEndOf, queueLengths, visibleProgress } from '../queues.ts';
 import type { StageScene } from '../scene.ts';
+import { linkLabelLayer } from './draw-link-labels.ts';
 import { drawNode } from './draw-node.ts';
 import { drawPacket } from './draw-packets.ts';
 import { BOLD, CENTRED, element, line, translated, span, svgFile, type SvgLayer } from './markup.ts';
@@ -46,20 +47,17 @@ export function settledLayout(layout: StageLayout): SettledLayout {
 }
 
 /** The layers below the packets. @param hidden kinds of packets that are not drawn */
-export function drawGround(
-  scene: StageScene,
-  { motion, lanes }: SettledLayout,
-  hidden: ReadonlySet<number>,
-): SvgLayer[] {
+export function drawGround(scene: StageScene, { motion }: SettledLayout, hidden: ReadonlySet<number>): SvgLayer[] {
   const { world, islands, cards, focus } = scene;
   const links = new SvgContext();
-  new LinkPainter(lanes).paint(links, { ...NO_GESTURE, world, motion, hidden, now: focus.now }, palette);
+  new LinkPainter().paint(links, { ...NO_GESTURE, world, motion, hidden, now: focus.now }, palette);
   if (!world.byHand) paintThreads(links, { world, motion, threads: threadsOf(cards) }, palette);
   const able = islands.map(({ status }) => status.able).join();
   return [
     ['islands', able, () => drawIslands(scene)],
     ['regions', JSON.stringify(scene.regions), () => drawRegions(scene)],
     ['links', links.inside, () => element('g', { class: 'links' }, links.inside)],
+    linkLabelLayer(scene),
   ];
 }
 

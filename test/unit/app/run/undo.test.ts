@@ -46,6 +46,7 @@ test.each<[Command, string]>([
   [{ type: 'partition', groups: [[1, 2], [3]] }, 'partition n1 and n2 | n3'],
   [{ type: 'partition', groups: [[1, 2, 3]] }, 'healing of the partition'],
   [{ type: 'link', from: 1, to: 2, settings: null }, 'change of the link n1 → n2'],
+  [{ type: 'link', from: 3, to: 'all', both: true, settings: null }, 'change of the links n3 ↔ all'],
   [{ type: 'cut', links: [{ from: 1, to: 2 }] }, 'cut n1 → n2'],
   [{ type: 'fault', node: 2, fault: 'slow-disk', settings: {} }, 'slow disk of n2'],
   [{ type: 'packet', packet: 1, action: 'drop', by: 1 }, 'loss of a packet'],

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { gossipIn } from '#kit/protocol.ts';
 import { leaderOf } from '#view/model/leader.ts';
-import { Lanes } from '#view/stage/layout/flight.ts';
 import { layOut } from '#view/stage/layout/layout.ts';
-import { HIGHEST_ACTOR, NodeMotion } from '#view/stage/layout/motion.ts';
+import { NodeMotion } from '#view/stage/layout/motion.ts';
 import { LinkPainter } from '#view/stage/paint/paint-links.ts';
 import { timerLeft } from '#renderer/stage/nodes/timer-ring.ts';
 import { SvgContext } from '#view/stage/paint/svg-context.ts';
@@ -94,7 +93,7 @@ describe('links', () => {
       struck: [],
       ...more,
     };
-    new LinkPainter(new Lanes(HIGHEST_ACTOR)).paint(context, scene, {
+    new LinkPainter().paint(context, scene, {
       line: 'grey',
       danger: 'red',
       warn: 'orange',

@@ -5,10 +5,10 @@ import { PopoverContent, PopoverPortal, PopoverRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
 import type { Direction } from '#engine/network/topology.ts';
 import { nameOf } from '#kit/protocol.ts';
-import IconButton from '../components/IconButton.vue';
-import LinkEditor from '../panels/settings/LinkEditor.vue';
-import { useStage } from '../stores/stage.ts';
-import { pointReference } from './point-reference.ts';
+import IconButton from '../../components/IconButton.vue';
+import LinkEditor from '../../panels/settings/LinkEditor.vue';
+import { useStage } from '../../stores/stage.ts';
+import { pointReference } from '../point-reference.ts';
 
 const stage = useStage();
 const link = stage.link!;
@@ -35,9 +35,10 @@ function shut(open: boolean): void {
     <PopoverPortal>
       <PopoverContent
         class="popover"
-        side="right"
+        :side="link.place.side"
+        :side-flip="false"
         align="center"
-        :side-offset="22"
+        :side-offset="12"
         :collision-padding="12"
         :reference="reference"
         :aria-label="title"
