@@ -43,6 +43,16 @@ function cells(node: number): Record<string, HTMLElement> {
 }
 
 describe('database panel', () => {
+  it('tells the user to press Play in a paused run, but not By hand', async () => {
+    const on = await quiet();
+    await on.run.setPlayback({ playing: false });
+    await settled();
+    expect(one('.paused').textContent).toContain('press Play');
+    await on.run.command({ type: 'by-hand', on: true });
+    await settled();
+    expect(one('.paused').textContent).toContain('a request is sent at once');
+  });
+
   it('the Database panel offers a new run when the protocol has no clients', SLOW, async () => {
     const on = await scene();
     show(DatabasePanel);

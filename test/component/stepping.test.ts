@@ -53,6 +53,14 @@ describe('the step buttons', () => {
     expect(on.run.world!.chosenCount).toBe(1);
   });
 
+  it('a node that is asked is the subject of what it then does', async () => {
+    const on = await stage(0);
+    await on.run.command({ type: 'client', settings: { enabled: true } });
+    let said = '';
+    for (let presses = 0; presses < 20 && !said.includes('sent prepare'); presses++) said = await pressed('step-phase');
+    expect(said).toMatch(/^n\d got a request \(propose "\w+".*\), and sent prepare 1\.\d to /);
+  });
+
   it('a cluster that only gossips says so', async () => {
     const on = await stage(0);
     await on.run.command({ type: 'client', settings: { enabled: false } });

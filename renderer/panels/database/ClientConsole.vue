@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';
+import { useByHand } from '../../stores/by-hand.ts';
 import { useDatabase, type DatabaseFormName } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import RunFieldset from '../settings/RunFieldset.vue';
@@ -26,6 +27,7 @@ const forms: readonly { readonly value: DatabaseFormName; readonly label: string
 ];
 
 const run = useRun();
+const byHand = useByHand();
 const database = useDatabase();
 
 const offered = computed(() => forms.filter(({ value }) => value !== 'transaction' || run.program === null));
@@ -85,8 +87,11 @@ function show(next: unknown): void {
     <p v-if="isDown && database.client !== null" class="note warn-text small-text" role="status">
       {{ nameOf(database.client) }} has crashed. Restart it, or use another client.
     </p>
+    <p v-else-if="byHand.active && run.locked === null" class="note paused small-text">
+      By hand, a request is sent at once. The cluster works on it only as you take steps.
+    </p>
     <p v-else-if="!run.playing && run.locked === null" class="note paused warn-text small-text">
-      The run is paused. The client sends your request when you press Play.
+      The run is paused. Your request stays on its way until you press Play.
     </p>
   </section>
 </template>

@@ -40,20 +40,25 @@ export function newsIn(rows: Iterable<LogRow>, hidden: ReadonlySet<number>): Ste
 /** For example, `n2 got prepare 1.1 from n1, and sent promise 1.1 to n1.` */
 export function nodeStepText(words: MessageWords, [first, ...effects]: StepRows): string {
   const { protocol } = words;
-  const { event, packet } = first;
+  const { event } = first;
   if (!('node' in event)) return `${capital(plainSentence(protocol, first))}.`;
-  const name = nameOf(event.node);
-  const cause =
-    event.type === 'deliver' && packet !== null
-      ? packet.from === packet.to
-        ? `${name} got its own ${briefMessageText(words, packet)}`
-        : `${name} got ${briefMessageText(words, packet)} from ${nameOf(packet.from)}`
-      : event.type === 'timer' && event.name !== protocol.outputTimer
-        ? `${name} timed out`
-        : plainSentence(protocol, first);
+  const cause = causeOf(words, event.node, first);
   const done = deedsOf(words, event.node, effects);
   if (done.length === 0) return event.type === 'deliver' ? `${cause}, and sent nothing.` : `${cause}.`;
   return `${[cause, ...done.slice(0, -1)].join(', ')}, and ${done.at(-1)}.`;
+}
+
+/** The node is the subject, since its deeds follow. */
+function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
+  const [{ protocol }, { event, packet }, name] = [words, row, nameOf(node)];
+  if (event.type === 'request')
+    return `${name} got a request (${oneLine(protocol.describeRequest(JSON.parse(event.body)))})`;
+  if (event.type === 'timer' && event.name !== protocol.outputTimer) return `${name} timed out`;
+  if (event.type !== 'deliver' || packet === null) return plainSentence(protocol, row);
+  const message = briefMessageText(words, packet);
+  return packet.from === packet.to
+    ? `${name} got its own ${message}`
+    : `${name} got ${message} from ${nameOf(packet.from)}`;
 }
 
 function deedsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]): string[] {

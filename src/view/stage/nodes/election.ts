@@ -26,8 +26,9 @@ export function electionOf(world: World, face: Face, { node, up, view }: NodeWor
   const other =
     vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
   const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
-  // A vote stays on disk after its election is over.
-  const isCurrent = !trial && its?.round === round && (its.goal > 0 || leadingOf(world, vote!) !== null);
+  // A vote stays on disk after its election is over, and a pre-candidate is still in the round of that election.
+  const isCurrent =
+    !trial && its?.round === round && !its.isPreVote && (its.goal > 0 || leadingOf(world, vote!) !== null);
   return {
     have,
     goal,
