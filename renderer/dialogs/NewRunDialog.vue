@@ -6,11 +6,13 @@ import { givenProtocols } from '#engine/cluster/given.ts';
 import { applyPresets } from '#engine/cluster/presets.ts';
 import { programClients } from '#engine/cluster/program.ts';
 import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '#kit/protocol.ts';
+import { nodeCountOf, roleCountsProblem, roleOfEachNode, type RoleCounts } from '#kit/separate-roles.ts';
 import { hasQuorums, type QuorumSystem } from '#kit/votes/quorum.ts';
-import { faceOf, protocolNamed, protocols } from '#protocols/kits.ts';
+import { faceOf, kitNamed, protocolNamed, protocols } from '#protocols/kits.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
 import { systemOf, systems } from '#protocols/systems.ts';
 import { PLAIN_WRITES } from '#service/client/config.ts';
+import { separateRolesIn } from '#view/model/voters.ts';
 import { useBridge } from '../run/bridge.ts';
 import { defaultClusterChoice } from '../compare/choice.ts';
 import ClusterSettings from '../compare/ClusterSettings.vue';
@@ -25,14 +27,19 @@ import { useUi } from '../stores/ui.ts';
 import CountField from './CountField.vue';
 import DeploymentFields from './deployment/DeploymentFields.vue';
 import ProgramFields from './ProgramFields.vue';
+import RoleFields from './RoleFields.vue';
 import { randomSeedText, parseSeedText } from './seed.ts';
 import SeedField from './SeedField.vue';
 import { DEFAULT_DEPLOYMENT, planDeployment } from './deployment/deployment.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 import { hostHas } from '../lib/host.ts';
 
-/** `protocol`: the preselected protocol. Defaults to that of the current run. */
-const props = defineProps<{ protocol?: string | undefined }>();
+const props = defineProps<{
+  /** The preselected protocol. Defaults to that of the current run. */
+  protocol?: string | undefined;
+  /** Preselects one role for each node. */
+  separatesRoles?: boolean | undefined;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const run = useRun();
 const ui = useUi();
@@ -53,7 +60,18 @@ const offered = [
 const isProgram = computed(() => name.value === PROGRAM);
 const programId = ref<string | null>(null);
 const countsFromZero = ref(run.program?.firstName === 0);
-const nodes = ref(run.nodes.length === 0 ? DEFAULT_NODE_COUNT : run.nodes.length);
+const wantedNodes = ref(run.nodes.length === 0 ? DEFAULT_NODE_COUNT : run.nodes.length);
+const roles = computed(() => kitNamed(name.value).separateRoles);
+const wantedRoles = shallowRef<RoleCounts | null>(run.world && separateRolesIn(run.world));
+const wantsSeparate = ref(props.separatesRoles || wantedRoles.value !== null);
+/** `null` if every node has all roles. */
+const roleCounts = computed(() =>
+  wantsSeparate.value && roles.value ? (wantedRoles.value ?? roles.value.usual) : null,
+);
+const rolesProblem = computed(() => roleCounts.value && roleCountsProblem(roleCounts.value));
+const nodes = computed(() =>
+  roleCounts.value ? Math.min(NODES_MAX, nodeCountOf(roleCounts.value)) : wantedNodes.value,
+);
 const seed = ref(randomSeedText());
 const deployment = shallowRef(DEFAULT_DEPLOYMENT);
 /** `null` until the user overrides the protocol's default. */
@@ -64,7 +82,14 @@ const clients = computed({
 });
 const hasClients = computed(() => chosen.value.clients > 0);
 const plan = computed(() =>
-  planDeployment(deployment.value, nodes.value, hasClients.value ? clients.value : 0, [cluster.value], 'run'),
+  planDeployment(
+    deployment.value,
+    nodes.value,
+    hasClients.value ? clients.value : 0,
+    [cluster.value],
+    'run',
+    roleCounts.value?.[faceOf(chosen.value).words.voter],
+  ),
 );
 const voters = computed(() => plan.value.voters);
 /** The quorum system that the user chose, before it is adjusted to the current voters. */
@@ -93,15 +118,21 @@ const busy = ref(false);
 
 const seedNumber = computed(() => parseSeedText(seed.value));
 const canStart = computed(
-  () => seedNumber.value !== null && !busy.value && (!isProgram.value || programId.value !== null),
+  () =>
+    seedNumber.value !== null &&
+    rolesProblem.value === null &&
+    !busy.value &&
+    (!isProgram.value || programId.value !== null),
 );
 
-const discardDraft = useDialogDraft(['new-run', props.protocol], {
+const discardDraft = useDialogDraft(['new-run', props.protocol, props.separatesRoles], {
   cluster,
   showsSettings,
   programId,
   countsFromZero,
-  nodes,
+  wantedNodes,
+  wantedRoles,
+  wantsSeparate,
   seed,
   deployment,
   wantedClients,
@@ -148,6 +179,7 @@ function startProtocol(): Promise<boolean> {
   const config = {
     ...Object.fromEntries(extensions.value.map(({ field }) => [field, false])),
     ...cluster.value.config,
+    ...(roleCounts.value && roles.value!.config(roleOfEachNode(roleCounts.value))),
     ...(hasQuorums(defaults.value) && { quorum: quorums.value }),
     ...fixedValues(),
     ...(hasClients.value && { load: { ...PLAIN_WRITES, sessions: busyClient.value ? 1 : 0 } }),
@@ -198,7 +230,20 @@ function startProtocol(): Promise<boolean> {
       </ToggleGroupRoot>
       <p class="meaning">{{ offered.find((each) => each.name === (cluster.like ?? name))?.meaning }}</p>
       <ProgramFields v-if="isProgram" v-model="programId" @opened="finish" />
-      <CountField v-model="nodes" :label="hasClients ? 'Servers' : 'Nodes'" :min="NODES_MIN" :max="NODES_MAX" />
+      <RoleFields
+        v-if="roles !== undefined"
+        v-model:separate="wantsSeparate"
+        :roles="roles"
+        :counts="wantedRoles ?? roles.usual"
+        @update:counts="(counts) => (wantedRoles = counts)"
+      />
+      <CountField
+        v-if="roleCounts === null"
+        v-model="wantedNodes"
+        :label="hasClients ? 'Servers' : 'Nodes'"
+        :min="NODES_MIN"
+        :max="NODES_MAX"
+      />
       <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
       <div v-if="!isProgram" class="switches">
         <UiSwitch

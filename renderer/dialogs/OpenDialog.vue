@@ -27,7 +27,12 @@ const ui = useUi();
 </script>
 
 <template>
-  <NewRunDialog v-if="ui.dialog?.name === 'new-run'" :protocol="ui.dialog.protocol" @close="ui.closeDialog" />
+  <NewRunDialog
+    v-if="ui.dialog?.name === 'new-run'"
+    :protocol="ui.dialog.protocol"
+    :separates-roles="ui.dialog.separatesRoles"
+    @close="ui.closeDialog"
+  />
   <GivenDialog v-else-if="ui.dialog?.name === 'given'" :protocol="ui.dialog.protocol" @close="ui.closeDialog" />
   <ShortcutsDialog v-else-if="ui.dialog?.name === 'shortcuts'" @close="ui.closeDialog" />
   <AboutDialog v-else-if="ui.dialog?.name === 'about'" @close="ui.closeDialog" />

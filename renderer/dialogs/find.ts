@@ -4,7 +4,7 @@ import { speeds } from '#engine/cluster/events/frames.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { presets } from '#engine/network/settings.ts';
 import { gossipIn, nameOf, type NodeId } from '#kit/protocol.ts';
-import { protocols } from '#protocols/kits.ts';
+import { kits, protocols } from '#protocols/kits.ts';
 import type { useActions } from '../actions/actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -91,6 +91,19 @@ export function paletteEntries({ actions, run, ui, scenarios, files, kinds, sele
       about: `${name} seed`,
       perform: () => ui.open({ name: 'new-run', protocol: name }),
     })),
+    ...kits.flatMap(({ machine: { name, title }, separateRoles }): PaletteEntry[] =>
+      separateRoles === undefined
+        ? []
+        : [
+            {
+              id: `roles ${name}`,
+              title: 'New run with separate roles…',
+              kind: 'Protocol',
+              about: `${title} ${separateRoles.labels.separate}`,
+              perform: () => ui.open({ name: 'new-run', protocol: name, separatesRoles: true }),
+            },
+          ],
+    ),
     ...scenarios.map((entry): PaletteEntry => ({
       id: entry.name,
       title: entry.title,

@@ -28,7 +28,7 @@ type Dialog =
         | 'export'
         | 'protocols';
     }
-  | { readonly name: 'new-run'; readonly protocol?: string }
+  | { readonly name: 'new-run'; readonly protocol?: string; readonly separatesRoles?: true }
   | { readonly name: 'manual'; readonly page?: string }
   | { readonly name: 'given'; readonly protocol?: string }
   | { readonly name: 'propose'; readonly node: NodeId }

@@ -64,6 +64,8 @@ export function typedOptions(options: object, known: readonly string[]): TypedOp
       refuseValue(key, 'a path, as the library prints nothing', value);
     if (value === null) refuseValue(key, 'a value or undefined', value);
     if (key === 'until') timeOf(key, value);
+    if (key === 'roles' && isPlain(value))
+      return [[key, String(Object.entries(value).map(([role, count]) => `${role}=${String(count)}`))]];
     return Array.isArray(value) && value.length === 0 ? [] : [[key, String(value)]];
   });
 }

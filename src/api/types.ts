@@ -84,6 +84,8 @@ interface WithoutScenario {
   /** A real system to imitate, such as `etcd`. */
   readonly like?: string;
   readonly nodes?: number;
+  /** `all`, `separate`, or how many nodes have each role, such as `{ proposers: 3, learners: 2 }`. */
+  readonly roles?: string | { readonly [role: string]: number };
   readonly clients?: number;
   /** A deliberate bug, as `synod fuzz --list-mutants` names it. */
   readonly mutant?: string;

@@ -6,6 +6,7 @@ import type { AnyProtocol } from './protocol.ts';
 import type { Timing } from './timing.ts';
 import type { GivenKit } from './given.ts';
 import type { HandKit } from './trace.ts';
+import type { SeparateRoles } from './separate-roles.ts';
 import type { RealSystem } from './system.ts';
 
 /** A configuration of a protocol that gets its own row in the atlas, the table of behaviour under partitions. */
@@ -26,6 +27,8 @@ export interface Kit {
   readonly timers?: (timing: Timing) => { readonly [field: string]: number };
   /** The real system that `like` imitates with this protocol. @default none */
   readonly system?: RealSystem;
+  /** Lets *New run* and `--roles` give each node one role. @default the roles cannot be chosen */
+  readonly separateRoles?: SeparateRoles;
   /** Names that people use for the protocol besides its name and title. @default none */
   readonly aliases?: readonly string[];
   /** Deliberately broken versions of the protocol, and harmless controls, for testing the checks. */

@@ -29,6 +29,13 @@ export const launchOptions = {
   like: { flag: '--like', label: 'NAME', help: 'real system to imitate, such as etcd, in place of --protocol' },
   transport: { flag: '--transport', label: 'NAME', help: 'whether lost packets stay lost or TCP resends them' },
   nodes: { flag: '--nodes', ...wholeNumber(1, 15), help: 'number of servers' },
+  roles: {
+    flag: '--roles',
+    label: 'ROLES',
+    pattern: /\S/,
+    expected: 'all, separate, or the number of each role',
+    help: 'all roles on every node (all), one on each (separate), or how many have each, such as proposers=3,learners=2',
+  },
   clients: { flag: '--clients', ...wholeNumber(0, 8), help: 'number of clients, if the protocol has any' },
   seed: { flag: '--seed', ...wholeNumber(0, 0xffff_ffff), help: 'the same seed gives the same run' },
   program: {
@@ -75,7 +82,7 @@ export function goLabCommand(folder) {
 }
 
 export const FILE_HELP = 'a saved run, a scenario or a story; by default five nodes';
-export const FILE_NOTE = 'FILE sets its own protocol, nodes, clients and first name; --program replaces its program.';
+export const FILE_NOTE = 'FILE sets its own protocol, nodes, roles, clients and first name; --program replaces its program.';
 
 /**
  * @param {Entry} entry
@@ -138,7 +145,7 @@ export function programConflict(values, file) {
   const isLab = values.goLab != null || String(values.program).startsWith('go-lab ');
   if (!isLab && file !== null && /\.(?:py|rb|[cm]?js|ts|go|sh|jar)$/i.test(file))
     return `${file} is not a scenario. Put the whole command in quotes: --program "${values.program} ${file}"`;
-  const other = ['protocol', 'like', 'mutant'].find((key) => values[key] != null);
+  const other = ['protocol', 'like', 'roles', 'mutant'].find((key) => values[key] != null);
   return other === undefined ? null : `--${other} does not go with ${isLab ? '--go-lab' : '--program'}: your program is the protocol`;
 }
 
@@ -147,9 +154,9 @@ export function programConflict(values, file) {
  * @param {Values} values
  */
 export function fileConflict(values) {
-  const key = ['protocol', 'like', 'nodes', 'clients', 'mutant'].find((one) => values[one] != null);
+  const key = ['protocol', 'like', 'nodes', 'roles', 'clients', 'mutant'].find((one) => values[one] != null);
   if (key === undefined) return null;
-  const setting = key === 'nodes' ? 'how many nodes there are' : 'what runs';
+  const setting = key === 'nodes' ? 'how many nodes there are' : key === 'roles' ? 'who has which role, in config.roles' : 'what runs';
   return `--${key} cannot be given together with FILE: the scenario says ${setting}`;
 }
 

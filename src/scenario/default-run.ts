@@ -4,9 +4,13 @@ import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
 import { longestRoundTrip, speedFor } from '#engine/cluster/timer-presets.ts';
 import { REGION_NETWORK } from '#engine/network/region-presets.ts';
 import { defaultNetwork } from '#engine/network/settings.ts';
+import { roleCountsText, roleOfEachNode } from '#kit/separate-roles.ts';
 import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
-import { protocolNamed } from '#protocols/kits.ts';
+import { kitNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
+import { capital } from '#util/format.ts';
+import { Refusal } from '#util/refusal.ts';
+import { readRolesOption } from './roles-option.ts';
 import { SCENARIO_NODES_DEFAULT } from './schema.ts';
 import type { Plain } from './units.ts';
 
@@ -18,31 +22,51 @@ export interface LaunchChoices {
   readonly mutant?: string | null;
   readonly nodes?: number | null;
   readonly clients?: number | null;
+  /** The text of `--roles`. */
+  readonly roles?: string | null;
 }
 
 export function launchedProtocol({ like, protocol }: LaunchChoices): string {
   return systemNamed(like)?.protocol ?? protocol ?? PROTOCOL_DEFAULT;
 }
 
-/** Returns the run, and the playback speed that suits it. @param load of the clients, if the protocol has any */
+function rolesIn(choices: LaunchChoices): ReturnType<typeof readRolesOption> {
+  const { roles, nodes } = choices;
+  return roles == null ? { counts: null } : readRolesOption(roles, launchedProtocol(choices), nodes);
+}
+
+/** Returns the error for a `--roles` that is wrong, or does not go with the other choices; otherwise `null`. */
+export function rolesProblem(choices: LaunchChoices): string | null {
+  return rolesIn(choices).problem ?? null;
+}
+
+/**
+ * Returns the run, the playback speed that suits it, and a title if the nodes have separate roles.
+ * @param load of the clients, if the protocol has any
+ */
 export function defaultRun(
   choices: LaunchChoices,
   seed: number,
   load: Plain = {},
-): { header: RunHeader; speed: number } {
+): { header: RunHeader; speed: number; title: string } {
   const { like, transport, mutant, nodes, clients } = choices;
-  const protocol = protocolNamed(launchedProtocol(choices));
+  const { machine: protocol, separateRoles } = kitNamed(launchedProtocol(choices));
+  const read = rolesIn(choices);
+  if (read.problem !== undefined) throw new Refusal(read.problem);
+  const roles = read.counts && roleOfEachNode(read.counts);
+  const config = { ...(protocol.clients > 0 && { load }), ...(roles && separateRoles!.config(roles)) };
   const network = like == null ? defaultNetwork() : REGION_NETWORK;
   const roundTrip = longestRoundTrip(network);
   const presets = { protocol: protocol.name, like: like ?? undefined, transport: transport ?? undefined };
   const header = createHeader(protocol, {
-    nodes: nodes ?? SCENARIO_NODES_DEFAULT,
+    nodes: roles?.length ?? nodes ?? SCENARIO_NODES_DEFAULT,
     seed,
     network,
     ...(protocol.propose !== null && { client: { demo: true } }),
-    ...applyPresets({ ...presets, config: protocol.clients > 0 ? { load } : {} }, roundTrip),
+    ...applyPresets({ ...presets, config }, roundTrip),
     ...(mutant != null && { mutant }),
     ...(clients != null && protocol.clients > 0 && { clients }),
   });
-  return { header, speed: speedFor(timingFor(presets, roundTrip)) };
+  const title = read.counts === null ? '' : capital(roleCountsText(read.counts));
+  return { header, speed: speedFor(timingFor(presets, roundTrip)), title };
 }

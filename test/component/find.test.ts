@@ -30,6 +30,15 @@ async function enter(): Promise<void> {
 
 const first = (): string => one('[role="option"][aria-selected="true"] .truncate').textContent;
 
+it('Find offers a run with separate roles', async () => {
+  const { ui } = await scene();
+  show(FindDialog);
+  await settled();
+  await type('role');
+  await enter();
+  expect(ui.dialog).toEqual({ name: 'new-run', protocol: 'paxos', separatesRoles: true });
+});
+
 it('Find runs an action on a typed node, and finds views', async () => {
   const on = await scene({ seed: 3 });
   await on.run.command({ type: 'client', settings: { enabled: false } });

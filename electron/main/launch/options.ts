@@ -13,6 +13,7 @@ import { Refusal } from '#util/refusal.ts';
 import { matchProtocol, protocols } from '#protocols/kits.ts';
 import { splitOption } from './arguments.ts';
 import { didYouMean, parseCount, matchName } from '#util/spelling.ts';
+import { rolesProblem } from '#scenario/default-run.ts';
 import { systemNames } from '#protocols/systems.ts';
 import { transports, type Transport } from '#engine/cluster/deployment.ts';
 
@@ -26,6 +27,8 @@ export interface WindowLaunchOptions {
   readonly protocol: string | null;
   readonly like?: string;
   readonly transport?: Transport;
+  /** As typed, and valid. */
+  readonly roles?: string;
   /** The number of clients; null for the protocol's default. */
   readonly clients: number | null;
   /** The command of the user's own program. Passing it on the command line counts as consent to run it. */
@@ -78,9 +81,9 @@ export function readOptions(args: readonly string[]): WindowLaunchOptions {
   }
   const conflict = launchConflict(values, files);
   if (conflict !== null) throw new OptionsError(conflict);
-  const { seed = '', nodes = '', clients = '', protocol = null, like, transport, goLab, firstName } = values;
+  const { seed = '', nodes = '', clients = '', protocol = null, like, transport, roles, goLab, firstName } = values;
   const program = goLab === undefined ? values.program : goLabCommand(goLab);
-  return {
+  const options: WindowLaunchOptions = {
     file: files[0] ?? null,
     seed: parseCount(seed),
     nodes: parseCount(nodes),
@@ -88,12 +91,16 @@ export function readOptions(args: readonly string[]): WindowLaunchOptions {
     protocol,
     ...(like !== undefined && { like }),
     ...(transport !== undefined && { transport: transport as Transport }),
+    ...(roles !== undefined && { roles }),
     ...(program !== undefined && { program }),
     ...(firstName !== undefined && { firstName: firstName.endsWith('0') ? 0 : 1 }),
     help: 'help' in values,
     version: 'version' in values,
     unknown,
   };
+  const problem = rolesProblem(options);
+  if (problem !== null) throw new OptionsError(problem);
+  return options;
 }
 
 function checked(option: LaunchOption, text: string | undefined): string | undefined {

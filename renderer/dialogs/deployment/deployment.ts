@@ -39,25 +39,29 @@ const CLASSROOM_FROM_US = 500_000;
 
 type PlannedCluster = Pick<PresetChoice, 'protocol' | 'like'>;
 
+/** @param voterCount how many servers, counting from the first, have the role that votes */
 export function planDeployment(
   choice: DeploymentChoice,
   servers: number,
   clientCount: number,
   clusters: readonly PlannedCluster[],
   purpose: 'run' | 'comparison',
+  voterCount = servers,
 ) {
   const hasMembers = clusters.every(({ protocol }) => protocolNamed(protocol).membership);
   const system = clusters.map(({ like }) => systemNamed(like)).find(Boolean);
   const networkName = choice.network ?? (system ? 'lan' : presets[0]!.name);
   const nodes = Array.from({ length: servers }, (_, i) => i + 1);
-  const voters = nodes.slice(0, hasMembers ? Math.max(1, servers - choice.nonVoting) : servers);
-  const nonVoting = nodes.slice(voters.length);
+  const voters = nodes.slice(0, hasMembers ? Math.max(1, servers - choice.nonVoting) : voterCount);
+  // The regions share the voters evenly, whatever the other servers are.
+  const others = nodes.slice(voters.length);
+  const nonVoting = hasMembers ? others : [];
   const clients = clientsOf(clientCount);
   const regions = [...choice.moved]
     .filter(([node]) => nodes.includes(node) || clients.includes(node))
     .reduce(
       (all, [node, index]) => [...withNodeIn(all, node, all[index]!.name)],
-      assignToRegions(choice.regions, { voters, nonVoting, clients }),
+      assignToRegions(choice.regions, { voters, nonVoting: others, clients }),
     );
   const network = regions.length > 0 ? REGION_NETWORK : presets.find(({ name }) => name === networkName)!.network;
   const roundTrip = longestRoundTrip(network, regions);

@@ -4,6 +4,7 @@ import { allStoryNames } from '#launch/stories.ts';
 import { path, text } from '#headless/options/values.ts';
 import { option, type RequestOf } from '#headless/options/declare.ts';
 import { clusterOptions, programOptions, refuseProblem } from '#headless/options/shared.ts';
+import { rolesProblem } from '#scenario/default-run.ts';
 import { declareCommand } from '../parser.ts';
 
 const { userDataDir } = launchOptions;
@@ -15,10 +16,10 @@ export const appCommand = declareCommand(
     details: `The first start fetches Electron. ${FILE_NOTE}`,
     operand: { syntax: '[FILE]', value: { ...path, words: allStoryNames }, help: FILE_HELP },
     options: { ...clusterOptions, ...programOptions, userDataDir: option(text(userDataDir.label), userDataDir.help) },
-    examples: ['synod app figure-8', 'synod app --nodes 7 --seed 1'],
+    examples: ['synod app figure-8', 'synod app --nodes 7 --seed 1', 'synod app --roles separate'],
   },
   (values, files) => {
-    refuseProblem(launchConflict(values, files));
+    refuseProblem(launchConflict(values, files) ?? rolesProblem(values));
     return { type: 'app', file: files[0], values };
   },
 );

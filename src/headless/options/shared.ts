@@ -59,6 +59,7 @@ export const clusterOptions = {
   like: option(systemValue, launchOptions.like.help),
   transport: option(choice(transports), launchOptions.transport.help),
   nodes: option(count(...launchOptions.nodes.range), launchOptions.nodes.help),
+  roles: launchText('roles', (given) => given, ['all', 'separate']),
   clients: option(count(...launchOptions.clients.range), launchOptions.clients.help),
   seed: option(seedValue, launchOptions.seed.help),
 };
@@ -68,7 +69,11 @@ export const comparedOptions = {
   transport: option(choice(transports), 'transport of every cluster; by default as in FILE'),
 };
 
-function launchText<T>(key: 'program' | 'goLab' | 'firstName', read: (given: string) => T, words?: readonly string[]) {
+function launchText<T>(
+  key: 'roles' | 'program' | 'goLab' | 'firstName',
+  read: (given: string) => T,
+  words?: readonly string[],
+) {
   const declared = launchOptions[key];
   const parse = (given: string): T => {
     refuseProblem(valueProblem(declared, given));

@@ -13,10 +13,11 @@ import {
   playOptions,
   programOptions,
   refuseClusterOptions,
+  refuseProblem,
   stderr,
   strict,
 } from '../options/shared.ts';
-import { launchedProtocol } from '#scenario/default-run.ts';
+import { launchedProtocol, rolesProblem } from '#scenario/default-run.ts';
 
 const factor = quantity('X', 'from 1/64 to 64, or max', [SPEED_MIN, SPEED_MAX], (given) => {
   const [over, under = 1, ...rest] = given
@@ -83,6 +84,7 @@ export const runDefinition = defineCommand(
     if (values.program !== null && isGiven('host') && values.host === 'threads')
       throw new UsageError('--host threads does not go with --program: each server is a process');
     if (file !== null) refuseClusterOptions(values);
+    refuseProblem(rolesProblem(values));
     return { type: 'run', file, ...values, mutant: mutantOf(launchedProtocol(values), values.mutant) };
   },
 );

@@ -34,7 +34,9 @@ export function builtInRun(read: ReadScenario | null, seed: number, options: Par
     (key) => options[key] !== null && options[key] !== false,
   );
   if (unfit !== undefined) throw new UsageError(`${flagOf(unfit)} needs --program`);
-  return read === null ? plainRun(defaultRun(options, seed).header) : scenarioRun(read, seed);
+  if (read !== null) return scenarioRun(read, seed);
+  const { header, title } = defaultRun(options, seed);
+  return { ...plainRun(header), title };
 }
 
 /** Warns of the parts of a file that are for other commands than `run`. */

@@ -16,6 +16,11 @@ export const paxosKit: Kit = {
     backoffMax: timeout,
     learnEvery: timeout,
   }),
+  separateRoles: {
+    usual: { acceptor: 3, proposer: 2, learner: 1 },
+    labels: { all: 'Every node has all three', separate: 'Separate proposers, acceptors and learners' },
+    config: (roles) => ({ roles: roles.map((role) => [role]) }),
+  },
   mutants: paxosMutants,
   given: paxosGiven,
   hand: paxosHand,

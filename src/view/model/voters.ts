@@ -1,12 +1,22 @@
 import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import type { RoleCounts } from '#kit/separate-roles.ts';
 import { quorumsIn, type QuorumSystem } from '#kit/votes/quorum.ts';
-import { faceOf } from '#protocols/kits.ts';
+import { faceOf, kitNamed } from '#protocols/kits.ts';
 import { membershipOf } from './members.ts';
 
 export function rolesOf(world: World, node: NodeId): readonly string[] {
   const shown = world.nodes.get(node)?.view?.roles;
   return shown ?? faceOf({ name: world.protocol }).rolesAt(world.config, [...world.nodes.keys()].indexOf(node));
+}
+
+/** Returns how many nodes have each role, if the roles can be chosen and each node has one; otherwise `null`. */
+export function separateRolesIn(world: World): RoleCounts | null {
+  const { separateRoles, face } = kitNamed(world.protocol);
+  const all = world.founders.map((_, index) => face.rolesAt(world.config, index));
+  if (separateRoles === undefined || all.some((roles) => roles.length !== 1)) return null;
+  const countOf = (role: string): number => all.filter(([own]) => own === role).length;
+  return Object.fromEntries(Object.keys(separateRoles.usual).map((role) => [role, countOf(role)]));
 }
 
 export function quorumsOf(world: World): QuorumSystem {

@@ -14,6 +14,7 @@ const usual = {
   like: null,
   transport: null,
   clients: null,
+  roles: null,
   mutant: null,
   until: null,
   host: 'threads',

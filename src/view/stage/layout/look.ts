@@ -21,7 +21,7 @@ export interface NodeLook {
   readonly plateGap: number;
   /** The padding between an island's contents and its outline. */
   readonly pad: number;
-  /** Whether a disc shows nothing but its name and rank. */
+  /** Whether a disc shows nothing but its name, rank and role. */
   readonly isBare?: boolean;
 }
 
@@ -56,7 +56,7 @@ export function presented(look: NodeLook): NodeLook {
   return { ...look, fontMin, fontSize: Math.max(fontMin, look.fontSize) };
 }
 
-/** On a slide, the step and the table speak for the nodes. A plate only keeps room for the count of waiting messages. */
+/** On a slide, the step and the table speak for the nodes. A plate only has a role, or the count of waiting messages. */
 export const slideLooks: readonly NodeLook[] = RADII.flatMap((radius) => {
   const fontSize = radius >= 36 ? 15 : 13;
   const bare = { ...lookOf('tiny', radius), fontSize, lineHeight: fontSize + 2, isBare: true };

@@ -24,7 +24,7 @@ import {
 } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
-import { hasOwnRoles } from './roles.ts';
+import { hasOwnRoles, mainRoleOf } from './roles.ts';
 import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 import { namedText } from '#kit/named-text.ts';
 import { valueInk } from '#picture/inks.ts';
@@ -65,6 +65,8 @@ export interface NodeCard {
   /** The node's roles in words, and whether they stand beside it. */
   readonly roles: string;
   readonly showsRoles: boolean;
+  /** The one word for a node whose roles stand beside it; empty if no word would do. */
+  readonly mainRole: string;
   readonly status: string;
   /** A server's state in the focused slot, or its progress in the log. */
   readonly rows: CardRows;
@@ -172,6 +174,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
   const view = node.view?.slots.find((candidate) => candidate.slot === slot);
   const face = faceIn(world);
   const roles = rolesOf(world, node.node);
+  const showsRoles = hasRoles(node) && hasOwnRoles(world, node);
   const replica = node.view?.replica;
   const term = node.up ? termOf(world, node.node) : null;
   const showsSlot = replica === undefined || picked || withholds || (fast !== true && isSlotRecent(world, slot));
@@ -205,7 +208,8 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     waits: waitsOf(node),
     exchange: exchangeOf(world, node).join('\n'),
     roles: hasRoles(node) ? roles.join(', ') : '',
-    showsRoles: hasRoles(node) && hasOwnRoles(world, node),
+    showsRoles,
+    mainRole: showsRoles ? mainRoleOf(face, roles) : '',
     status: saving ? SAVING : node.up ? namedText(node.view?.status ?? '') : '',
     rows,
     promise: promise?.rank?.order ? promise.rank.text : '',

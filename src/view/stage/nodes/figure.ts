@@ -33,6 +33,7 @@ export const TAG_SIZE = 11;
 export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
   const radius = reachOf(card.node, look.radius);
   const lines = linesOf(card, look, standalone);
+  const names = namesOn(card, radius, look);
   // Without its slot beside it, the number would pass for one of the slot in focus.
   const isPlaced =
     card.otherSlot === '' ||
@@ -41,13 +42,15 @@ export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
       .join(' ')
       .includes(card.otherSlot);
   return {
-    ...namesOn(card, radius, look),
+    ...names,
     rank: isPlaced ? rankOn(card, radius, look.fontMin) : null,
     lines,
     /** A slide crowns only the leader of a log: By hand, a mere proposer would keep its crown for ever. */
     hasCrown: card.leading && (card.counts || !look.isBare),
-    /** One word on the rim of a disc that has no plate. */
-    tag: look.form === 'tiny' && !(look.isBare && card.up) ? tagOf(card, radius, standalone) : null,
+    /** One word on the rim: the news of a disc that has no plate, or else a role that no plate gives. */
+    tag:
+      (look.form === 'tiny' && !(look.isBare && card.up) ? tagOf(card, radius, standalone) : null) ??
+      (look.isBare || names.alias !== '' ? null : roleTagOf(card, radius, lines)),
     faults: faultBadges(card, look.form),
   };
 }
@@ -86,7 +89,8 @@ function rankOn(
 
 function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly Line[] {
   const { width, height } = plateSize(look, card.node);
-  if (width === 0 || look.isBare) return [];
+  if (width === 0) return [];
+  if (look.isBare) return card.showsRoles ? [{ text: card.mainRole || card.roles, tone: 'quiet' }] : [];
   const fitsAs = (tone: Tone) => (text: string) => widthOf(text, look.fontSize, tone !== 'quiet') <= width;
   const short = (value: string): string => fittedValue(value, card.values ?? '', fitsAs('strong'));
   const remarks = remarksOf(card, short, standalone).filter(([, text]) => text);
@@ -104,8 +108,8 @@ function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly 
   return roles.length > free() ? lines : [...roles.map((text): Line => ({ text, tone: 'quiet' })), ...lines];
 }
 
-export function hasRoomForRoles({ form }: NodeLook): boolean {
-  return form === 'full' || form === 'medium';
+export function hasRoomForRoles({ form, isBare, plateWidth }: NodeLook): boolean {
+  return isBare ? plateWidth > 0 : form === 'full' || form === 'medium';
 }
 
 /** Returns what there is to say about a node, most important first. */
@@ -139,6 +143,13 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
     ...(standalone && !card.counts && rival === '' ? [holding] : []),
   ];
+}
+
+/** On the smallest discs, a role would cover the neighbours, and is left to the line under the stage. */
+function roleTagOf({ mainRole }: NodeCard, radius: number, lines: readonly Line[]): Line | null {
+  const isOnPlate = lines.some(({ text, tone }) => tone === 'quiet' && text.includes(mainRole));
+  const fits = widthOf(mainRole, TAG_SIZE, true) <= 2 * radius + 24;
+  return mainRole === '' || isOnPlate || !fits ? null : { text: mainRole, tone: 'quiet' };
 }
 
 function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null {

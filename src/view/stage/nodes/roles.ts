@@ -1,5 +1,6 @@
 /** Says which roles the servers have: on the nodes where they differ, otherwise once for the whole stage. */
 import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
+import type { Face } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { isClient } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
@@ -22,6 +23,12 @@ export function hasOwnRoles(world: World, { node }: NodeWorld): boolean {
   return !isClient(node) && !hasElectedRoles(world) && rolesOf(world, node).join() !== commonRoles(world)?.join();
 }
 
+/** A node that also learns is known by its other role. */
+export function mainRoleOf({ words }: Face, roles: readonly string[]): string {
+  const main = roles.length > 1 ? roles.filter((role) => role !== words.learner) : roles;
+  return main.length === 1 ? main[0]! : '';
+}
+
 /**
  * Returns the line about roles, or nothing.
  * @param onNodes whether the nodes have room for their own roles
@@ -41,4 +48,9 @@ export function rolesLine(world: World, onNodes: boolean): string {
       return nodes.length === 0 ? [] : `${capital(role)}${nodes.length > 1 ? 's' : ''}: ${nodeList(nodes)}`;
     })
     .join(' · ');
+}
+
+/** A slide leaves out the roles that all nodes share. */
+export function slideRolesLine(world: World, onNodes: boolean): string {
+  return commonRoles(world) === null ? rolesLine(world, onNodes) : '';
 }
