@@ -1,6 +1,7 @@
 /** A kit bundles everything needed to run and display one protocol. protocols/kits.ts lists all kits. */
 import type { Correction } from './proofs/checker.ts';
 import type { Face } from './face/face.ts';
+import type { Narrator } from './face/narrator.ts';
 import type { Mutant } from './mutants/mutant.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { Timing } from './timing.ts';
@@ -23,6 +24,8 @@ export interface ProtocolVariant {
 export interface Kit {
   readonly machine: AnyProtocol;
   readonly face: Face;
+  /** Words a node's steps for its log. @default names the messages, and describes them as the machine does */
+  readonly narrator?: Narrator;
   /** Returns the servers' settings for a preset of timers. @default presets change none */
   readonly timers?: (timing: Timing) => { readonly [field: string]: number };
   /** The real system that `like` imitates with this protocol. @default none */

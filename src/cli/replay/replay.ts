@@ -51,7 +51,14 @@ async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortS
   if (stderr !== null && programOf(run.header) === null) throw new UsageError('--stderr needs the run of a program');
   if (stderr !== null && stderr !== STDIO) await makeFolder(stderr);
   followRunNames(run.header, json);
-  const report = new RunReport(run.header, { title, json, only: printedParts(options, run), expected, write });
+  const report = new RunReport(run.header, {
+    title,
+    json,
+    only: printedParts(options, run),
+    isTerminal: process.stdout.isTTY,
+    expected,
+    write,
+  });
   const watch = watchOf(file);
   report.begin(hasStarted(run));
   if (file.readOnly !== '') report.problem('Another engine', file.readOnly);

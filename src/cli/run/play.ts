@@ -38,9 +38,18 @@ export async function play(
   const watch = new DigestWatch();
   const until = options.until ?? scenario.until ?? Infinity;
   const speed = options.speed ?? (until === Infinity ? 1 : 'max');
-  const only = printedParts(options, { header, journal: [] }, out === STDIO ? process.stderr : process.stdout);
+  const stream = out === STDIO ? process.stderr : process.stdout;
+  const only = printedParts(options, { header, journal: [] }, stream);
   const isWatched = speed !== 'max' || until === Infinity;
-  const report = new RunReport(header, { title, json, only, isWatched, expected, write: reportWriterFor(out) });
+  const report = new RunReport(header, {
+    title,
+    json,
+    only,
+    isWatched,
+    isTerminal: stream.isTTY,
+    expected,
+    write: reportWriterFor(out),
+  });
   report.begin(started);
   report.warned(options.warned);
   for (const remark of scenario.remarks) report.problem('Please check', remark);

@@ -58,6 +58,10 @@ export class AccountReport {
     return this.#live?.lines(at, true) ?? NO_LINES;
   }
 
+  periods(at: number): ReturnType<Account['periods']> {
+    return this.#account.periods(at);
+  }
+
   table(at: number): string[] {
     return resultsLines(this.#account.periods(at), this.#protocol, this.#mode !== 'end');
   }

@@ -37,6 +37,7 @@ import { serviceFacts } from '#check/service/text.ts';
 import { realityOf } from '#check/reality/verdict.ts';
 import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-table.ts';
 import { logRulesOf } from './log-table.ts';
+import { StepPrinter } from './step-printer.ts';
 import { wrap } from './wrap.ts';
 import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
 import { realityLines } from '#check/reality/text.ts';
@@ -53,6 +54,7 @@ interface ReportOptions {
   readonly only: readonly ReportPart[];
   /** Whether the run is slow enough to follow, so that its story is told as it happens. */
   readonly isWatched?: boolean;
+  readonly isTerminal?: boolean;
   readonly expected: Expected | null;
   /** Receives whole lines, including their newlines. */
   readonly write: (text: string) => void;
@@ -84,6 +86,7 @@ export interface RunEnding {
 export class RunReport {
   readonly #world: World;
   readonly #account: AccountReport;
+  readonly #steps: StepPrinter | null;
   /** The kinds of event that are printed. */
   readonly #groups: readonly LogGroup[];
   readonly #header: RunHeader;
@@ -109,6 +112,8 @@ export class RunReport {
     this.#groups = logGroups.filter((group) => only.includes(group) || only.includes('all'));
     const story = json || !only.includes('story') ? 'none' : isWatched ? 'live' : 'end';
     this.#account = new AccountReport(this.#world, this.#protocol, story);
+    const periods = () => this.#account.periods(this.#world.at);
+    this.#steps = only.includes('steps') ? new StepPrinter(this.#world, this.#protocol, periods, options) : null;
     this.#recheck = createRecheck(header, this.#protocol);
     this.#judge = new RunJudge(header, options.expected);
     this.#program = programOf(header) && new ProgramJudge(this.#judge.history);
@@ -197,6 +202,7 @@ export class RunReport {
       const news = this.#account.take(event, applyEvent(this.#world, event));
       if (isPrinted) text += this.#eventLine(row, changes);
       if (news.length > 0) text += textOf(news);
+      this.#steps?.take(row);
       this.#recheck?.take(event);
       this.#judge.take(event);
       this.#program?.take(event);
@@ -204,7 +210,7 @@ export class RunReport {
       this.#proposed ||=
         event.type === 'invoke' || (event.type === 'request' && this.#isProposal(requestTypeOf(event)));
     }
-    text += textOf(this.#account.flush());
+    text += textOf(this.#account.flush()) + (this.#steps?.flush() ?? '');
     if (text !== '') this.#options.write(text);
   }
 
@@ -253,6 +259,7 @@ export class RunReport {
 
   end(ending: RunEnding): void {
     this.#judge.expectations.conclude(ending.at);
+    if (this.#steps !== null) this.#options.write(this.#steps.flush(true));
     if (this.#options.json) this.#object(this.summary(ending));
     else this.#textSummary(ending);
   }

@@ -1,5 +1,6 @@
 import type { Kit } from '#kit/kit.ts';
 import { multipaxosFace } from './face.ts';
+import { multipaxosNarrator } from './narrator.ts';
 import { multipaxosGiven } from './given/given.ts';
 import { multipaxos } from './machine/multipaxos.ts';
 import { multipaxosHand } from './hand/hand.ts';
@@ -10,6 +11,7 @@ import { multipaxosStories } from './stories/stories.ts';
 export const multipaxosKit: Kit = {
   machine: multipaxos,
   face: multipaxosFace,
+  narrator: multipaxosNarrator,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     heartbeat,
     electionMin: timeout,

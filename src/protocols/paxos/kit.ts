@@ -1,5 +1,6 @@
 import type { Kit } from '#kit/kit.ts';
 import { paxosFace } from './face.ts';
+import { paxosNarrator } from './narrator.ts';
 import { paxosGiven } from './given/given.ts';
 import { paxosHand } from './hand/hand.ts';
 import { paxos } from './machine/paxos.ts';
@@ -10,6 +11,7 @@ export const paxosKit: Kit = {
   machine: paxos,
   aliases: ['single-decree Paxos', 'basic Paxos'],
   face: paxosFace,
+  narrator: paxosNarrator,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     retryAfter,
     backoffMin: heartbeat,

@@ -1,5 +1,6 @@
 import type { Kit } from '#kit/kit.ts';
 import { raftFace } from './face.ts';
+import { raftNarrator } from './narrator.ts';
 import { raftGiven } from './given/given.ts';
 import { corrections } from './machine/legacy.ts';
 import { raft } from './machine/raft.ts';
@@ -11,6 +12,7 @@ import { etcd } from './etcd.ts';
 export const raftKit: Kit = {
   machine: raft,
   face: raftFace,
+  narrator: raftNarrator,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     heartbeat,
     electionMin: timeout,

@@ -2,6 +2,7 @@
 import type { Kit } from '#kit/kit.ts';
 import { tampered } from '#kit/mutants/mutant.ts';
 import { twophaseFace } from './face.ts';
+import { twophaseNarrator } from './narrator.ts';
 import { twophase } from './machine.ts';
 import allYes from './stories/all-said-yes.yaml?raw';
 import coordinatorGone from './stories/coordinator-gone.yaml?raw';
@@ -11,6 +12,7 @@ export const twophaseKit: Kit = {
   machine: twophase,
   aliases: ['2pc', '2-phase commit', '2-phase'],
   face: twophaseFace,
+  narrator: twophaseNarrator,
   timers: ({ timeout }) => ({ patience: Math.min(timeout, 60_000_000) }),
   mutants: [
     {

@@ -1,5 +1,6 @@
 import type { Kit } from '#kit/kit.ts';
 import { zabFace } from './face.ts';
+import { zabNarrator } from './narrator.ts';
 import { corrections } from './machine/legacy.ts';
 import { zabHand } from './hand/hand.ts';
 import { zab } from './machine/zab.ts';
@@ -11,6 +12,7 @@ export const zabKit: Kit = {
   machine: zab,
   aliases: ['ZooKeeper', 'ZooKeeper Atomic Broadcast'],
   face: zabFace,
+  narrator: zabNarrator,
   timers: ({ heartbeat, timeout, electionWait, retryAfter }) => ({
     heartbeat,
     syncLimit: timeout,

@@ -1,0 +1,157 @@
+/**
+ * A narrator words the steps of a node for its log. It reads only a step's events, never the node's memory, so a line is
+ * also true of a mutant and of an older run.
+ */
+import type { RecordedEffect } from '../effects.ts';
+import type { NodeId, NodeView, Reply, Saved } from '../protocol.ts';
+import { listText } from './listing.ts';
+
+export interface Heard<Message> {
+  readonly from: NodeId;
+  readonly message: Message;
+}
+
+/** A broadcast is one message with several receivers. */
+export interface Sent<Message> {
+  readonly to: readonly NodeId[];
+  readonly message: Message;
+}
+
+export type StepInput<Message> =
+  | ({ readonly type: 'message' } & Heard<Message>)
+  | { readonly type: 'timer'; readonly name: string }
+  | { readonly type: 'request'; readonly request: { readonly type: string } }
+  | { readonly type: 'broken'; readonly peer: NodeId }
+  /** `other` is the end of a sync, or an input whose event is not at hand. */
+  | { readonly type: 'start' | 'other' };
+
+export interface NodeStep<Message> {
+  readonly node: NodeId;
+  readonly input: StepInput<Message>;
+  /** The messages that were counted towards this step, followed by its input. */
+  readonly heard: readonly Heard<Message>[];
+  readonly sent: readonly Sent<Message>[];
+  readonly saved: readonly Saved[];
+  readonly effects: readonly RecordedEffect[];
+  readonly replies: readonly Reply[];
+}
+
+/** What a narrator carries from one step of a node to the next. A log can begin mid-run, where the role is ''. */
+export interface Recall {
+  readonly role: string;
+}
+
+export interface Wording<Known extends Recall = Recall> {
+  /** What was known before the step. */
+  readonly before: Known;
+  /** Names nodes as the receivers or senders of a message: `itself`, `all`, `the others`, `n1 and n2`. */
+  who(nodes: readonly NodeId[]): string;
+  /** The node's own notes on the step, in the present tense. */
+  readonly notes: readonly string[];
+}
+
+export interface RoleState {
+  readonly role: string;
+  readonly text: string;
+}
+
+/**
+ * A *topic* names what a reply counts towards, such as the promises of one ballot. Replies that change nothing share a
+ * line per topic, until a step settles the topic and takes them over.
+ */
+export interface Narrator<Message = unknown, Known extends Recall = Recall> {
+  /** Returns what is known after a step, including the role that took it. */
+  recall(step: NodeStep<Message>, before: Known): Known;
+  /** Returns the line's clauses, with the node as their subject. Empty ones are dropped. */
+  tell(step: NodeStep<Message>, wording: Wording<Known>): readonly string[];
+  /** Whether a message only keeps the nodes in touch. @default by its kind (`gossipIn`) */
+  isGossip?(message: Message, input: StepInput<Message>): boolean;
+  topicOf?(message: Message): string | null;
+  /** Returns the topic of the replies to a request, which count again even if that topic had ended. */
+  opens?(message: Message): string | null;
+  /** Returns the topics that a step settles. One that ends in a space stands for all that begin so. */
+  settles?(step: NodeStep<Message>): readonly string[];
+  /** Returns the beginnings of the topics that no longer matter after a step. Their replies join it, and are not told. */
+  ends?(step: NodeStep<Message>): readonly string[];
+  /** Returns the slot under which a line is listed, if each step concerns one; otherwise 0. */
+  slotOf?(step: NodeStep<Message>): number;
+  /** Returns a line of state for each role. @default the node's status */
+  state?(view: NodeView, up: boolean): readonly RoleState[];
+}
+
+type Typed = { readonly type: string };
+/** The members of a union that can have this type. */
+export type OfType<Union, Type> = Union extends { readonly type: infer Own }
+  ? Type extends Own
+    ? Union
+    : never
+  : never;
+
+export function heardOf<Message extends Typed, Type extends Message['type']>(
+  { heard }: NodeStep<Message>,
+  type: Type,
+): Heard<OfType<Message, Type>>[] {
+  return heard.filter(({ message }) => message.type === type) as Heard<OfType<Message, Type>>[];
+}
+
+export function sentOf<Message extends Typed, Type extends Message['type']>(
+  { sent }: NodeStep<Message>,
+  type: Type,
+): Sent<OfType<Message, Type>>[] {
+  return sent.filter(({ message }) => message.type === type) as Sent<OfType<Message, Type>>[];
+}
+
+export function effectsOf<Type extends RecordedEffect['type']>(
+  { effects }: NodeStep<unknown>,
+  type: Type,
+): OfType<RecordedEffect, Type>[] {
+  return effects.filter((effect) => effect.type === type) as OfType<RecordedEffect, Type>[];
+}
+
+export function messageIn<Message>({ input }: NodeStep<Message>): Message | undefined {
+  return input.type === 'message' ? input.message : undefined;
+}
+
+/** Groups messages that read alike, and words each group once. An empty key drops a message. */
+export function alike<Item extends Heard<unknown> | Sent<unknown>>(
+  items: readonly Item[],
+  keyOf: (message: Item['message']) => string,
+  words: (key: string, nodes: NodeId[], first: Item['message']) => string,
+): string[] {
+  const groups = new Map<string, { nodes: Set<NodeId>; first: Item['message'] }>();
+  for (const item of items) {
+    const key = keyOf(item.message);
+    if (key === '') continue;
+    if (!groups.has(key)) groups.set(key, { nodes: new Set(), first: item.message });
+    for (const node of 'to' in item ? item.to : [item.from]) groups.get(key)!.nodes.add(node);
+  }
+  return [...groups].map(([key, { nodes, first }]) =>
+    words(
+      key,
+      [...nodes].sort((a, b) => a - b),
+      first,
+    ),
+  );
+}
+
+/** Words replies that were counted: `has a vote for 1.2 from n3`, `has votes for 1.2 from n3 and n4`. */
+export function has(noun: string, about: string, from: readonly NodeId[], who: Wording['who']): string {
+  return `has ${from.length === 1 ? `a ${noun}` : `${noun}s`} ${about} from ${who(from)}`;
+}
+
+const RUNS_NAMED_MAX = 3;
+
+/** Words ascending slots: `entry 4`, `entries 4 to 7`, `slots 2, 5 and 6`. */
+export function slotsText(slots: readonly number[], [one, several]: readonly [string, string]): string {
+  const runs: [first: number, last: number][] = [];
+  for (const slot of slots) {
+    const run = runs.at(-1);
+    if (run?.[1] === slot - 1) run[1] = slot;
+    else if (run?.[1] !== slot) runs.push([slot, slot]);
+  }
+  if (runs.length > RUNS_NAMED_MAX) return `${slots.length} ${several} from ${slots[0]} to ${slots.at(-1)}`;
+  const parts = runs.flatMap(([first, last]) =>
+    last > first + 1 ? `${first} to ${last}` : [...new Set([first, last])].map(String),
+  );
+  return `${new Set(slots).size === 1 ? one : several} ${listText(parts)}`;
+}

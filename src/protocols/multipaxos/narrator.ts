@@ -1,0 +1,223 @@
+/** The log of a Multi-Paxos server, in the words of *Paxos Made Simple*, section 3. */
+import {
+  alike,
+  effectsOf,
+  has,
+  heardOf,
+  messageIn,
+  sentOf,
+  slotsText,
+  type Narrator,
+  type NodeStep,
+  type Wording,
+} from '#kit/face/narrator.ts';
+import { namedText } from '#kit/named-text.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { decisionClauses, entriesText, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+import { formatBallot, type Ballot } from '../paxos-family/ballot.ts';
+import type { PaxosReplica } from '../paxos-family/view.ts';
+import type { Accept, MultiPaxosMessage } from './machine/messages.ts';
+import { readRecord } from './machine/records.ts';
+import { ELECTION, HEARTBEAT, RETRY } from './machine/timers.ts';
+
+type Step = NodeStep<MultiPaxosMessage>;
+
+const SLOTS = ['slot', 'slots'] as const;
+const GOSSIP: readonly string[] = ['heartbeat', 'alive', 'decide', 'query', 'learned'];
+
+const senders: Partial<Record<MultiPaxosMessage['type'], string>> = {
+  accept: 'leader',
+  heartbeat: 'leader',
+  prevote: 'follower',
+  promise: 'follower',
+  accepted: 'follower',
+  alive: 'follower',
+};
+
+const topic = (what: string, { round, node }: Ballot, slot = 0) => `${what} ${round} ${node} ${slot}`;
+const factsOf = ({ saved }: Step) => saved.flatMap((record) => readRecord(record) ?? []);
+
+const isTimeout = ({ input }: Step): boolean => input.type === 'timer' && input.name === ELECTION;
+/** A candidate or leader that steps down cancels its heartbeat. */
+const stepsDown = (step: Step): boolean => effectsOf(step, 'cancelTimer').some(({ name }) => name === HEARTBEAT);
+
+function roleAfter(step: Step, before: string): string {
+  if (effectsOf(step, 'lead').at(-1)?.on) return 'leader';
+  if (factsOf(step).some(({ type }) => type === 'round')) return 'candidate';
+  if (stepsDown(step) || step.input.type === 'start') return 'follower';
+  if (step.input.type === 'other') return before;
+  const shown = step.sent.map(({ message }) => senders[message.type]).findLast(Boolean);
+  return shown ?? before;
+}
+
+function received(step: Step, { who }: Wording): string[] {
+  return [
+    ...alike(
+      heardOf(step, 'prevoted'),
+      ({ granted }) => String(granted),
+      (_, from, { ballot, granted }) =>
+        granted ? has('pre-vote', `for ${formatBallot(ballot)}`, from, who) : `is refused a pre-vote by ${who(from)}`,
+    ),
+    ...alike(
+      heardOf(step, 'promise'),
+      ({ ballot }) => `for ${formatBallot(ballot)}`,
+      (about, from) => has('promise', about, from, who),
+    ),
+    ...alike(
+      heardOf(step, 'refuse'),
+      ({ ballot, promised }) => `${formatBallot(ballot)} ${formatBallot(promised)}`,
+      (_, from, { ballot, promised }) =>
+        `is refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
+    ),
+    // A decision names its own voters.
+    ...alike(
+      effectsOf(step, 'chosen').length > 0 ? [] : heardOf(step, 'accepted'),
+      ({ ballot, slot }) => `for slot ${slot} in ${formatBallot(ballot)}`,
+      (about, from) => has('vote', about, from, who),
+    ),
+    isTimeout(step) && effectsOf(step, 'note').length === 0 ? 'times out' : '',
+  ];
+}
+
+/** Words the votes that are saved, and the saves whose reply has not left. */
+function saves(step: Step): string[] {
+  const facts = factsOf(step);
+  const promised = facts.find((fact) => fact.type === 'ballot');
+  const votes = facts.flatMap((fact) => (fact.type === 'vote' ? { slot: fact.slot, ...fact.vote } : []));
+  const isOwn = facts.some(({ type }) => type === 'round');
+  const isTold =
+    effectsOf(step, 'lead').some(({ on }) => on) ||
+    sentOf(step, isOwn ? 'prepare' : 'promise').length > 0 ||
+    (!isOwn && votes.length > 0);
+  return [
+    promised === undefined || isTold
+      ? ''
+      : `${isOwn ? 'starts' : 'saves its promise of'} ${formatBallot(promised.ballot)}`,
+    votes.length === 0 ? '' : `accepts ${entriesText(votes, SLOTS)} in ${formatBallot(votes[0]!.ballot)}`,
+  ];
+}
+
+function sendText(step: Step, to: string, message: MultiPaxosMessage, before: string): string {
+  const isRepeat = step.input.type === 'timer' && step.input.name === RETRY;
+  switch (message.type) {
+    case 'prevote':
+      return `asks ${to} for pre-votes for ${formatBallot(message.ballot)}`;
+    case 'prevoted': {
+      const what = `${to} a pre-vote for ${formatBallot(message.ballot)}`;
+      const why = { leader: 'it leads', candidate: 'it campaigns itself' }[before] ?? 'it still waits for a leader';
+      return message.granted ? `grants ${what}` : `refuses ${what}: ${why}`;
+    }
+    case 'prepare':
+      return `${isRepeat ? 'resends' : 'sends'} prepare ${formatBallot(message.ballot)} to ${to}, for all slots from ${message.from}`;
+    case 'promise': {
+      const slots = message.items.map(({ slot }) => slot);
+      const votes =
+        slots.length === 0 ? '' : `, reporting its vote${slots.length > 1 ? 's' : ''} in ${slotsText(slots, SLOTS)}`;
+      return `promises ${formatBallot(message.ballot)} to ${to}${votes}`;
+    }
+    case 'accepted':
+      return step.saved.length > 0
+        ? ''
+        : `confirms its vote for slot ${message.slot} in ${formatBallot(message.ballot)} to ${to}`;
+    case 'refuse':
+      return `refuses ${formatBallot(message.ballot)}: it has promised ${formatBallot(message.promised)}`;
+    case 'snapshot':
+      return `sends ${to} its snapshot up to slot ${message.upTo}`;
+    default:
+      return '';
+  }
+}
+
+function proposals(step: Step, { who }: Wording): string[] {
+  const byReceivers = new Map<string, { to: readonly NodeId[]; accepts: Accept[] }>();
+  for (const { to, message } of sentOf(step, 'accept')) {
+    if (!byReceivers.has(to.join())) byReceivers.set(to.join(), { to, accepts: [] });
+    byReceivers.get(to.join())!.accepts.push(message);
+  }
+  const own = factsOf(step).flatMap((fact) => (fact.type === 'vote' ? fact.slot : []));
+  const again = step.input.type === 'timer' && step.input.name === RETRY ? ' again' : '';
+  const isRead = messageIn(step)?.type === 'request';
+  return [
+    ...[...byReceivers.values()].map(({ to, accepts }) => {
+      const isOwn = accepts.map(({ slot }) => slot).join() === own.join();
+      const what = `${entriesText(accepts, SLOTS)} in ${formatBallot(accepts[0]!.ballot)}`;
+      return `asks ${who(to)}${again} to accept ${isOwn ? (own.length === 1 ? 'it' : 'them') : what}`;
+    }),
+    ...(isRead ? sentOf(step, 'heartbeat') : []).map(({ to }) => `asks ${who(to)} to confirm that it leads`),
+  ];
+}
+
+function tell(step: Step, wording: Wording): string[] {
+  const { who, before, notes } = wording;
+  const isLate = (note: string): boolean => /^(takes a snapshot|becomes a member)/.test(note);
+  const leads = effectsOf(step, 'lead');
+  const isLogged = sentOf(step, 'accept').length > 0 || factsOf(step).some(({ type }) => type === 'vote');
+  return [
+    serviceInput(step, isLogged),
+    ...received(step, wording),
+    ...leads.map(({ on, rank }) =>
+      on
+        ? `becomes leader with ${formatBallot(rank)}`
+        : notes.length > 0
+          ? ''
+          : `stops leading with ${formatBallot(rank)}`,
+    ),
+    ...notes.filter((note) => !isLate(note)),
+    ...saves(step),
+    ...step.sent.map(({ to, message }) => sendText(step, who(to), message, before.role)),
+    ...proposals(step, wording),
+    ...decisionClauses(step, SLOTS, 'chosen', (slots, quorum, isOne) => {
+      return `${has('vote', `for ${slots}`, quorum, who)}: ${isOne ? 'it is' : 'they are'} chosen`;
+    }),
+    ...serviceSends(step, wording),
+    ...notes.filter(isLate),
+    ...replyClauses(step),
+  ];
+}
+
+export const multipaxosNarrator: Narrator<MultiPaxosMessage> = {
+  recall: (step, before) => ({ role: roleAfter(step, before.role) }),
+  tell,
+  isGossip: ({ type }) => GOSSIP.includes(type),
+  topicOf(message) {
+    if (message.type === 'prevoted') return topic('pre-votes', message.ballot);
+    if (message.type === 'promise') return topic('promises', message.ballot);
+    if (message.type === 'refuse') return topic('refusals', message.ballot);
+    return message.type === 'accepted' ? topic('votes', message.ballot, message.slot) : null;
+  },
+  opens: (message) =>
+    message.type === 'prevote'
+      ? topic('pre-votes', message.ballot)
+      : message.type === 'prepare'
+        ? topic('promises', message.ballot)
+        : null,
+  ends: (step) =>
+    factsOf(step).some(({ type }) => type === 'ballot') || stepsDown(step) ? ['pre-votes ', 'promises '] : [],
+  settles: (step) => [
+    ...(isTimeout(step) ? ['pre-votes ', 'promises '] : []),
+    ...(step.saved.length > 0 ? heardOf(step, 'prevoted') : []).map(({ message }) =>
+      topic('pre-votes', message.ballot),
+    ),
+    ...effectsOf(step, 'lead').flatMap(({ on, rank }) => (on ? topic('promises', rank) : [])),
+    ...effectsOf(step, 'chosen').flatMap(({ slot, rank, quorum }) =>
+      quorum.length > 0 ? topic('votes', rank, slot) : [],
+    ),
+    ...heardOf(step, 'refuse').map(({ message }) => topic('refusals', message.ballot)),
+  ],
+  state(view, up) {
+    const { promised, applied, leader, candidacy } = view.replica as PaxosReplica;
+    const voted = view.slots.findLast((slot) => 'accepted' in slot && slot.accepted !== null);
+    const votes = voted === undefined ? '' : `; last accepted slot ${voted.slot}`;
+    const role = view.leading ? 'leader' : candidacy === undefined ? 'follower' : 'candidate';
+    const status = role === 'follower' && leader !== null ? `follows ${nameOf(leader)}` : namedText(view.status);
+    const learned =
+      applied === 0 ? 'knows of no decision' : `knows ${applied === 1 ? 'slot 1' : `slots 1 to ${applied}`}`;
+    return [
+      ...(up ? [{ role, text: status }] : []),
+      ...(view.roles.includes('acceptor')
+        ? [{ role: 'acceptor', text: `promised ${promised === null ? 'nothing' : formatBallot(promised)}${votes}` }]
+        : []),
+      { role: 'learner', text: up ? learned : 'lost its memory' },
+    ];
+  },
+};

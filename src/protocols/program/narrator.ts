@@ -1,0 +1,65 @@
+/** The log of a user's program, from its messages, saves and reports. Synod does not know what they mean. */
+import { listText } from '#kit/face/listing.ts';
+import { alike, effectsOf, slotsText, type Narrator, type NodeStep, type Wording } from '#kit/face/narrator.ts';
+import { excerpt } from './json-text.ts';
+import { messageKinds, type ProgramMessage } from './messages.ts';
+import { OUTPUT_TIMER, OWN_TIMER } from './server-state.ts';
+
+const FIELDS_SHOWN_MAX = 4;
+const KEYS_SHOWN_MAX = 3;
+const VALUE_SHOWN_MAX = 24;
+const ENVELOPE = /^(type|msg_id|in_reply_to|synod_opaque)$/;
+/** A wall-clock program prints its response some time after the input. */
+const UNANSWERED = 'unanswered ';
+
+function fieldsOf({ body }: ProgramMessage): [string, unknown][] {
+  return Object.entries(JSON.parse(body) as object).filter(([name]) => !ENVELOPE.test(name));
+}
+
+/** Words a message by its type and first fields: `request_vote (term 2, last_index 5)`. */
+function messageText(message: ProgramMessage): string {
+  const fields = fieldsOf(message).map(([name, value]) => {
+    const text = Array.isArray(value) && value.length > 0 ? `[${value.length}]` : JSON.stringify(value);
+    return `${excerpt(name, VALUE_SHOWN_MAX)} ${excerpt(text, VALUE_SHOWN_MAX)}`;
+  });
+  const shown = fields.length > FIELDS_SHOWN_MAX ? [...fields.slice(0, FIELDS_SHOWN_MAX), '…'] : fields;
+  return shown.length === 0 ? message.type : `${message.type} (${shown.join(', ')})`;
+}
+
+/** Heartbeats, and the replies to them. A reply that makes the program decide something still gets a line. */
+function isGossip(message: ProgramMessage): boolean {
+  if (/heartbeat|^p[io]ng/i.test(message.type)) return true;
+  const { name } = messageKinds[message.kind]!;
+  if (name === 'replication-reply') return /append|^msgapp/i.test(message.type) && !/:\s*false\b/.test(message.body);
+  return name === 'replication' && /"entries":\s*(\[\s*\]|null)/i.test(message.body);
+}
+
+function tell(step: NodeStep<ProgramMessage>, { who, notes }: Wording): string[] {
+  const { input } = step;
+  const isOwnTimer = input.type === 'timer' && input.name !== OUTPUT_TIMER && !input.name.startsWith(OWN_TIMER);
+  const keys = step.saved.map(({ key }) => excerpt(key, VALUE_SHOWN_MAX));
+  const slots = effectsOf(step, 'decided').map(({ slot }) => slot);
+  return [
+    isOwnTimer ? `its timer ${JSON.stringify(input.name)} fires` : '',
+    ...alike(step.heard, messageText, (text, from) => `gets ${text} from ${who(from)}`),
+    ...notes,
+    keys.length === 0 ? '' : `saves ${keys.length > KEYS_SHOWN_MAX ? `${keys.length} records` : listText(keys)}`,
+    ...effectsOf(step, 'lead').map(
+      ({ on, rank }) => `reports that it ${on ? 'leads' : 'no longer leads'} term ${rank.round}`,
+    ),
+    slots.length === 0 ? '' : `reports ${slotsText(slots, ['entry', 'entries'])} as committed`,
+    ...alike(step.sent, messageText, (text, to) => `sends ${text} to ${who(to)}`),
+  ];
+}
+
+export const programNarrator: Narrator<ProgramMessage> = {
+  recall(step, before) {
+    const led = effectsOf(step, 'lead').at(-1);
+    if (led !== undefined) return { role: led.on ? 'leader' : 'server' };
+    return { role: step.input.type === 'start' ? 'server' : before.role || 'server' };
+  },
+  tell,
+  isGossip,
+  topicOf: (message) => (isGossip(message) ? null : `${UNANSWERED}${message.src} ${message.body}`),
+  settles: ({ input }) => (input.type === 'timer' && input.name === OUTPUT_TIMER ? [UNANSWERED] : []),
+};

@@ -1,0 +1,95 @@
+/** The log of a coordinator or participant of two-phase commit. */
+import {
+  alike,
+  effectsOf,
+  heardOf,
+  messageIn,
+  sentOf,
+  type Narrator,
+  type NodeStep,
+  type Wording,
+} from '#kit/face/narrator.ts';
+import { namedText } from '#kit/named-text.ts';
+import type { TwoPhaseMessage, TwoPhaseTransaction } from './machine.ts';
+
+type Step = NodeStep<TwoPhaseMessage>;
+
+const TO_COORDINATOR: readonly string[] = ['yes', 'no', 'done', 'ask'];
+
+function roleOf(step: Step, before: string): string {
+  const [heard, sent] = [messageIn(step)?.type, step.sent[0]?.message.type];
+  if (heard !== undefined) return TO_COORDINATOR.includes(heard) ? 'coordinator' : 'participant';
+  if (sent !== undefined) return TO_COORDINATOR.includes(sent) ? 'participant' : 'coordinator';
+  return step.input.type === 'request' && step.saved.length > 0 ? 'coordinator' : before;
+}
+
+function slotOf(step: Step): number {
+  const slots = [...step.heard, ...step.sent].map(({ message }) => message.slot);
+  const all = new Set([...slots, ...step.saved.map(({ key }) => Number(key))]);
+  return all.size === 1 ? [...all][0]! : 0;
+}
+
+function sendText(step: Step, to: string, { type, value }: TwoPhaseMessage): string {
+  const again = step.saved.length === 0 && step.input.type !== 'message' ? ' again' : '';
+  return {
+    prepare: `asks ${to} to prepare ${JSON.stringify(value)}`,
+    yes: `votes yes on ${JSON.stringify(value)}, and must wait for the outcome`,
+    no: `votes no on ${JSON.stringify(value)}`,
+    commit: `tells ${to}${again} to commit`,
+    abort: `tells ${to}${again} to abort`,
+    done: `confirms the outcome to ${to}`,
+    ask: `is still blocked; asks ${to} for the outcome`,
+  }[type];
+}
+
+function tell(step: Step, { who }: Wording): string[] {
+  const { input } = step;
+  const counted = (type: TwoPhaseMessage['type'], words: (from: string) => string) =>
+    alike(
+      heardOf(step, type),
+      () => type,
+      (_, from) => words(who(from)),
+    );
+  const decided = effectsOf(step, 'decided').map(({ slot, value }) => {
+    const [outcome, ...words] = value.split(' ');
+    const what = `${outcome}s ${JSON.stringify(words.join(' '))}`;
+    return input.type === 'start'
+      ? `recalls that it ${outcome === 'commit' ? 'committed' : 'aborted'} transaction ${slot}`
+      : what;
+  });
+  const [saved] = step.saved.map(({ value }) => value as unknown as TwoPhaseTransaction);
+  const isUntold =
+    saved !== undefined && step.sent.length === 0 && decided.length === 0 && heardOf(step, 'done').length === 0;
+  const isTimeout = input.type === 'timer' && saved?.stage === 'abort';
+  const unsent = { asked: 'that it begins', ready: 'its yes to', commit: 'the commit of', abort: 'the abort of' };
+  return [
+    ...counted('yes', (from) => `has a yes from ${isTimeout ? 'only ' : ''}${from}`),
+    ...counted('no', (from) => `has a no from ${from}`),
+    ...counted('done', (from) => `has a confirmation from ${from}`),
+    ...counted(
+      'ask',
+      (from) => `is asked by ${from} for the outcome${step.sent.length === 0 ? ', which it does not know' : ''}`,
+    ),
+    ...counted('commit', (from) => `is told by ${from} to commit`),
+    ...counted('abort', (from) => `is told by ${from} to abort`),
+    ...(step.saved.length > 0 ? [] : counted('prepare', (from) => `is asked by ${from} to prepare again`)),
+    isTimeout ? 'times out' : '',
+    isUntold ? `saves ${unsent[saved.stage]} ${JSON.stringify(saved.value)}` : '',
+    ...decided,
+    ...step.sent.map(({ to, message }) => sendText(step, who(to), message)),
+    ...step.replies.map(({ ok, text }) => (ok ? '' : `refuses the request: ${namedText(text)}`)),
+  ];
+}
+
+export const twophaseNarrator: Narrator<TwoPhaseMessage> = {
+  recall: (step, before) => ({ role: roleOf(step, before.role) }),
+  tell,
+  isGossip: () => false,
+  topicOf: ({ type, slot }) =>
+    type === 'yes' || type === 'no' ? `votes ${slot}` : type === 'done' ? `done ${slot}` : null,
+  settles(step) {
+    if (step.saved.length === 0 || sentOf(step, 'prepare').length > 0) return [];
+    return step.saved.map(({ key }) => `${messageIn(step)?.type === 'done' ? 'done' : 'votes'} ${key}`);
+  },
+  slotOf,
+};

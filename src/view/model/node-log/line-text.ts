@@ -1,0 +1,198 @@
+/** Words the lines of the log, for the window and the terminal alike. */
+import { lossIn, sentence, type LogRow } from '#contract/log.ts';
+import type { Period } from '#check/service/period.ts';
+import { diskTexts } from '#engine/cluster/events/fault-text.ts';
+import type { LossCause } from '#engine/cluster/events/events.ts';
+import { tellViolations } from '#engine/cluster/violations/telling.ts';
+import { listText, nodeList } from '#kit/face/listing.ts';
+import { namedText } from '#kit/named-text.ts';
+import { plainText } from '#kit/plain-text.ts';
+import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { capital, latencyText } from '#util/format.ts';
+import { oneLine } from '#util/one-line.ts';
+import { plural } from '#util/plural.ts';
+import type { LogLine } from './line.ts';
+import { narratorsOf } from './narrators.ts';
+import { readStep, type ReadStep } from './read-step.ts';
+
+export interface LineText {
+  /** The role that took the step; '' for an act. */
+  readonly role: string;
+  /** The slot that the step is about, where each is about one; otherwise 0. */
+  readonly slot: number;
+  /** A step's text has its node as the implied subject. */
+  readonly text: string;
+  /** What the network did to the line's packets: `Lost at the cut: to n4 and n5`. */
+  readonly remark: string;
+  readonly tone: 'plain' | 'decision' | 'fault' | 'quiet';
+}
+
+export interface LineContext {
+  /** Every server that the run has had, so that *all* is never too much. */
+  readonly servers: readonly NodeId[];
+  /** An act is called what *Results* calls its period. */
+  readonly periods: readonly Pick<Period, 'seq' | 'act'>[];
+}
+
+/** More nodes are counted, not named. */
+const NAMED_MAX = 7;
+
+/** Nodes store their notes in the past tense, and the log is in the present. */
+const PRESENT: Readonly<Record<string, string>> = {
+  'did not': 'does not',
+  'had to': 'has to',
+  'and deleted': 'and deletes',
+  'it had': 'it has',
+  became: 'becomes',
+  called: 'calls',
+  closed: 'closes',
+  gave: 'gives',
+  got: 'gets',
+  ignored: 'ignores',
+  installed: 'installs',
+  loaded: 'loads',
+  printed: 'prints',
+  sent: 'sends',
+  started: 'starts',
+  stepped: 'steps',
+  timed: 'times',
+  took: 'takes',
+};
+const PAST = new RegExp(`^(?:${Object.keys(PRESENT).join('|')})\\b|(?<=\\d[,:] )(?:and deleted|it had)\\b`, 'g');
+
+const lossTexts: Readonly<Record<LossCause, string>> = {
+  loss: 'Lost on the way',
+  cut: 'Lost at the cut',
+  dead: 'Lost, the receiver was down',
+  corrupt: 'Corrupted on the way',
+  queue: 'Lost in a full queue',
+  dropped: 'Dropped by hand',
+  broken: 'Lost with the connection',
+};
+
+export class LineWriter {
+  readonly #protocol: AnyProtocol;
+  readonly #narrators: ReturnType<typeof narratorsOf>;
+
+  constructor(protocol: AnyProtocol) {
+    this.#protocol = protocol;
+    this.#narrators = narratorsOf(protocol);
+  }
+
+  /** @param moment only the events before this one are told */
+  text(line: LogLine, context: LineContext, moment = Infinity): LineText {
+    const rows = line.rows.filter(({ event }) => event.seq < moment);
+    const plain = { role: '', slot: 0, remark: '' };
+    switch (line.kind) {
+      case 'act':
+        return { ...plain, text: this.#act(line, rows, context), tone: 'fault' };
+      case 'violation': {
+        const violations = rows.flatMap(({ event }) => (event.type === 'violation' ? event : []));
+        return { ...plain, text: oneLine(tellViolations(this.#protocol, violations).text), tone: 'fault' };
+      }
+      case 'gossip':
+        return { ...plain, role: line.after.role, text: this.#gossip(rows), tone: 'quiet' };
+      default:
+        return this.#step(line, rows, context, moment);
+    }
+  }
+
+  #act({ node, seq, end }: LogLine, rows: readonly LogRow[], { periods }: LineContext): string {
+    const isWhole = node === null && rows.length === end - seq && rows[0]!.event.type !== 'byHand';
+    const begun = isWhole ? periods.filter((period) => period.seq >= seq && period.seq < end && period.seq > 0) : [];
+    if (begun.length > 0) return begun.map(({ act }) => act).join('; ');
+    const text = [...new Set(rows.map((row) => sentence(this.#protocol, row)))].join('; ');
+    return node === null ? capital(text) : text;
+  }
+
+  #gossip(rows: readonly LogRow[]): string {
+    const counts = new Map<string, number>();
+    for (const { event, packet } of rows) {
+      const about = event.type === 'send' ? event : event.type === 'deliver' ? packet : null;
+      const label = about && packetLabel(this.#protocol, about);
+      if (label) counts.set(label, (counts.get(label) ?? 0) + 1);
+    }
+    const parts = [...counts].map(([label, count]) => `${count} ${label}`);
+    return parts.length === 0 ? `routine: ${plural(rows.length, 'event')}` : `gossip: ${listText(parts)}`;
+  }
+
+  #step(line: LogLine, rows: readonly LogRow[], { servers }: LineContext, moment: number): LineText {
+    const node = line.node!;
+    const narrator = this.#narrators(node);
+    const step = readStep(this.#protocol, node, rows);
+    // What a program prints is the user's own text.
+    const stored = faceOf(this.#protocol).isOpaque ? namedText : plainText;
+    const notes = step.effects.flatMap((effect) =>
+      effect.type === 'note' ? stored(effect.text).replace(PAST, (verb) => PRESENT[verb]!) : [],
+    );
+    const who = (nodes: readonly NodeId[]): string => whoText(node, nodes, servers);
+    const clauses = narrator.tell(step, { before: line.before, who, notes }).filter(Boolean);
+    const opening = openingOf(rows, step);
+    const text = [opening, ...clauses].filter(Boolean).join('; ') || this.#idle(step, rows, who);
+    const decides = step.effects.some(
+      (effect) => effect.type === 'chosen' || effect.type === 'decided' || (effect.type === 'lead' && effect.on),
+    );
+    const told = step.sent.filter(({ message }) => !narrator.isGossip(message, step.input));
+    const fates = [...rows, ...line.later].filter(({ event }) => event.seq < moment);
+    return {
+      role: line.after.role,
+      slot: narrator.slotOf?.(step) ?? 0,
+      text: oneLine(text),
+      remark: [waitOf(line, rows), ...lossesOf(told, fates)].filter(Boolean).join('. '),
+      tone: opening.startsWith('restarts') ? 'fault' : decides ? 'decision' : 'plain',
+    };
+  }
+
+  /** Words a step about which its narrator has nothing to say. */
+  #idle({ input, sent, saved }: ReadStep, rows: readonly LogRow[], who: (nodes: NodeId[]) => string): string {
+    const protocol = this.#protocol;
+    const heard = rows.findLast(({ event }) => event.type === 'deliver')?.packet;
+    const cause =
+      input.type === 'request'
+        ? `is asked to ${protocol.describeRequest(input.request)}`
+        : input.type === 'timer'
+          ? `its timer fires: ${protocol.describeTimer(input.name)}`
+          : heard
+            ? `gets ${packetLabel(protocol, heard)} from ${who([heard.from])}`
+            : 'continues';
+    const sends = sent.map((one) => `sends ${packetLabel(protocol, one)} to ${who(one.to)}`);
+    if (input.type === 'message' && saved.length + sent.length === 0) return `${cause}, and does not reply`;
+    return [cause, ...(saved.length > 0 ? ['saves its state'] : []), ...sends].join('; ');
+  }
+}
+
+/** The inputs that all protocols word alike. */
+function openingOf(rows: readonly LogRow[], { input }: ReadStep): string {
+  if (input.type === 'broken') return `loses its connection to ${nameOf(input.peer)}`;
+  const start = rows.find(({ event }) => event.type === 'start')?.event;
+  if (start?.type !== 'start') return '';
+  return start.disk === 'new' ? 'starts' : `restarts ${diskTexts[start.disk]}`;
+}
+
+function whoText(self: NodeId, nodes: readonly NodeId[], servers: readonly NodeId[]): string {
+  const others = nodes.filter((node) => node !== self).sort((a, b) => a - b);
+  if (others.length === 0) return 'itself';
+  if (others.length > 1 && servers.every((node) => node === self || others.includes(node)))
+    return others.length < nodes.length ? 'all' : 'the others';
+  const names = [...(others.length < nodes.length ? ['itself'] : []), ...others.map(nameOf)];
+  return names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
+}
+
+function waitOf({ at }: LogLine, rows: readonly LogRow[]): string {
+  const saved = rows.find(({ event }) => event.type === 'save')?.event.at ?? at;
+  return saved < at ? `Waited ${latencyText(at - saved)} for its disk` : '';
+}
+
+function lossesOf(sent: ReadStep['sent'], rows: readonly LogRow[]): string[] {
+  const receivers = new Map(sent.flatMap(({ to, packets }) => packets.map((packet, at) => [packet, to[at]!] as const)));
+  const byText = new Map<string, Set<NodeId>>();
+  for (const { event } of rows) {
+    const loss = lossIn(event);
+    const to = 'packet' in event ? receivers.get(event.packet) : undefined;
+    if (loss === null || to === undefined) continue;
+    const text = event.type === 'lost' ? lossTexts[loss.cause] : 'Held up until TCP resends';
+    byText.set(text, (byText.get(text) ?? new Set<NodeId>()).add(to));
+  }
+  return [...byText].map(([text, to]) => `${text}: to ${nodeList([...to].sort((a, b) => a - b))}`);
+}

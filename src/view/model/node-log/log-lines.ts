@@ -1,0 +1,172 @@
+/**
+ * Folds the events of a run into the lines of its log: one for each step in which a node did something, and one for each
+ * act. It needs no world, so it can begin at any event.
+ */
+import type { LogRow } from '#contract/log.ts';
+import { isStep, type EventType } from '#engine/cluster/events/events.ts';
+import { recordedEffects } from '#kit/effects.ts';
+import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { countBelow } from '#util/bisect.ts';
+import type { LineKind, LogLine } from './line.ts';
+import { narratorsOf } from './narrators.ts';
+import { current, NodeLines, UNKNOWN } from './node-lines.ts';
+
+const EFFECTS: ReadonlySet<string> = new Set(['send', 'save', 'setTimer', 'reply', ...Object.keys(recordedEffects)]);
+/** What the network does to a packet. These belong to the line that sent it. */
+const FATES: ReadonlySet<EventType> = new Set(['lost', 'duplicate', 'held', 'retimed', 'waiting', 'resent']);
+
+export class LogLines {
+  /** Ascending by `seq`. Use `standsAt` to leave out those that another has taken over. */
+  readonly lines: LogLine[] = [];
+  /** The first event that the lines can have, and each later one before which events are missing. */
+  first = 0;
+  readonly gaps: number[] = [];
+  readonly #protocol: AnyProtocol;
+  readonly #narrators: ReturnType<typeof narratorsOf>;
+  readonly #only: NodeId | null;
+  readonly #nodes = new Map<NodeId, NodeLines>();
+  /** The line that sent each packet in flight. */
+  readonly #senders = new Map<number, LogLine>();
+  /** The events of the step that has not ended yet. */
+  #step: LogRow[] = [];
+  #stepper: NodeId | null = null;
+  #next = -1;
+  /** The latest step By hand. */
+  #byHand: LogLine | null = null;
+
+  /** @param only leaves out the steps of all other nodes, which saves decoding them */
+  constructor(protocol: AnyProtocol, only: NodeId | null = null) {
+    this.#protocol = protocol;
+    this.#narrators = narratorsOf(protocol);
+    this.#only = only;
+  }
+
+  take(row: LogRow): void {
+    const { event } = row;
+    if (event.seq !== this.#next) this.#skip(event.seq);
+    this.#next = event.seq + 1;
+    if (FATES.has(event.type)) return this.#takeFate(row);
+    const node = 'node' in event ? event.node : null;
+    if (node === null || !EFFECTS.has(event.type) || node !== this.#stepper) this.endStep();
+    if (node !== null && (isStep(event.type) || EFFECTS.has(event.type))) {
+      this.#stepper = node;
+      if (event.type === 'deliver') this.#senders.delete(event.packet);
+      if (this.#lists(node)) this.#step.push(row);
+      // Another node's restart is an act.
+      else if (event.type === 'start' && event.disk !== 'new') this.#add('act', node, [row]);
+    } else if (event.type === 'standing') {
+      if (this.#lists(event.node)) this.#join(this.#linesOf(event.node).latest, event.node, row);
+    } else this.#takeAct(row, node);
+  }
+
+  /** Call it when the events at hand end with a whole step. */
+  endStep(): void {
+    const rows = this.#step;
+    if (rows.length === 0) return;
+    this.#step = [];
+    const line = this.#linesOf(this.#stepper!).take([...rows]);
+    for (const { event } of rows) {
+      if (event.type === 'send' || event.type === 'duplicate') this.#senders.set(event.packet, line);
+      else if (event.type === 'lost') this.#senders.delete(event.packet);
+    }
+  }
+
+  /** Removes and returns the lines that begin before an event, and keeps later events from joining them. */
+  dropBefore(seq: number): LogLine[] {
+    const count = countBelow(this.lines, seq, (line) => line.seq);
+    const dropped = this.lines.splice(0, count);
+    if (count > 0) this.first = seq;
+    this.gaps.splice(0, countBelow(this.gaps, this.first));
+    for (const line of dropped) line.isSealed = true;
+    return dropped;
+  }
+
+  #lists(node: NodeId): boolean {
+    return this.#only === null || node === this.#only;
+  }
+
+  #skip(seq: number): void {
+    if (this.#next < 0) this.first = seq;
+    else this.gaps.push(seq);
+    this.endStep();
+    for (const lines of this.#nodes.values()) lines.forget();
+    this.#senders.clear();
+  }
+
+  #takeFate(row: LogRow): void {
+    const { event, packet } = row;
+    if (!('packet' in event)) return;
+    const about = event.type === 'duplicate' ? event.of : event.packet;
+    const isOfStep = this.#step.some(
+      (one) => (one.event.type === 'send' || one.event.type === 'duplicate') && one.event.packet === about,
+    );
+    if (isOfStep) return void this.#step.push(row);
+    if (packet === null || !this.#lists(packet.from)) return;
+    // The fate of an earlier packet can come between the effects of a step, and lines must stay in order.
+    if (current(this.#senders.get(about)) === null && this.#step.length > 0) return void this.#step.push(row);
+    const line = this.#join(this.#senders.get(about), packet.from, row);
+    if (event.type === 'duplicate') this.#senders.set(event.packet, line);
+    else if (event.type === 'lost') this.#senders.delete(about);
+  }
+
+  #join(wanted: LogLine | null | undefined, node: NodeId, row: LogRow): LogLine {
+    const line = current(wanted);
+    line?.later.push(row);
+    return line ?? this.#linesOf(node).fold([row]);
+  }
+
+  #takeAct(row: LogRow, node: NodeId | null): void {
+    const { event } = row;
+    const last = this.lines.at(-1);
+    const kind = event.type === 'violation' ? 'violation' : 'act';
+    if (event.type === 'handDone' && current(this.#byHand) !== null) return void this.#byHand!.later.push(row);
+    if (event.type === 'crash') this.#nodes.get(event.node)?.forget();
+    // One act can be several events, such as the two directions of a link.
+    const continues = last?.kind === kind && last.end === event.seq && last.at === event.at && !last.isSealed;
+    if (
+      continues &&
+      (kind === 'violation' || (node === null && last.node === null && !isOfHand(last.rows[0]!) && !isOfHand(row)))
+    ) {
+      last.rows.push(row);
+      last.end = event.seq + 1;
+      return;
+    }
+    const line = this.#add(kind, kind === 'violation' ? this.#stepper : node, [row]);
+    if (isOfHand(row)) this.#byHand = line;
+  }
+
+  #linesOf(node: NodeId): NodeLines {
+    let lines = this.#nodes.get(node);
+    if (lines === undefined) {
+      lines = new NodeLines(this.#protocol, this.#narrators(node), node, (kind, rows, before, after) =>
+        this.#add(kind, node, rows, before, after),
+      );
+      this.#nodes.set(node, lines);
+    }
+    return lines;
+  }
+
+  #add(kind: LineKind, node: NodeId | null, rows: LogRow[], before = UNKNOWN, after = UNKNOWN): LogLine {
+    const { seq, at } = rows[0]!.event;
+    const end = rows.at(-1)!.event.seq + 1;
+    const line: LogLine = {
+      kind,
+      node,
+      seq,
+      at,
+      end,
+      before,
+      after,
+      rows,
+      later: [],
+      mergedInto: null,
+      isSealed: false,
+    };
+    this.lines.push(line);
+    return line;
+  }
+}
+
+function isOfHand({ event }: LogRow): boolean {
+  return event.type.startsWith('hand') || event.type === 'byHand';
+}

@@ -1,0 +1,153 @@
+/**
+ * The law *Steps*: every event of a node belongs to exactly one line of its log, or to folded gossip. What a line says
+ * was received, saved or sent is among its events.
+ */
+import { describe, expect, it } from 'vitest';
+import { logRow } from '#contract/log.ts';
+import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { executing } from '#explore/fuzz/execute.ts';
+import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
+import { idOf } from '#kit/protocol.ts';
+import { mutantsOf, protocols } from '#protocols/kits.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replay } from '#simulator/replay.ts';
+import { createRandom, nextInteger, nextItem } from '#util/random.ts';
+import { LineWriter } from '#view/model/node-log/line-text.ts';
+import { eventsOf as rowsOf, standsAt } from '#view/model/node-log/line.ts';
+import { LogLines } from '#view/model/node-log/log-lines.ts';
+import { breadth, sample } from '../support/breadth.ts';
+import { eventsOf } from '../support/events.ts';
+import { primaryCopy, programRun } from '../support/memory-programs.ts';
+import { reportedJson } from '../support/reported.ts';
+import { MODES, sampleRun } from '../support/sampled-run.ts';
+import { played, runOf } from '../support/scenarios.ts';
+import { SLOW } from '../support/tiers.ts';
+import { expectTrueLine } from './node-log/clauses.ts';
+
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+const DEEDS = ['chosen', 'decided', 'lead', 'note', 'invoke', 'return', 'abandon', 'members', 'violation', 'crash'];
+const BOOKKEEPING = /\d#\d|incarnation|session|undefined|NaN|\[object|operator|@\d/;
+
+function expectLaw(cluster) {
+  const printed = reportedJson(cluster, ['all', 'steps']).events;
+  const events = printed.filter(({ type }) => type !== 'line');
+  const lines = printed.filter(({ type }) => type === 'line');
+  expect(lines.flatMap((line) => line.events).sort((a, b) => a - b)).toEqual(events.map(({ seq }) => seq));
+  expect(lines.map(({ seq }) => seq)).toEqual(lines.map(({ seq }) => seq).sort((a, b) => a - b));
+  const servers = cluster.scheduler.header.nodes.map(idOf);
+  let checked = 0;
+  for (const line of lines) {
+    const own = line.events.map((seq) => events[seq]);
+    const strangers = own.filter((one) => one.type !== 'violation' && 'node' in one && idOf(one.node) !== line.node);
+    expect(strangers).toEqual([]);
+    if (line.kind === 'gossip')
+      expect(own.filter(({ type, records }) => DEEDS.includes(type) || records?.length)).toEqual([]);
+    if (line.kind !== 'step' && line.kind !== 'count') continue;
+    expect(line.text).not.toMatch(BOOKKEEPING);
+    checked += expectTrueLine(line, own, servers);
+  }
+  return { lines, checked };
+}
+
+function scenario(protocol: string, seed: number, more = {}) {
+  const isLog = protocols.find(({ name }) => name === protocol)!.clients > 0;
+  const commands = [
+    { at: '6 s', type: 'partition', groups: [[1, 2], [3, 4, 5]] },
+    { at: '9 s', type: 'crash', node: 1 + (seed % 5) },
+    { at: '12 s', type: 'restart', node: 1 + (seed % 5) },
+    { at: '17 s', type: 'partition', groups: [[1, 2, 3, 4, 5]] },
+  ]; // prettier-ignore
+  const fields = { protocol, nodes: 5, seed, network: { loss: '10 %' }, ...(!isLog && { client: {} }), commands };
+  return runOf(JSON.stringify({ synod: 1, title: 'Steps', ...fields, until: '26 s', ...more }));
+}
+
+function rowsIn(cluster) {
+  const world = createWorld(cluster.scheduler.header);
+  return eventsOf(cluster.scheduler.log).map((event) => {
+    const row = logRow(world, event);
+    applyEvent(world, event);
+    return row;
+  });
+}
+
+/** Returns the lines that stand at a moment, as the window words them. */
+function linesAt(cluster, rows, moment: number, only = null) {
+  const { protocol, header } = cluster.scheduler;
+  const [log, writer] = [new LogLines(protocol, only), new LineWriter(protocol)];
+  for (const row of rows) log.take(row);
+  log.endStep();
+  return log.lines
+    .filter((line) => line.seq < moment && standsAt(line, moment))
+    .map((line) => ({
+      node: line.node,
+      kind: line.kind,
+      events: rowsOf(line, moment).map(({ event }) => event.seq),
+      ...writer.text(line, { servers: header.nodes, periods: [] }, moment),
+    }));
+}
+
+describe.each(protocols)('$name', ({ name }) => {
+  it('every event is in one line, which says only what its events say', () => {
+    const { lines, checked } = expectLaw(played(scenario(name, 1)));
+    expect(checked).toBeGreaterThan(0.9 * lines.filter(({ kind }) => kind === 'step').length);
+  });
+
+  it.each(sample(seeds(60), 0, 2, 10))('the law holds under the faults of fuzz run %i', SLOW, (seed) => {
+    const mutant = seed % 3 === 0 ? (nextItem(createRandom(seed), [null, ...mutantsOf(name)])?.name ?? null) : null;
+    const { run, end } = finish(executing(sampleFuzzRun({ protocol: name, mutant, plan: 'full' }, seed)));
+    expectLaw(replay(run, end.at));
+  });
+
+  it.each(MODES)('the law holds in a run that is %s', SLOW, (mode) => {
+    for (const seed of seeds(breadth(1, 15))) expectLaw(played(sampleRun(createRandom(seed), name, mode)));
+  });
+
+  it('the log of a past moment is that of a run which ends there', SLOW, () => {
+    for (const seed of seeds(breadth(1, 10))) {
+      const cluster = played(scenario(name, seed, { transport: seed % 2 === 0 ? 'tcp' : 'packets' }));
+      const [rows, random] = [rowsIn(cluster), createRandom(seed)];
+      const starts = rows.filter(({ event }) => event.type === 'deliver' || event.type === 'timer');
+      for (let i = 0; i < 4; i++) {
+        const moment = starts[nextInteger(random, 0, starts.length - 1)]!.event.seq;
+        expect(linesAt(cluster, rows, moment)).toEqual(linesAt(cluster, rows.slice(0, moment), moment));
+      }
+      const ofNode = (lines) => lines.filter(({ node }) => node === 2);
+      expect(ofNode(linesAt(cluster, rows, Infinity, 2))).toEqual(ofNode(linesAt(cluster, rows, Infinity)));
+    }
+  });
+});
+
+it.each(['raft', 'zab', 'multipaxos'])('a line of %s has the role that its server had after the step', SLOW, (name) => {
+  for (const seed of seeds(breadth(2, 20))) {
+    const { header, until } = scenario(name, seed);
+    const cluster = new InlineCluster(header, { observe: true });
+    const viewsAfter = new Map();
+    while (cluster.step(until)) viewsAfter.set(cluster.scheduler.log.seq, new Map(cluster.views));
+    const ends = [...viewsAfter.keys()];
+    const lines = expectLaw(cluster).lines.filter(({ kind, role }) => kind === 'step' && role !== 'client');
+    const roleOf = ({ roles, leading, replica }) =>
+      name !== 'multipaxos' ? roles[0] : leading ? 'leader' : replica.candidacy ? 'candidate' : 'follower';
+    const had = ({ seq, node }) => roleOf(viewsAfter.get(ends.find((end) => end > seq)).get(Number(node.slice(1))));
+    expect(lines.filter((line) => line.role !== had(line))).toEqual([]);
+    expect(new Set(lines.map(({ role }) => role)).size).toBe(3);
+  }
+});
+
+it.each(['lock-step', 'wall-clock'] as const)('the law holds for a %s program', (mode) => {
+  const run = programRun(mode, primaryCopy());
+  run.play(4);
+  const { lines, checked } = expectLaw(run.cluster);
+  expect(checked).toBeGreaterThan(20);
+  expect(lines.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^gets write .* sends write_ok/));
+});
+
+it('a line that names what its events lack fails the law', () => {
+  const printed = reportedJson(played(scenario('paxos', 1)), ['all', 'steps']).events;
+  const line = printed.find(({ type, text }) => type === 'line' && /^promises \S+ to n\d$/.test(text));
+  const own = line.events.map((seq) => printed[seq]);
+  const told = (text: string) => () => expectTrueLine({ ...line, text }, own, []);
+  expect(told(line.text)).not.toThrow();
+  expect(told(line.text.replace(/ \S+ to/, ' 9.9 to'))).toThrow();
+  expect(told(line.text.replace(/n\d$/, 'itself'))).toThrow();
+  expect(told(`${line.text}; times out`)).toThrow();
+});
