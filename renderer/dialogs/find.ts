@@ -198,7 +198,7 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
     title: labelOfPanel(tab, run.protocol),
     kind: 'View',
     ...(tab === 'chosen' && { about: `${run.face.words.chosen} ${run.face.table.title}` }),
-    ...(tab === 'node' && { about: 'inspector memory disk' }),
+    ...(tab === 'node' && { about: 'log inspector memory disk' }),
     perform: () => ui.showBeside(tab),
   }));
   const legend: PaletteEntry = {

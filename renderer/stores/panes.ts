@@ -67,6 +67,8 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   watch(narrow, () => (narrowSettings.value = false));
 
   const sideTab = persistedRef<SideTab>('tab', 'story', isOneOf(sideTabs));
+  // The selection is not saved, so the panel would be empty.
+  if (sideTab.value === 'node') sideTab.value = 'story';
   const side = persistedRef<'auto' | 'shown' | 'hidden'>('side', 'auto', isOneOf(['auto', 'shown', 'hidden']));
   /** Whether the user opened a panel, which shows a hidden column until the panel closes. */
   const isPanelWanted = ref(false);

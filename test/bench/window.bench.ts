@@ -19,6 +19,8 @@ const LATER_MS = 60_000;
 /** Several samples, because garbage collection makes one unreliable. */
 const MEMORY_SAMPLES = 5;
 const SAMPLE_INTERVAL_MS = 1000;
+const SPEED_PAIRS = 5;
+const NODE = 'button[data-node="2"]';
 
 interface WindowLoad {
   /** CPU cores used. */
@@ -77,29 +79,68 @@ async function watch(program: string, args: readonly string[]): Promise<WindowLo
   }
 }
 
-/** @param view the view of the lower panel */
-async function coresWith(protocol: string, view = 'rows'): Promise<number> {
+async function withSynod<T>(protocol: string, nodes: number, use: (electron: Electron) => Promise<T>): Promise<T> {
   const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
-  const electron = await Electron.launch(SYNOD, userData, ['--protocol', protocol, '--nodes', '5', '--seed', '1']);
+  const electron = await Electron.launch(SYNOD, userData, [
+    '--protocol',
+    protocol,
+    '--nodes',
+    `${nodes}`,
+    '--seed',
+    '1',
+  ]);
   try {
     await wait(WARM_UP_MS);
-    await electron.evaluate((id) => document.getElementById(id)!.click(), `view-${view}`);
-    await wait(SAMPLE_INTERVAL_MS);
-    return await coresOf(electron);
+    return await use(electron);
   } finally {
     await electron.close();
     rmSync(userData, { recursive: true, force: true });
   }
 }
 
+async function click(electron: Electron, selector: string): Promise<void> {
+  await electron.evaluate((wanted) => document.querySelector<HTMLElement>(wanted)!.click(), selector);
+  await wait(SAMPLE_INTERVAL_MS);
+}
+
+/** @param selector what to open first */
+function loadWith(protocol: string, selector = '#view-rows'): Promise<{ cores: number; frames: number }> {
+  return withSynod(protocol, 5, async (electron) => {
+    await click(electron, selector);
+    return { cores: await coresOf(electron), frames: await frameRate(electron) };
+  });
+}
+
+/** Returns the speed of 15 nodes at full speed with a node's log open, as a share of that with Story. */
+function speedWithLog(protocol: string): Promise<number> {
+  return withSynod(protocol, 15, async (electron) => {
+    const eventsNow = () =>
+      electron.evaluate(() => Number(document.querySelector('.track[aria-valuemax]')!.ariaValueMax), null);
+    const speedAfter = async (selector: string): Promise<number> => {
+      await click(electron, selector);
+      const before = await eventsNow();
+      await wait(WATCH_MS / 2);
+      return (await eventsNow()) - before;
+    };
+    await electron.evaluate(() => Reflect.get(window, 'synod').request('playback:set', { speed: 'max' }), null);
+    await wait(WATCH_MS);
+    const shares: number[] = [];
+    while (shares.length < SPEED_PAIRS) shares.push((await speedAfter(NODE)) / (await speedAfter('[data-back]')));
+    return median(shares);
+  });
+}
+
 async function run(): Promise<BenchRow[]> {
   // Run one at a time: a covered window draws nothing, and shared memory would be split between the two.
   const bare = await watch(BARE, []);
   const ours = await watch(SYNOD, ['--nodes', '5', '--seed', '1']);
-  const withResults = await coresWith('paxos', 'results');
+  const withResults = await loadWith('paxos', '#view-results');
+  const withLog = await loadWith('paxos', NODE);
   // Replicated logs cost more: they have clients and more packets.
   const logs = new Map<string, number>();
-  for (const { name, title } of protocols.filter(({ clients }) => clients > 0)) logs.set(title, await coresWith(name));
+  for (const { name, title } of protocols.filter(({ clients }) => clients > 0))
+    logs.set(title, (await loadWith(name)).cores);
+  const speeds = { Paxos: await speedWithLog('paxos'), Raft: await speedWithLog('raft') };
   const row = (metric: string, value: number, unit: string, reference: number, aim?: string): BenchRow => ({
     ...{ bench: 'window', metric, value, unit, reference, referenceName: BARE_NAME },
     ...(aim !== undefined && { aim }),
@@ -107,7 +148,17 @@ async function run(): Promise<BenchRow[]> {
   return [
     row('Paxos, 5 nodes at 1×: processor', ours.playing, 'cores', bare.playing, '<= 0.26'),
     row('Paxos, 5 nodes at 1×: frames', ours.frames, 'a second', bare.frames, '>= 59'),
-    row('Paxos, with Results open: processor', withResults, 'cores', bare.playing, '<= 0.26'),
+    row('Paxos, with Results open: processor', withResults.cores, 'cores', bare.playing, '<= 0.26'),
+    row('Paxos, with Results open: frames', withResults.frames, 'a second', bare.frames, '>= 59'),
+    row('Paxos, with a node’s log open: processor', withLog.cores, 'cores', bare.playing, '<= 0.26'),
+    row('Paxos, with a node’s log open: frames', withLog.frames, 'a second', bare.frames, '>= 59'),
+    ...Object.entries(speeds).map(([title, value]) => ({
+      bench: 'window',
+      metric: `${title}, 15 nodes at full speed: with a node’s log open, against Story`,
+      value,
+      unit: '×',
+      aim: '>= 0.9',
+    })),
     row('Paxos, paused for 10 seconds: processor', ours.paused[0], 'cores', bare.paused[0], '<= 0.01'),
     row('Paxos, paused for 40 seconds: processor', ours.paused[1], 'cores', bare.paused[1], '<= 0.01'),
     ...[...logs].map(([title, cores]) =>

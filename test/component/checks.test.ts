@@ -272,11 +272,12 @@ describe('outside the Checks panel', () => {
     show(LogPanel);
     await play(on, 6 * SECOND);
     const field = one<HTMLInputElement>('input');
-    field.value = 'broken';
+    field.value = 'breaks the rule';
     field.dispatchEvent(new Event('input'));
     await settled();
-    const alarms = [...document.querySelectorAll('.row.checks .sentence')].map(({ textContent }) => textContent);
-    expect(alarms.some((text) => text.startsWith('a rule is broken: '))).toBe(true);
+    const alarms = [...document.querySelectorAll('.line.violation .sentence')].map(({ textContent }) => textContent);
+    expect(alarms[0]).toMatch(/That breaks the rule that /);
+    expect(alarms.join()).not.toContain('Agreement');
   });
 
   it('a violation is one alarm on the timeline, and Next mark seeks to it', SLOW, async () => {

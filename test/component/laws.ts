@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import type { ExportFormat } from '#contract/exports.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { formats } from '#exports/formats.ts';
+import LineList from '#renderer/panels/log/LineList.vue';
 import ResultsTable from '#renderer/panels/results/ResultsTable.vue';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
@@ -10,6 +11,7 @@ import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
 import { arrowsOf } from '#renderer/stage/paint/paint-arrows.ts';
 import { usePeriods } from '#renderer/stores/periods.ts';
 import { useWhy, type WhyQuestion } from '#renderer/stores/why.ts';
+import { roleStates } from '#view/model/node-log/role-states.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { phaseProgress } from '#view/model/phases.ts';
 import { recoveryOf } from '#view/model/recovery.ts';
@@ -40,7 +42,14 @@ export async function said(on: TestScene, format: ExportFormat) {
   const slot = Math.max(1, slotInFocus(run.world!, null));
   why.ask({ type: 'slot', slot });
   const panels = [ServerRows, StoryPanel, ResultsTable, WhyPanel].map((panel) => show(panel));
+  const log = show(LineList, { label: 'Log' });
   await settled();
+  // The list holds a stretch of lines, which in the past goes on beyond the moment.
+  const lines = log
+    .findAll('li:not(.ahead) > .line')
+    .map((line) => line.text())
+    .slice(-40);
+  log.unmount();
   const [rows, story, results] = panels.map((panel) => panel.text());
   const questions: WhyQuestion[] = [{ type: 'waits' }, { type: 'election' }, { type: 'slot', slot }];
   const explanations = questions.map((question) => {
@@ -61,6 +70,8 @@ export async function said(on: TestScene, format: ExportFormat) {
     rows,
     story,
     results,
+    lines,
+    states: run.actors.map((node) => roleStates(run.world!, run.protocol, node)),
     recovery: recoveryOf(run.world!, usePeriods().shown.at(-1)!),
     explanations,
     nodes: await Promise.all(run.actors.map((node) => run.inspect(node))),

@@ -1,8 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { nextTick } from 'vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { eventually } from '../support/eventually.ts';
-import { clear, one, play, scene, settled, show } from './mounting.ts';
+import { clear, one, pick, play, scene, settled, show } from './mounting.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
@@ -16,28 +15,26 @@ async function scrolledTo(top: number): Promise<void> {
   await settled();
 }
 
-async function onlyDecisions(): Promise<void> {
-  for (const label of ['Messages', 'Faults', 'Requests', 'Notes']) {
-    one<HTMLButtonElement>(`.chips button[aria-label="${label}"]`).click();
-    await nextTick();
-  }
-  await settled();
+async function showEvents(): Promise<void> {
+  show(LogPanel);
+  await pick('[data-filter="depth"]', 'Every event');
 }
+
+const onlyDecisions = () => pick('[data-filter="kinds"]', 'Messages', 'Faults', 'Requests', 'Notes');
 
 afterEach(clear);
 
 describe('the Events panel', () => {
   it('the empty Events panel shows a placeholder', async () => {
     await scene({ us: 0 });
-    show(LogPanel);
-    one<HTMLButtonElement>('.chips button[aria-label="Faults"]').click();
-    await settled();
+    await showEvents();
+    await pick('[data-filter="kinds"]', 'Faults');
     expect(document.body.textContent).toMatch(/No event matches this filter|Events appear here/);
   });
 
   it('the Events panel renders only the visible rows', async () => {
     const on = await scene({ us: 60 * SECOND });
-    show(LogPanel);
+    await showEvents();
     // The index reaches the oldest rows last.
     await eventually(async () => {
       await scrolledTo(0);
@@ -49,7 +46,7 @@ describe('the Events panel', () => {
 
   it('the Events panel filters by kind of event', async () => {
     await scene({ us: 20 * SECOND });
-    show(LogPanel);
+    await showEvents();
     await onlyDecisions();
     await scrolledTo(0);
     expect(texts().length).toBeGreaterThan(3);
@@ -58,9 +55,8 @@ describe('the Events panel', () => {
 
   it('the Events panel filters by node', async () => {
     await scene({ us: 20 * SECOND });
-    show(LogPanel);
-    one<HTMLButtonElement>('[aria-label="Nodes"] button[aria-label="n4"]').click();
-    await settled();
+    await showEvents();
+    await pick('[data-filter="nodes"]', 'n4');
     await scrolledTo(0);
     expect(texts().length).toBeGreaterThan(3);
     expect(texts().every((text) => /\bn4\b/.test(text))).toBe(true);
@@ -68,7 +64,7 @@ describe('the Events panel', () => {
 
   it('the Events panel filters by regular expression, and reports an invalid one', SLOW, async () => {
     await scene({ us: 20 * SECOND });
-    show(LogPanel);
+    await showEvents();
     const input = one<HTMLInputElement>('.search input');
     input.value = '/promise(d)? \\d/';
     input.dispatchEvent(new Event('input'));
@@ -83,15 +79,9 @@ describe('the Events panel', () => {
     expect(input.getAttribute('aria-invalid')).toBe('true');
   });
 
-  it('the Events panel has a node menu when there are many nodes', async () => {
-    await scene({ nodes: 12, us: SECOND });
-    show(LogPanel);
-    expect(one('button', 'All nodes').getAttribute('aria-haspopup')).toBe('menu');
-  });
-
   it('the Events panel selects the node and the instance of a row that is clicked', SLOW, async () => {
     const on = await scene({ us: 20 * SECOND });
-    show(LogPanel);
+    await showEvents();
     await onlyDecisions();
     await scrolledTo(0);
     one('.place:first-child .row').click();
@@ -104,7 +94,7 @@ describe('the Events panel', () => {
     SLOW,
     async () => {
       const on = await scene({ us: 20 * SECOND });
-      show(LogPanel);
+      await showEvents();
       await onlyDecisions();
       await scrolledTo(0);
       one('.place:first-child .row').dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
@@ -122,7 +112,7 @@ describe('the Events panel', () => {
 
   it('the Events panel copies the events that are selected, or all that are listed', SLOW, async () => {
     const on = await scene({ us: 20 * SECOND });
-    show(LogPanel);
+    await showEvents();
     await onlyDecisions();
     await scrolledTo(0);
     const shown = texts();
@@ -155,7 +145,7 @@ describe('the Events panel', () => {
     SLOW,
     async () => {
       const on = await scene({ us: 20 * SECOND });
-      show(LogPanel);
+      await showEvents();
       await settled();
       Object.defineProperty(list(), 'scrollHeight', { configurable: true, value: 9999 });
       list().dispatchEvent(new WheelEvent('wheel', { deltaY: -50 }));
@@ -171,7 +161,7 @@ describe('the Events panel', () => {
 
   it('the Events panel marks a gap where events came too fast to be shown', SLOW, async () => {
     const on = await scene({ us: 5 * SECOND });
-    show(LogPanel);
+    await showEvents();
     on.bridge.cluster.runUntil(20 * SECOND);
     on.bridge.frame();
     on.bridge.cluster.runUntil(21 * SECOND);

@@ -16,8 +16,8 @@ describe('lower panel', () => {
     one('[role="tab"]', 'Events').click();
     await settled();
     expect(on.ui.lowerOpen).toBe(true);
-    expect(one('header').querySelector('.chips')).not.toBeNull();
-    expect(document.querySelectorAll('.row .sentence').length).toBeGreaterThan(3);
+    expect(one('header').querySelector('[data-filter]')).not.toBeNull();
+    expect(document.querySelectorAll('.line .sentence').length).toBeGreaterThan(3);
     useActions().perform('toggle-log');
     await settled();
     expect(one('[role="tabpanel"]').style.display).toBe('none');

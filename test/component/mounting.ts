@@ -121,6 +121,22 @@ export function press(key: string, modifiers: KeyboardEventInit = {}): void {
     );
 }
 
+/** Opens a menu with the keyboard, and picks its items in turn. A menu of checkboxes is closed afterwards. */
+export async function pick(button: string, ...items: string[]): Promise<void> {
+  one(button).dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+  await settled();
+  for (const item of items) {
+    [...document.querySelectorAll<HTMLElement>('[role^="menuitem"]')]
+      .find(({ textContent }) => textContent.trim().endsWith(item))!
+      .click();
+    await nextTick();
+  }
+  document
+    .querySelector('[role="menu"]')
+    ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+  await settled();
+}
+
 /**
  * Returns the only matching element.
  * @throws Error if there is none or more than one.

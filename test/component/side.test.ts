@@ -100,6 +100,12 @@ describe('ballots panel', () => {
   });
 });
 
+async function showMemory(): Promise<void> {
+  show(NodePanel);
+  one('button', 'Memory and disk').click();
+  await settled();
+}
+
 describe('inspector', () => {
   it('the inspector lists the nodes while none is selected', async () => {
     const on = await scene({ us: SECOND });
@@ -113,7 +119,7 @@ describe('inspector', () => {
   it('the inspector shows memory beside disk', async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(2);
-    show(NodePanel);
+    await showMemory();
     await settled();
     const inspection = on.bridge.cluster.inspect(2);
     const rounds = [...document.querySelectorAll('.tree tbody tr')].find(
@@ -126,7 +132,7 @@ describe('inspector', () => {
   it('the inspector shows only the disk of a crashed node, and can restart it with an erased disk', async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(2);
-    show(NodePanel);
+    await showMemory();
     one<HTMLButtonElement>('[data-action="crash"]').click();
     await advanceClock(300);
     expect(document.body.textContent).toContain('crashed');
@@ -151,7 +157,7 @@ describe('inspector', () => {
     await on.run.command({ type: 'restart', node: 2, disk: 'kept' });
     await settled();
     on.selection.selectNode(2);
-    show(NodePanel);
+    await showMemory();
     await advanceClock(300);
     expect([one('.state').textContent, on.bridge.cluster.inspect(2).up]).toEqual(['crashed', true]);
     expect(
@@ -162,7 +168,7 @@ describe('inspector', () => {
   it('the inspector refreshes after a step of the node, at most four times a second', SLOW, async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(1);
-    show(NodePanel);
+    await showMemory();
     await settled();
     const looks = () => on.bridge.requests.filter(({ channel }) => channel === 'node:inspect').length;
     const [before, begun] = [looks(), performance.now()];
@@ -176,7 +182,7 @@ describe('inspector', () => {
   it('the inspector marks changed values', SLOW, async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(1);
-    show(NodePanel);
+    await showMemory();
     await advanceClock(300);
     expect(document.querySelector('.changed:not(.mark)')).toBeNull();
     await play(on, 8 * SECOND);

@@ -10,6 +10,7 @@ import { eventually } from '../support/eventually.ts';
 import {
   clear,
   one,
+  pick,
   play,
   press,
   scene,
@@ -370,7 +371,7 @@ describe('timeline', () => {
 describe('log in the past', () => {
   it('the log at a past moment marks the last event of the moment, and fades what came after', SLOW, async () => {
     show(LogPanel);
-    await settled();
+    await pick('[data-filter="depth"]', 'Every event');
     // The log normally hides disk writes such as the deciding vote, but shows the one that the user seeks to.
     const chosen = on.timeline.marks().find(({ kind }) => kind === 'chosen')!;
     on.timeline.seek(chosen.seq + 1);
@@ -385,7 +386,7 @@ describe('log in the past', () => {
 
   it('clicking a log row seeks to its moment', async () => {
     show(LogPanel);
-    await settled();
+    await pick('[data-filter="depth"]', 'Every event');
     const row = [...document.querySelectorAll<HTMLElement>('.row')].at(-3)!;
     const text = row.querySelector('.sentence')!.textContent;
     row.click();

@@ -255,9 +255,24 @@ export class SynodApp {
       if ((await page.locator(`[aria-label="${name} panel"]`).count()) > 0) return;
       // A narrow window has no right column until the user asks for it.
       if ((await page.locator('aside.right').count()) === 0) await this.pick('Window and help', 'panels on the right');
+      await this.leaveNode();
       await this.pick('More panels', name);
     }
     await waitForLazyParts(page);
+    await this.waitForPaint();
+  }
+
+  /** Closes a node's panel, which takes the place of the story and its menu. */
+  async leaveNode(): Promise<void> {
+    const back = this.page.locator('[data-back]');
+    if ((await back.count()) > 0) await back.click();
+  }
+
+  /** Shows every event in place of the steps. */
+  async showEvents(): Promise<void> {
+    await this.show('Events');
+    const depth = this.page.locator('[data-filter="depth"]');
+    if (!(await depth.innerText()).includes('Every event')) await this.pick(depth, 'Every event');
     await this.waitForPaint();
   }
 
@@ -455,7 +470,7 @@ export class SynodApp {
   }
 
   async waitForLog(sentence: RegExp): Promise<void> {
-    await this.show('Events');
+    await this.showEvents();
     await expect
       .poll(async () => (await this.log()).some((line) => sentence.test(line)), `the log says ${sentence}`)
       .toBe(true);

@@ -101,6 +101,7 @@ test('a drag and Heal are steps, and an edit keeps them and the places of the is
   expect(Math.hypot(x - dragged.x, y - dragged.y)).toBeLessThan(20);
 
   await app.node(2).locator('.disc').click();
+  await person.showMemory();
   const state = page.getByRole('table', { name: 'State of the node' });
   for (const name of [/^promised 2\.3/, /^value blue/])
     await expect(state.getByRole('row', { name }).first()).toBeInViewport({ ratio: 0.9 });

@@ -14,7 +14,7 @@ const agreement = (page: Page): Locator => page.locator('[data-check="Agreement"
 async function disagreement(person: Person): Promise<void> {
   const { app, page } = person;
   await app.openStory('quorums-that-miss');
-  await person.show('Events');
+  await app.showEvents();
   // Plays in real time instead of calling `advance`, to test the automatic pause.
   await app.request('playback:set', { playing: true, speed: 16 });
   await expect(alert(page)).toBeVisible();

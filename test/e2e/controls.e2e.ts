@@ -94,7 +94,7 @@ test('every action on a node works from the keyboard @slow', async ({ person }) 
 test('the log follows new events, stops when scrolled up, and follows again on a click @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 39, client: { enabled: true } });
-  await person.show('Events');
+  await app.showEvents();
   await app.advance(10);
   const latest = page.getByRole('button', { name: /^Latest/ }).and(page.locator('.pill'));
   await expect.poll(() => person.logCount()).toBeGreaterThan(60);

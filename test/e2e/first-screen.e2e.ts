@@ -90,7 +90,7 @@ test('a question pauses playback even at maximum speed, hides later events, and 
 
   await page.getByRole('button', { name: /^Question at/ }).click();
   await expect(page.locator('.veil')).toBeVisible();
-  await app.show('Events');
+  await app.showEvents();
   await expect(page.locator('.row.moment')).toBeVisible();
   const person = new Person(app);
   const rows = await person.logCount();

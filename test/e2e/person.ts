@@ -58,6 +58,7 @@ export class Person {
   async inEveryView(look: (name: string) => Promise<void>): Promise<void> {
     const { app, page } = this;
     if ((await page.locator('aside.right').count()) === 0) await app.pick('Window and help', 'panels on the right');
+    await app.leaveNode();
     const names = await page.getByRole('tab').allInnerTexts();
     for (const name of ['More views', 'More panels']) {
       await page.getByRole('button', { name }).click();
@@ -335,7 +336,7 @@ export class Person {
   }
 
   async filterLog(text: string): Promise<void> {
-    await this.show('Events');
+    await this.app.showEvents();
     await this.page.getByRole('textbox', { name: 'Filter the events' }).fill(text);
     // Waits for the filter to apply, so that the next count is not stale.
     await this.app.waitForPaint();
@@ -357,16 +358,27 @@ export class Person {
   }
 
   async filterKinds(...kinds: string[]): Promise<void> {
-    await this.show('Events');
-    const buttons = this.page.getByRole('group', { name: 'Kinds of events' }).getByRole('button');
-    for (const button of await buttons.all()) {
-      const wanted = kinds.includes((await button.getAttribute('aria-label')) ?? '');
-      if (((await button.getAttribute('aria-pressed')) === 'true') !== wanted) await button.click();
+    await this.app.showEvents();
+    await this.page.locator('[data-filter="kinds"]').click();
+    await expect(this.page.getByRole('menu')).toBeVisible();
+    for (const item of await this.page.getByRole('menuitemcheckbox').all()) {
+      const wanted = kinds.includes((await item.innerText()).trim());
+      if ((await item.isEnabled()) && ((await item.getAttribute('aria-checked')) === 'true') !== wanted)
+        await item.click();
     }
+    await this.page.keyboard.press('Escape');
+    await expect(this.page.getByRole('menu')).toHaveCount(0);
   }
 
-  /** Reads the inspector, which must be visible, by path (`acceptor.1.promised`). */
+  /** Shows the selected node's memory and disk in place of its log. */
+  async showMemory(): Promise<void> {
+    const button = this.page.locator('[data-details]');
+    if ((await button.innerText()) !== 'Log') await button.click();
+  }
+
+  /** Reads the selected node's memory and disk by path (`acceptor.1.promised`). */
   async inspectorRows(): Promise<Map<string, { memory: string; disk: string }>> {
+    await this.showMemory();
     const rows = await this.page
       .getByRole('table', { name: 'State of the node' })
       .locator('tbody tr')

@@ -170,9 +170,22 @@ test('pictures: a past moment, and a crashed node', async ({ person }) => {
   await person.crash(4);
   await app.advance(8);
   await app.node(4).locator('.disc').click();
+  await person.showMemory();
   await expect(page.getByRole('columnheader', { name: 'Memory' })).toBeVisible();
   await expect(page.locator('.toast')).toHaveCount(0);
   await take(person, 'inspector');
+});
+
+test('pictures: the log of a node in a duel', async ({ person }) => {
+  const { app } = person;
+  await person.begin({ seed: 7 });
+  await person.propose(1, 'red');
+  await app.advance(0.3);
+  await person.propose(2, 'blue');
+  await app.advance(5);
+  await app.node(1).locator('.disc').click();
+  await person.show('Events');
+  await take(person, 'node-log');
 });
 
 test('pictures: a drag, and a value on each side of the partition', async ({ person }) => {

@@ -13,7 +13,7 @@ async function eventful(person: Person): Promise<void> {
   await person.app.advanceToChosen(2);
   await person.crash(4);
   await person.app.advanceToChosen(4);
-  await person.show('Events');
+  await person.app.showEvents();
 }
 
 async function dragTo(person: Person, share: number): Promise<void> {

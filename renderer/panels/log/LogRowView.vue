@@ -7,7 +7,7 @@ import { clockText } from '#util/format.ts';
 import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
-import { sentenceParts } from './sentences.ts';
+import SentenceText from './SentenceText.vue';
 import { usePlaces } from '../../stores/places.ts';
 
 const props = defineProps<{
@@ -39,9 +39,7 @@ const flying: readonly EventType[] = ['send', 'duplicate', 'held', 'retimed', 'w
 const inFlight = computed(() => flying.includes(props.row.event.type));
 const icon = computed(() => eventIcons[props.row.event.type] ?? logGroupStyles[props.row.group].icon);
 const isWithheld = computed(() => run.withholds && props.row.event.type === 'violation');
-const parts = computed(() =>
-  sentenceParts(run.face, isWithheld.value ? ANSWER_FIRST : shownText(props.text, run.withholds)),
-);
+const shown = computed(() => (isWithheld.value ? ANSWER_FIRST : shownText(props.text, run.withholds)));
 const tone = computed(() => {
   const { type } = props.row.event;
   if (type === 'lost' || type === 'crash' || type === 'powerCut') return 'bad';
@@ -60,16 +58,7 @@ const tone = computed(() => {
   >
     <span class="time">{{ places.ofEvent(row.event, clockText) }}</span>
     <component :is="icon" class="glyph" aria-hidden="true" />
-    <span class="sentence truncate muted-text" :title="run.withholds ? undefined : text"
-      ><template v-for="(part, i) in parts" :key="i"
-        ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
-          part.text
-        }}</span
-        ><span v-else-if="part.value" class="word">{{ part.text }}</span
-        ><span v-else-if="part.meaning !== undefined" :data-explain="part.meaning">{{ part.text }}</span
-        ><template v-else>{{ part.text }}</template></template
-      ></span
-    >
+    <SentenceText class="truncate muted-text" :text="shown" :title="run.withholds ? undefined : text" />
     <button
       v-if="inFlight"
       type="button"
@@ -148,11 +137,7 @@ const tone = computed(() => {
   color: var(--text-3);
 }
 
-.node {
-  font-weight: 600;
-}
-
-.word {
+.row :deep(.word) {
   color: var(--text);
 }
 
@@ -190,7 +175,7 @@ const tone = computed(() => {
   font-weight: 500;
 }
 
-.checks :is(.node, .word) {
+.checks :deep(:is(.node, .word)) {
   color: inherit !important;
 }
 </style>

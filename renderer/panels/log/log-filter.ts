@@ -1,6 +1,9 @@
 import { logGroups, type LogGroup, type LogRow } from '#contract/index.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 
+/** What *Events* lists: a line for each step, those and the folded gossip, or a row for each event. */
+export type LogDepth = 'steps' | 'gossip' | 'events';
+
 export interface LogFilter {
   /** Keeps events of these nodes and cluster-wide events. Empty means all nodes. */
   readonly nodes: ReadonlySet<NodeId>;

@@ -1,27 +1,22 @@
 <script setup lang="ts">
-/** The inspector for a server or client: its status, memory, disk and actions. */
-import { computed } from 'vue';
+/** A server or client: its actions, the state of each role, and its log. Memory and disk take the log's place. */
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { isClient, nameOf } from '#kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { roleStates } from '#view/model/node-log/role-states.ts';
+import { useFindable } from '../../actions/findable.ts';
 import { isAlone } from '../../actions/partition.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import SplitAction from '../../components/SplitAction.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { hasRoles, rolesOf } from '#view/model/voters.ts';
-import { stableObject } from '../../lib/stable.ts';
-import { shownText } from '#view/model/withheld.ts';
+import { stableList, stableObject } from '../../lib/stable.ts';
+import { onResize } from '../../lib/use-size.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import { stderrOf } from '../program/stderr.ts';
-import StderrLines from '../program/StderrLines.vue';
-import NodeFaults from '../settings/NodeFaults.vue';
-import ClientFacts from './ClientFacts.vue';
-import ReplicaFacts from './ReplicaFacts.vue';
-import StateTree from './StateTree.vue';
-import { useInspection } from './use-inspection.ts';
-import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
-import { diskTexts } from '#engine/cluster/events/fault-text.ts';
-import { namedText } from '#kit/named-text.ts';
+import LineList from '../log/LineList.vue';
+import SentenceText from '../log/SentenceText.vue';
+import NodeDetails from './NodeDetails.vue';
 
 const restarts = ['restart', 'restart-last-lost', 'restart-last-torn', 'restart-erased'];
 const crashes = ['crash', 'crash-before-step', 'crash-after-save', 'crash-after-step'];
@@ -29,60 +24,66 @@ const crashes = ['crash', 'crash-before-step', 'crash-after-save', 'crash-after-
 const run = useRun();
 const selection = useSelection();
 
-const { inspection, changed } = useInspection(() => selection.node);
 const node = stableObject(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
-  const { node, up, isStopped, error, incarnation, disk, view } = world;
-  const status = waitsForDisk(run.world!.saves, node)
-    ? 'waits for its disk'
-    : namedText(view?.status ?? 'has not started');
-  return {
-    node,
-    up,
-    isStopped,
-    error,
-    incarnation,
-    disk,
-    status,
-    roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '',
-  };
+  const { node, up, isStopped, error } = world;
+  return { node, up, isStopped, error };
 });
-const rolesMeaning = computed(() =>
-  selection.node === null || run.world === null
-    ? ''
-    : rolesOf(run.world, selection.node)
-        .map((role) => run.face.roles[role]!.meaning)
-        .join('\n'),
+const states = stableList(
+  () => (run.world === null || selection.node === null ? [] : roleStates(run.world, run.protocol, selection.node)),
+  (a, b) => a.role === b.role && a.text === b.text,
 );
 /** Whether the user can propose at this node. Servers of a log accept requests only from clients. */
 const proposes = computed(() => run.protocol.propose !== null && node.value !== null && !isClient(node.value.node));
 const alone = computed(() => selection.node !== null && isAlone(run, selection.node));
-/**
- * Whether the node is a process of the user's program. Synod sees only its output, and on the wall clock neither its
- * timers nor its disk.
- */
-const isProcess = computed(() => run.program !== null && node.value !== null && !isClient(node.value.node));
-const isOpaque = computed(() => isProcess.value && run.isWallClock);
-const stderr = computed(() => (selection.node === null ? [] : stderrOf(selection.node, inspection.value)));
-const timers = computed(() => {
-  const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
-  if (world === undefined || !world.up) return '';
-  return [...world.timers.keys()].map((name) => run.protocol.describeTimer(name)).join('; ');
+const isOpaque = computed(() => run.isWallClock && node.value !== null && !isClient(node.value.node));
+const detailsLabel = computed(() => (isOpaque.value ? 'Standard error' : 'Memory and disk'));
+const showsDetails = ref(false);
+/** The lines of state keep their greatest height, px, so that the log below does not move when they change. */
+const rolesHeight = ref(0);
+onResize(useTemplateRef('roles'), (_, { offsetHeight }) => {
+  if (offsetHeight > rolesHeight.value) requestAnimationFrame(() => (rolesHeight.value = offsetHeight));
 });
-const startText = computed(() => {
-  if (node.value === null || node.value.incarnation <= 1) return 'first start, new disk';
-  return `start ${node.value.incarnation}, ${diskTexts[node.value.disk]}`;
-});
-const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' && node.value.disk !== 'kept');
+
+watch(
+  () => selection.node,
+  () => {
+    showsDetails.value = false;
+    rolesHeight.value = 0;
+  },
+);
+useFindable(() =>
+  node.value === null
+    ? []
+    : [
+        {
+          title: `${detailsLabel.value} of ${nameOf(node.value.node)}`,
+          about: 'inspector, timers, clock',
+          perform: () => (showsDetails.value = true),
+        },
+      ],
+);
 </script>
 
 <template>
   <div class="panel flex-column">
+    <header class="flex-row gap-2">
+      <slot name="back" />
+      <template v-if="node !== null">
+        <h2 class="truncate" :style="{ color: `var(--node-${node.node})` }">{{ nameOf(node.node) }}</h2>
+        <span class="state" :class="node.up ? 'sr-only' : 'down'">{{
+          node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
+        }}</span>
+        <button type="button" class="button ghost word switch" data-details @click="showsDetails = !showsDetails">
+          {{ showsDetails ? 'Log' : detailsLabel }}
+        </button>
+      </template>
+    </header>
     <UiEmpty
       v-if="node === null"
       title="No node is selected"
-      :text="`Click a node, or press its number, to ${run.program === null ? 'compare its memory with its disk' : 'read its standard error'}.`"
+      text="Click a node, or press its number, to read its log."
     >
       <div class="choices flex-wrap">
         <button
@@ -98,27 +99,6 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
       </div>
     </UiEmpty>
     <template v-else>
-      <header class="flex-row gap-2">
-        <NodeDot :node="node.node" :hollow="!node.up" />
-        <h2>{{ nameOf(node.node) }}</h2>
-        <span class="state" :class="{ down: !node.up }">{{
-          node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
-        }}</span>
-        <span v-if="isClient(node.node)" class="roles truncate small-print">client</span>
-        <span v-else-if="node.roles !== ''" class="roles small-print" tabindex="0" :data-explain="rolesMeaning">{{
-          node.roles
-        }}</span>
-      </header>
-      <p v-if="node.error" class="status error selectable" tabindex="0">{{ node.error }}</p>
-      <p v-else class="status truncate" :title="node.up ? node.status : 'only its disk remains'">
-        {{ node.up ? node.status : 'only its disk remains' }}
-      </p>
-
-      <ClientFacts v-if="isClient(node.node)" :node="node.node" />
-      <div v-if="!isOpaque" class="state-tree" :class="{ main: !isProcess }">
-        <StateTree v-if="inspection !== null" :inspection="inspection" :changed="changed" />
-      </div>
-
       <div class="actions flex-wrap">
         <template v-if="node.up">
           <ActionButton v-if="proposes" name="propose" look="plain">Propose…</ActionButton>
@@ -128,31 +108,22 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
         <ActionButton v-if="alone" name="join" look="plain">Join</ActionButton>
         <ActionButton v-else name="isolate" look="plain" />
       </div>
-
-      <div class="facts small-print">
-        <span :class="{ unsafe }">{{ shownText(startText, run.withholds) }}</span>
-        <span v-if="!isOpaque" class="truncate" :title="timers && `timers: ${timers}`">{{
-          timers === '' ? 'no timer is set' : `timers: ${timers}`
-        }}</span>
-      </div>
-
-      <ReplicaFacts v-if="!isClient(node.node)" :node="node.node" />
-
-      <NodeFaults :key="node.node" :node="node.node" />
-
-      <section v-if="isProcess" class="stderr">
-        <h3>Standard error</h3>
-        <StderrLines
-          :key="node.node"
-          :lines="stderr"
-          :label="`Standard error of ${nameOf(node.node)}`"
-          none="No output up to this moment."
-        />
-      </section>
-      <footer v-else class="fine-print">
-        <span class="mark changed">changed in the last step</span>
-        <span class="mark differs">disk differs from memory</span>
-      </footer>
+      <p v-if="node.error" class="error selectable" tabindex="0">{{ node.error }}</p>
+      <NodeDetails v-if="showsDetails" :key="node.node" class="main" :node="node.node" :is-opaque="isOpaque" />
+      <template v-else>
+        <dl
+          ref="roles"
+          class="roles"
+          :style="{ minHeight: `${rolesHeight}px` }"
+          :aria-label="`State of ${nameOf(node.node)}`"
+        >
+          <template v-for="{ role, text } in states" :key="role">
+            <dt :data-explain="run.face.roles[role]?.meaning">{{ capital(role) }}</dt>
+            <dd><SentenceText :text="text" /></dd>
+          </template>
+        </dl>
+        <LineList class="main" :label="`Log of ${nameOf(node.node)}`" :only="node.node" />
+      </template>
     </template>
   </div>
 </template>
@@ -180,8 +151,8 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 
 header {
   flex: none;
-  height: 36px;
-  padding: 0 var(--space-4);
+  height: 38px;
+  padding: 0 var(--space-1) 0 var(--space-3);
 }
 
 h2 {
@@ -189,112 +160,64 @@ h2 {
   font-weight: 600;
 }
 
-.state {
+.switch {
+  flex: none;
+  margin-left: auto;
+}
+
+.down {
   padding: 1px 7px;
   border-radius: 9px;
-  background: var(--ok-soft);
-  color: var(--ok);
+  background: var(--danger-soft);
+  color: var(--danger);
   font-size: var(--size-xs);
   font-weight: 500;
 }
 
-.state.down {
-  background: var(--danger-soft);
-  color: var(--danger);
-}
-
-.roles {
-  text-align: right;
-  margin-left: auto;
-}
-
-.status {
+.actions {
   flex: none;
-  height: 20px;
-  padding: 0 var(--space-4);
-  color: var(--text-2);
+  gap: 4px;
+  padding: 0 var(--space-3) var(--space-2);
+}
+
+/* Without their icons, the three buttons fit on one line. */
+.actions :deep([data-action] svg) {
+  display: none;
 }
 
 .error {
-  height: auto;
+  flex: none;
   max-height: 120px;
+  padding: 0 var(--space-3) var(--space-2);
   overflow-y: auto;
   color: var(--danger);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
 
-.stderr {
+.roles {
   display: grid;
-  flex: 1;
-  grid-template-rows: auto minmax(0, 1fr);
-  min-height: 96px;
-  border-top: 1px solid var(--line);
-}
-
-h3 {
-  padding: var(--space-2) var(--space-4) 0;
+  flex: none;
+  grid-template-columns: auto minmax(0, 1fr);
+  align-content: start;
+  gap: 2px var(--space-2);
+  padding: 0 var(--space-3) var(--space-2);
   font-size: var(--size-s);
-  font-weight: 600;
+  line-height: 17px;
 }
 
-.actions {
-  flex: none;
-  gap: 6px;
-  padding: var(--space-2) var(--space-4) var(--space-3);
+dt {
+  color: var(--text-2);
 }
 
-.facts {
-  display: grid;
-  flex: none;
-  gap: 2px;
-  padding: 0 var(--space-4) var(--space-3);
+dd {
+  overflow-wrap: anywhere;
 }
 
-.unsafe {
-  color: var(--danger);
-}
-
-.state-tree {
-  flex: 1;
-  min-height: 0;
-  padding: 0 var(--space-2);
+.main {
+  flex: 1 1 0;
+  height: auto;
+  min-height: 72px;
   border-top: 1px solid var(--line);
-  overflow-y: auto;
-  scrollbar-gutter: stable;
-}
-
-/* Room for a promise and a vote. In a short panel, the controls below scroll instead. */
-.state-tree.main {
-  min-height: 168px;
-  border-bottom: 1px solid var(--line);
-}
-
-footer {
-  display: flex;
-  flex: none;
-  gap: var(--space-4);
-  padding: 6px var(--space-4);
-  border-top: 1px solid var(--line);
-}
-
-.mark {
-  display: inline-flex;
-  align-items: center;
-  gap: 5px;
-}
-
-.mark::before {
-  content: '';
-  width: 10px;
-  height: 10px;
-  border-radius: 2px;
-  background: var(--accent-soft);
-  box-shadow: inset 2px 0 0 var(--accent);
-}
-
-.mark.differs::before {
-  background: var(--warn-soft);
-  box-shadow: inset 0 0 0 1px var(--warn);
 }
 </style>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The right column, from the top: an exercise or a finding, the panel that the user opened, the story, the controls. */
-import { ChevronDown, ChevronUp, X } from '@lucide/vue';
+import { ChevronDown, ChevronLeft, ChevronUp, X } from '@lucide/vue';
 import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import IconButton from '../../components/IconButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
@@ -28,12 +28,12 @@ import StoryPanel from '../story/StoryPanel.vue';
 const ChallengeCard = onDemand(() => import('../../learn/ChallengeCard.vue'));
 const FindingCard = onDemand(() => import('../checks/FindingCard.vue'));
 const LessonPanel = onDemand(() => import('../../learn/LessonPanel.vue'));
+const NodePanel = onDemand(() => import('./NodePanel.vue'));
 const StepsPanel = onDemand(() => import('../steps/StepsPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 const WhyPanel = onDemand(() => import('../why/WhyPanel.vue'));
 const panels = {
   chosen: onDemand(() => import('./DecisionsPanel.vue')),
-  node: onDemand(() => import('./NodePanel.vue')),
   messages: onDemand(() => import('../messages/MessagesPanel.vue')),
   checks: onDemand(() => import('../checks/ChecksPanel.vue')),
   branches: onDemand(() => import('../branches/BranchesPanel.vue')),
@@ -53,6 +53,11 @@ const why = useWhy();
 
 const labelOf = (tab: SideTab): string => labelOfPanel(tab, run.protocol);
 const panel = computed(() => (ui.tab === 'story' || ui.presenting ? null : ui.tab));
+/** A node takes the whole column. Only a task stays above it, since a finding is in the node's log too. */
+const showsNode = computed(() => panel.value === 'node' && why.question === null);
+const card = computed(() =>
+  showsNode.value && column.card !== 'lesson' && column.card !== 'challenge' ? null : column.card,
+);
 const hasDetail = computed(() => why.question !== null || panel.value !== null);
 /** The steps take the story's place. Beside a card, they stay only while the user takes them. */
 const showsSteps = computed(
@@ -71,6 +76,11 @@ function close(): void {
   open('story');
 }
 
+watch(
+  () => editor.isBusy,
+  (isBusy) => isBusy && showsNode.value && close(),
+);
+
 function toggleStory(): void {
   ui.storyWanted = !isStoryOpen.value;
   open('story');
@@ -78,15 +88,24 @@ function toggleStory(): void {
 </script>
 
 <template>
-  <div class="side" :class="{ shared: hasDetail || isStoryOpen || showsSteps, 'by-hand': showsSteps }">
-    <div v-if="column.card !== null" class="exercise">
-      <LessonPanel v-if="column.card === 'lesson'" :view="lesson.view!" />
-      <ChallengeCard v-else-if="column.card === 'challenge'" :challenge="run.session!.header.challenge!" />
-      <ViolationCard v-else-if="column.card === 'violation'" />
+  <div class="side" :class="{ shared: hasDetail || isStoryOpen || showsSteps, 'by-hand': showsSteps && !showsNode }">
+    <div v-if="card !== null" class="exercise">
+      <LessonPanel v-if="card === 'lesson'" :view="lesson.view!" />
+      <ChallengeCard v-else-if="card === 'challenge'" :challenge="run.session!.header.challenge!" />
+      <ViolationCard v-else-if="card === 'violation'" />
       <FindingCard v-else v-bind="column.incident!" aria-label="Finding" @close="column.isIncidentClosed = true" />
     </div>
 
     <div v-if="why.question !== null" class="detail"><WhyPanel /></div>
+    <section v-else-if="panel === 'node'" class="detail whole" aria-label="Node panel" data-panel="node">
+      <NodePanel>
+        <template #back>
+          <button type="button" class="button ghost word back" data-back @click="close">
+            <ChevronLeft aria-hidden="true" />{{ column.card !== null ? 'Back' : showsSteps ? 'Steps' : 'Story' }}
+          </button>
+        </template>
+      </NodePanel>
+    </section>
     <section v-else-if="panel !== null" class="detail" :aria-label="`${labelOf(panel)} panel`" :data-panel="panel">
       <div class="heading flex-row space-between">
         <h2>{{ labelOf(panel) }}</h2>
@@ -101,7 +120,7 @@ function toggleStory(): void {
       <ScenarioCard />
     </template>
 
-    <div v-if="!ui.presenting || column.card !== null" class="heading flex-row space-between">
+    <div v-if="!showsNode && (!ui.presenting || column.card !== null)" class="heading flex-row space-between">
       <template v-if="showsSteps">
         <h2>Steps</h2>
         <button v-if="editor.draft === null" type="button" class="button ghost word edit" @click="editor.open()">
@@ -138,8 +157,8 @@ function toggleStory(): void {
         </DropdownMenuItem>
       </TextMenu>
     </div>
-    <StepsPanel v-if="showsSteps" />
-    <div v-else-if="isStoryOpen" class="content"><StoryPanel /></div>
+    <StepsPanel v-if="showsSteps && !showsNode" />
+    <div v-else-if="isStoryOpen && !showsNode" class="content"><StoryPanel /></div>
 
     <div
       v-if="column.hasControls && run.session !== null && !(showsSteps && byHand.active)"
@@ -181,6 +200,16 @@ function toggleStory(): void {
 .detail {
   flex: 7 1 0;
   border-bottom: 1px solid var(--line-strong);
+}
+
+.whole {
+  border-bottom: 0;
+}
+
+.back {
+  flex: none;
+  margin-left: -8px;
+  padding-inline: 4px;
 }
 
 .heading {

@@ -1,0 +1,168 @@
+<script setup lang="ts">
+/** One line of the log, which unfolds into its events. */
+import { computed } from 'vue';
+import { plainSentence, type LogRow } from '#contract/index.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { momentText } from '#check/service/period-table.ts';
+import type { LineText } from '#view/model/node-log/line-text.ts';
+import type { LineKind } from '#view/model/node-log/line.ts';
+import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
+import { usePlaces } from '../../stores/places.ts';
+import { useRun } from '../../stores/run.ts';
+import SentenceText from './SentenceText.vue';
+
+const props = defineProps<{
+  kind: LineKind;
+  time: string;
+  /** Absent in a node's own log. */
+  node: NodeId | null;
+  words: LineText;
+  /** The slot, where no heading names it. */
+  where: string;
+  /** `null` while the line is folded. */
+  events: readonly LogRow[] | null;
+}>();
+defineEmits<{ pick: [] }>();
+
+const run = useRun();
+const places = usePlaces();
+const isStep = computed(() => props.kind !== 'act' && props.kind !== 'violation');
+const shown = (text: string, isVerdict: boolean): string =>
+  run.withholds && isVerdict ? ANSWER_FIRST : shownText(text, run.withholds);
+</script>
+
+<template>
+  <div class="line" :class="[kind, words.tone, { open: events !== null }]">
+    <button
+      type="button"
+      class="summary bare-button"
+      tabindex="-1"
+      :aria-expanded="events !== null"
+      @click="$emit('pick')"
+    >
+      <span class="time">{{ time }}</span>
+      <span v-if="isStep && node !== null" class="who truncate" :style="{ color: `var(--node-${node})` }">{{
+        nameOf(node)
+      }}</span>
+      <span v-if="isStep" class="role">{{ words.role }}</span>
+      <span class="text"
+        ><SentenceText :text="shown(words.text, kind === 'violation')" /><span v-if="where" class="where">{{
+          ` (${where})`
+        }}</span
+        ><span v-if="words.remark" class="remark">{{ ` ${words.remark}` }}</span></span
+      >
+    </button>
+    <ol v-if="events !== null" class="events selectable" aria-label="Events of this line">
+      <li v-for="row in events" :key="row.event.seq" :class="{ later: row.event.seq >= (run.past?.seq ?? Infinity) }">
+        <span class="time">{{ places.ofEvent(row.event, (us) => momentText(us, 3)) }}</span>
+        <SentenceText :text="shown(plainSentence(run.protocol, row), row.event.type === 'violation')" />
+      </li>
+    </ol>
+  </div>
+</template>
+
+<style scoped>
+.summary,
+.events li {
+  display: flex;
+  align-items: baseline;
+  gap: 6px;
+  width: 100%;
+  padding: 3px var(--line-inset);
+  line-height: 17px;
+  text-align: left;
+}
+
+.summary {
+  border-radius: 0;
+  outline-offset: -2px;
+  color: var(--text);
+  font-size: var(--size-s);
+}
+
+.summary:hover,
+.open {
+  background: var(--surface-2);
+}
+
+.time,
+.role,
+.who {
+  flex: none;
+}
+
+.time,
+.role {
+  color: var(--text-2);
+  font-size: var(--size-s);
+}
+
+.time {
+  min-width: var(--time-width);
+  font-variant-numeric: tabular-nums;
+}
+
+.role {
+  min-width: var(--role-width);
+}
+
+.who {
+  width: var(--name-width);
+  font-weight: 600;
+}
+
+.text,
+.events .sentence {
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+
+.where,
+.quiet .text {
+  color: var(--text-2);
+}
+
+.decision .sentence {
+  font-weight: 500;
+}
+
+.decision .summary .sentence {
+  color: var(--chosen);
+}
+
+.remark {
+  display: var(--remark-display);
+  margin-left: var(--remark-gap);
+  color: var(--warn);
+}
+
+.fault .summary {
+  font-weight: 600;
+}
+
+.act .summary {
+  background: var(--warn-soft);
+}
+
+.violation .summary {
+  background: var(--danger-soft);
+  color: var(--danger);
+  font-weight: 500;
+}
+
+.events {
+  padding-bottom: 4px;
+  color: var(--text-2);
+  font-size: var(--size-s);
+}
+
+.events li {
+  padding-block: 1px;
+}
+
+/* It happens after the displayed moment. */
+.later {
+  color: var(--text-3);
+  font-style: italic;
+}
+</style>

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+/** A sentence of the log, with nodes in their colours, and tooltips on ranks and slots. Quoted values stay as they are. */
+import { computed } from 'vue';
+import { useRun } from '../../stores/run.ts';
+import { sentenceParts } from './sentences.ts';
+
+const { text } = defineProps<{ text: string }>();
+
+const run = useRun();
+const parts = computed(() => sentenceParts(run.face, text));
+</script>
+
+<template>
+  <span class="sentence"
+    ><template v-for="(part, i) in parts" :key="i"
+      ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{ part.text }}</span
+      ><span v-else-if="part.value" class="word">{{ part.text }}</span
+      ><span v-else-if="part.meaning !== undefined" :data-explain="part.meaning">{{ part.text }}</span
+      ><template v-else>{{ part.text }}</template></template
+    ></span
+  >
+</template>
+
+<style scoped>
+.node {
+  font-weight: 600;
+}
+</style>

@@ -1,0 +1,121 @@
+/**
+ * Chooses which lines of a long log are in the page. They differ in height, so the page holds a stretch of them, which
+ * grows at the end that the user scrolls to.
+ */
+import { computed, nextTick, ref, shallowRef, watch, type Ref } from 'vue';
+import { countBelow } from '#util/bisect.ts';
+import type { LogLine } from '#view/model/node-log/line.ts';
+import { onResize } from '../../lib/use-size.ts';
+
+const STRETCH = 50;
+const STRETCHES_MAX = 5;
+/** How near an end of the stretch the user must scroll for it to grow, px. */
+const NEAR = 160;
+const AT_END = 6;
+/** The position of a past moment in the list, as a fraction of its height. */
+const MOMENT_AT = 0.7;
+
+/** @param moment returns the number of events at the shown moment; `Infinity` when live */
+export function useLineWindow(
+  element: Readonly<Ref<HTMLElement | null>>,
+  lines: Readonly<Ref<readonly LogLine[]>>,
+  moment: () => number,
+) {
+  /** `null` while the list follows the run. */
+  const held = shallowRef<{ readonly seq: number; readonly count: number } | null>(null);
+  /** The newest line when the list stopped following. */
+  const seen = ref(0);
+  /** The scroll event of our own last scroll can arrive after the user has begun to scroll up. */
+  let hasLeftEnd = false;
+  /** The moment that a click in the list has asked for, where the list stays put. */
+  let clicked: number | null = null;
+
+  const indexOf = (seq: number): number => countBelow(lines.value, seq, (line) => line.seq);
+  const from = computed(() => {
+    const tail = Math.max(0, lines.value.length - STRETCH);
+    return held.value === null ? tail : Math.min(indexOf(held.value.seq), tail);
+  });
+  const shown = computed(() => lines.value.slice(from.value, from.value + (held.value?.count ?? STRETCH)));
+  const unseen = computed(() => (held.value === null ? 0 : lines.value.length - indexOf(seen.value + 1)));
+
+  function holdAt(index: number, count: number): void {
+    held.value = { seq: lines.value[Math.max(0, index)]?.seq ?? 0, count };
+  }
+
+  function hold(): void {
+    if (held.value !== null) return;
+    seen.value = lines.value.at(-1)?.seq ?? 0;
+    hasLeftEnd = false;
+    holdAt(from.value, 2 * STRETCH);
+  }
+
+  function toEnd(): void {
+    if (held.value === null && element.value !== null) element.value.scrollTop = element.value.scrollHeight;
+  }
+
+  function follow(): void {
+    held.value = null;
+    void nextTick(toEnd);
+  }
+
+  function onScroll(): void {
+    const list = element.value!;
+    const below = list.scrollHeight - list.scrollTop - list.clientHeight;
+    if (below > AT_END) {
+      hold();
+      hasLeftEnd = true;
+    }
+    if (held.value === null) return;
+    const { count } = held.value;
+    const grown = Math.min(count + STRETCH, STRETCHES_MAX * STRETCH);
+    if (list.scrollTop < NEAR && from.value > 0) {
+      // The browser keeps the lines in place, except at the very top.
+      list.scrollTop ||= 1;
+      holdAt(from.value - STRETCH, grown);
+    } else if (below < NEAR && from.value + count < lines.value.length)
+      holdAt(from.value + count + STRETCH - grown, grown);
+    else if (below <= AT_END && hasLeftEnd && moment() === Infinity) follow();
+  }
+
+  function onWheel({ deltaY }: WheelEvent): void {
+    if (deltaY < 0 && element.value!.scrollHeight > element.value!.clientHeight) hold();
+  }
+
+  function showMoment(): void {
+    hold();
+    holdAt(indexOf(moment()) - STRETCH, 2 * STRETCH);
+    void nextTick(() => {
+      const list = element.value;
+      const edge = list?.querySelector<HTMLElement>('.edge');
+      if (list) list.scrollTop = edge ? edge.offsetTop + edge.offsetHeight - MOMENT_AT * list.clientHeight : 0;
+    });
+  }
+
+  /** Shows the latest lines, or those at the past moment. */
+  function reset(): void {
+    clicked = null;
+    if (moment() === Infinity) follow();
+    else showMoment();
+  }
+
+  watch(moment, (now) => now !== clicked && reset());
+  watch(shown, toEnd, { flush: 'post' });
+  onResize(element, toEnd);
+
+  return {
+    shown,
+    /** Whether the first line of the log is in the page. */
+    hasStart: computed(() => from.value === 0),
+    isFollowing: computed(() => held.value === null),
+    unseen,
+    follow,
+    reset,
+    onScroll,
+    onWheel,
+    /** Keeps the list where it is when the run goes to this moment. */
+    stayFor(seq: number): void {
+      clicked = seq;
+      hold();
+    },
+  };
+}

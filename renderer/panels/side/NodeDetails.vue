@@ -1,0 +1,125 @@
+<script setup lang="ts">
+/** A node's memory beside its disk, its timers and faults, and what a program has printed. */
+import { computed } from 'vue';
+import { diskTexts } from '#engine/cluster/events/fault-text.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { shownText } from '#view/model/withheld.ts';
+import { stableObject } from '../../lib/stable.ts';
+import { useRun } from '../../stores/run.ts';
+import { stderrOf } from '../program/stderr.ts';
+import StderrLines from '../program/StderrLines.vue';
+import NodeFaults from '../settings/NodeFaults.vue';
+import ClientFacts from './ClientFacts.vue';
+import ReplicaFacts from './ReplicaFacts.vue';
+import StateTree from './StateTree.vue';
+import { useInspection } from './use-inspection.ts';
+
+/** `isOpaque`: a process on the wall clock, of which Synod sees neither the timers nor the disk. */
+const { node, isOpaque } = defineProps<{ node: NodeId; isOpaque: boolean }>();
+
+const run = useRun();
+const { inspection, changed } = useInspection(() => node);
+const isProcess = computed(() => run.program !== null && !isClient(node));
+const stderr = computed(() => stderrOf(node, inspection.value));
+const facts = stableObject(() => {
+  const world = run.world?.nodes.get(node);
+  if (world === undefined) return null;
+  const { up, incarnation, disk } = world;
+  const timers = up ? [...world.timers.keys()].map((name) => run.protocol.describeTimer(name)).join('; ') : '';
+  return {
+    start: incarnation <= 1 ? 'first start, new disk' : `start ${incarnation}, ${diskTexts[disk]}`,
+    isUnsafe: disk !== 'new' && disk !== 'kept',
+    timers: timers === '' ? 'no timer is set' : `timers: ${timers}`,
+  };
+});
+</script>
+
+<template>
+  <div class="details flex-column" tabindex="0" role="group" :aria-label="`Details of ${nameOf(node)}`">
+    <div v-if="facts !== null" class="facts small-print">
+      <span :class="{ unsafe: facts.isUnsafe }">{{ shownText(facts.start, run.withholds) }}</span>
+      <span v-if="!isOpaque">{{ facts.timers }}</span>
+    </div>
+    <ClientFacts v-if="isClient(node)" :node="node" />
+    <div v-if="!isOpaque && inspection !== null" class="state-tree">
+      <StateTree :inspection="inspection" :changed="changed" />
+    </div>
+    <p v-if="!isProcess" class="key fine-print">
+      <span class="mark changed">changed in the last step</span>
+      <span class="mark differs">disk differs from memory</span>
+    </p>
+    <ReplicaFacts v-if="!isClient(node)" :node="node" />
+    <NodeFaults :node="node" />
+    <section v-if="isProcess" class="stderr">
+      <h3>Standard error</h3>
+      <StderrLines :lines="stderr" :label="`Standard error of ${nameOf(node)}`" none="No output up to this moment." />
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.details {
+  overflow: hidden auto;
+  outline-offset: -2px;
+}
+
+.details > * {
+  flex: none;
+}
+
+.state-tree {
+  padding: 0 var(--space-2);
+}
+
+.facts {
+  display: grid;
+  gap: 2px;
+  padding: var(--space-2) var(--space-4) var(--space-1);
+}
+
+.unsafe {
+  color: var(--danger);
+}
+
+.details > .stderr {
+  display: grid;
+  flex: 1;
+  grid-template-rows: auto minmax(0, 1fr);
+  min-height: 140px;
+  border-top: 1px solid var(--line);
+}
+
+h3 {
+  padding: var(--space-2) var(--space-4) 0;
+  font-size: var(--size-s);
+  font-weight: 600;
+}
+
+.key {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  padding: 6px var(--space-4);
+  border-bottom: 1px solid var(--line);
+}
+
+.mark {
+  display: inline-flex;
+  align-items: center;
+  gap: 5px;
+}
+
+.mark::before {
+  content: '';
+  width: 10px;
+  height: 10px;
+  border-radius: 2px;
+  background: var(--accent-soft);
+  box-shadow: inset 2px 0 0 var(--accent);
+}
+
+.mark.differs::before {
+  background: var(--warn-soft);
+  box-shadow: inset 0 0 0 1px var(--warn);
+}
+</style>
