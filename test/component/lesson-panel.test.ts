@@ -22,7 +22,7 @@ const VERDICT =
   /\b(?:is|are|be|not|stays) (?:not )?(?:chosen|committed)\b|\bcan(?:not)? (?:choose|commit|decide|elect|reach)|would do|\bneeded\b|\bmajority\b|no quorum|\bunsafe\b|\bviolat|rule is broken|\bblocked\b|\boutdated\b|\bdeposed\b|\bstale\b/i;
 /** What a node knows or says is a fact, and so is a definition. */
 const FACT =
-  /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^Proposer: |It can be committed in a later/;
+  /\b(?:knows|learned|learns|answered|says)\b|\bhas (?:a vote|votes) |→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later/;
 /** The lesson's own words, and the legend's definitions of the messages. */
 const EXEMPT = '.lesson-panel, #stage .legend';
 const MARKS =

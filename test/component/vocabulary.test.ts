@@ -120,6 +120,8 @@ it('a crashed ZAB server shows its epoch and zxid but no vote, which is not stor
   await play(on, SECOND);
   on.selection.selectNode(2);
   on.ui.tab = 'node';
+  await settled();
+  document.querySelector<HTMLElement>('[data-details]')!.click();
   await eventually(async () => {
     await settled();
     expect(document.querySelector('button[data-node="2"]')?.getAttribute('aria-label')).toMatch(

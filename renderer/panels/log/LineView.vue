@@ -32,7 +32,10 @@ const shown = (text: string, isVerdict: boolean): string =>
 </script>
 
 <template>
-  <div class="line" :class="[kind, words.tone, { open: events !== null }]">
+  <div
+    class="line"
+    :class="[kind, run.withholds && words.tone === 'decision' ? 'plain' : words.tone, { open: events !== null }]"
+  >
     <button
       type="button"
       class="summary bare-button"

@@ -5,6 +5,6 @@ import type { SlotNouns } from '#service/narration.ts';
 /** The line of state for a server's log. A server that is down has forgotten what is decided. */
 export function logState({ highest, applied }: ReplicaView, up: boolean, [one]: SlotNouns, decided: string): RoleState {
   if (highest === 0) return { role: 'log', text: 'empty' };
-  const known = applied === 0 ? 'none known to be' : applied >= highest ? 'all' : `up to ${applied}`;
-  return { role: 'log', text: `ends with ${one} ${highest}${up ? `; ${known} ${decided}` : ''}` };
+  const known = applied === 0 ? `nothing ${decided} that it knows of` : `${decided} up to ${applied}`;
+  return { role: 'log', text: `ends with ${one} ${highest}${up ? `; ${known}` : ''}` };
 }

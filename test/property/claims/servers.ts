@@ -2,6 +2,7 @@ import { latestVotes } from '#renderer/compare/latest-votes.ts';
 import { tablesOf } from '#renderer/panels/database/tables.ts';
 import { readCommand } from '#service/command-json.ts';
 import { applyOperation, createDatabase, readKey, type Database } from '#service/database/database.ts';
+import { roleStates } from '#view/model/node-log/role-states.ts';
 import { isSameVote, nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { leadingRank } from './truth.ts';
@@ -14,6 +15,24 @@ const DISK_FIELDS: Record<string, string> = {
   promised: 'promised',
 };
 
+/** The lines of state above a node's log say what its disk has. */
+function checkRoleStates(scene: AuditScene, node: number): void {
+  const { world, protocol, cluster } = scene;
+  const disk = protocol.disk(cluster.stored(node));
+  for (const { role, text } of roleStates(world, protocol, node)) {
+    const vote = /^promised (\S+), accepted (?:nothing|(".*") in (\S+)) \(instance (\d+)\)$/.exec(text);
+    if (vote !== null) {
+      const accepted = vote[2] === undefined ? null : { ballot: vote[3], value: JSON.parse(vote[2]) };
+      scene.equal('node: line', { promised: vote[1], accepted }, disk.acceptor[vote[4]], { node, text });
+    }
+    const stated =
+      /^(?:leads )?term (\d+)|^promised (\d[^,;]*)(?:;|$)/.exec(text) ?? (role === 'epoch' && /^(\d+)/.exec(text));
+    if (!stated) continue;
+    const saved = disk.term ?? disk.currentEpoch ?? disk.promised ?? 0;
+    scene.equal('node: line', stated[1] ?? stated[2], String(saved), { node, text });
+  }
+}
+
 export function checkNodePanel(scene: AuditScene): void {
   const { world, ledger, face, protocol, cluster } = scene;
   for (const { node, up, unsynced, sync, applied } of ledger.servers.values()) {
@@ -24,6 +43,7 @@ export function checkNodePanel(scene: AuditScene): void {
       [up, unsynced.length > 0 && !sync.background],
       node,
     );
+    if (scene.isSound && scene.isSteady(node)) checkRoleStates(scene, node);
     const replica = shown.view?.replica;
     if (replica === undefined || !scene.isSound || !scene.isSteady(node)) continue;
     const disk = protocol.disk(cluster.stored(node)) as Record<string, unknown> & { snapshot?: { upTo: number } };

@@ -2,6 +2,21 @@
 import type { RuleTable } from '../table.ts';
 
 export const events: RuleTable = {
+  'src/view/model/node-log/node-lines.ts': [
+    {
+      rule: 'a step takes over the replies that led to it',
+      edit: ['if (countOf(topic) !== null) merge(countOf(topic)!, line);', ''],
+      test: [
+        'component/node-log.test.ts',
+        'an uncontested decision takes three lines at an acceptor, and five at its proposer',
+      ],
+    },
+    {
+      rule: 'a late reply belongs to a line',
+      edit: ['earlier.later.push(...rows);', ''],
+      test: ['property/node-log.property.test.ts', 'every event is in one line, which says only what its events say'],
+    },
+  ],
   'src/engine/cluster/scheduler/saves.ts': [
     {
       rule: 'a vote counts only once its disk has synced',

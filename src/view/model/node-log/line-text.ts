@@ -167,7 +167,8 @@ function openingOf(rows: readonly LogRow[], { input }: ReadStep): string {
   if (input.type === 'broken') return `loses its connection to ${nameOf(input.peer)}`;
   const start = rows.find(({ event }) => event.type === 'start')?.event;
   if (start?.type !== 'start') return '';
-  return start.disk === 'new' ? 'starts' : `restarts ${diskTexts[start.disk]}`;
+  // That a disk is unsafe is a verdict, and no deed of the node.
+  return start.disk === 'new' ? 'starts' : `restarts ${diskTexts[start.disk].split(':')[0]}`;
 }
 
 function whoText(self: NodeId, nodes: readonly NodeId[], servers: readonly NodeId[]): string {
