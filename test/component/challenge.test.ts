@@ -5,8 +5,8 @@ import ChallengeCard from '#renderer/learn/ChallengeCard.vue';
 import StageView from '#renderer/stage/StageView.vue';
 import type { MainProblem } from '#contract/contract.ts';
 import { challenges } from '#protocols/challenges.ts';
-import { flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
-import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
+import { advanceClock, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { clearStage, drag, pointer, stubStageLayout } from './stage/stage-scene.ts';
 import { useByHand } from '#renderer/stores/by-hand.ts';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { LATE_ACCEPT } from '../support/homework.ts';
@@ -64,6 +64,34 @@ it('a stale read solves the challenge at once, and stays the grade while its bra
   await on.branches.remove(on.branches.list[0]!);
   expect(await card()).not.toMatch(/Branch 1|Save solution/);
 });
+
+it.each([
+  // The bridge is a cut and a partition, and its cut cannot be healed.
+  ['cut, partition', 2, 3],
+  ['cut, partition, mend', 0, 4],
+  // n2 gets an island of its own instead, which Heal ends.
+  ['partition', 0, 3],
+])(
+  'with the moves %s, a drop between islands and Heal cost what their commands do',
+  SLOW,
+  async (moves, cuts, cost) => {
+    stubStageLayout();
+    const on = await openFile('flaw.yaml', challenges['find-the-flaw']!.replace(/moves: .*/, `moves: [${moves}]`));
+    show(StageView);
+    await play(on, SECOND / 10);
+    await on.run.command({ type: 'partition', groups: [[1, 2], [3]] }); // prettier-ignore
+    await advanceClock(2000);
+    const { left, top } = one<HTMLElement>('.heal').style;
+    const between = { x: parseFloat(left), y: parseFloat(top) };
+    await drag(2, between);
+    pointer('pointerup', one('.stage'), between);
+    await settled();
+    one<HTMLElement>('[data-action="heal"]').click();
+    await play(on, SECOND / 10);
+    expect([on.run.world!.groups.length, on.run.world!.cuts.size]).toEqual([1, cuts]);
+    expect(await card()).toMatch(new RegExp(`Moves ${cost}(?!\\d)`));
+  },
+);
 
 it('the card says how far each part of the goal has come, and when one is out of reach', async () => {
   const on = await openFile('three.yaml', challenges['accepted-not-chosen']!);

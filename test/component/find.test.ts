@@ -64,6 +64,7 @@ it('Find runs an action on a typed node, and finds views', async () => {
     ['zoom in', 'Zoom in'],
     ['raft', 'New run of Raft…'],
     ['partition', 'Heal the network'],
+    ['mend', 'Heal the network'],
     ['legend', 'Show packets: query'],
   ]) {
     await type(typed!);

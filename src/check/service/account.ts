@@ -1,9 +1,10 @@
 /** Divides a run into periods, and counts what happened on each island of each. docs/reference/results.md has the rules. */
 import type { RunHeader } from '#engine/cluster/run.ts';
+import { bridgesOf } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { withNames } from '#util/names.ts';
 import { actText } from './act-text.ts';
-import { undoes, type Change } from './changes.ts';
+import { PARTITION, undoes, type Change } from './changes.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
 import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
 import type { CatchUp, IslandRow, Period } from './period.ts';
@@ -207,8 +208,7 @@ export class Account {
       seq,
       actEnd: last.seq + 1,
       act: withNames(this.#names, () => actText(changes, before, last)),
-      kind:
-        (['fault', 'repair', 'setting'] as const).find((kind) => changes.some((one) => one.kind === kind)) ?? 'start',
+      kind: kindOf(changes, last),
       isByHand: last.isByHand,
       dropped: counts.dropped,
       violations: counts.violation,
@@ -232,6 +232,12 @@ export class Account {
       incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),
     };
   }
+}
+
+function kindOf(changes: readonly Change[], { topology }: Situation): Period['kind'] {
+  // Joining two islands by a bridge ends a partition, but repairs little.
+  if (changes.some(({ key }) => key === PARTITION) && bridgesOf(topology).length > 0) return 'fault';
+  return (['fault', 'repair', 'setting'] as const).find((kind) => changes.some((one) => one.kind === kind)) ?? 'start';
 }
 
 /** Whether an act is part of the one that began the period. */
