@@ -203,28 +203,38 @@ export class LiveComparison {
     this.assertCluster(index);
     const { shown } = this;
     const before = { at: shown.now, commands: shown.commands };
-    const place = shown.command(index, command);
     const refused: string[] = [];
-    for (const [turn, given] of [command, ...rest].entries()) {
-      const give = (to: number, own: () => Command | null): void => {
-        try {
-          const one = own();
-          if (one !== null) shown.command(to, one);
-        } catch (error) {
-          if (!(error instanceof CommandError)) throw error;
-          refused.push(`${shown.clusters[to]!.start.title}: ${error.message}`);
-        }
-      };
-      if (turn > 0) give(index, () => given);
-      for (const [other, follower] of shown.clusters.entries())
-        if (all && other !== index)
-          give(other, () => mirrorCommand(given, shown.clusters[index]!.cluster.scheduler, follower));
+    const place = this.give(index, all, command, refused);
+    for (const next of rest) {
+      try {
+        this.give(index, all, next, refused);
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        refused.push(`${shown.clusters[index]!.start.title}: ${error.message}`);
+      }
     }
     const fromPast = this.past !== null;
     this.remember({ ...before, command, left: fromPast ? this.live : null });
     this.undone.length = 0;
     this.continueWith(shown);
     return { ...place, refused, fromPast };
+  }
+
+  /** Gives a command to one cluster and, with `all`, to the others, whose refusals are added to `refused`. */
+  private give(index: number, all: boolean, command: Command, refused: string[]) {
+    const { shown } = this;
+    const place = shown.command(index, command);
+    for (const [other, follower] of shown.clusters.entries()) {
+      if (!all || other === index) continue;
+      try {
+        const own = mirrorCommand(command, shown.clusters[index]!.cluster.scheduler, follower);
+        if (own !== null) shown.command(other, own);
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        refused.push(`${follower.start.title}: ${error.message}`);
+      }
+    }
+    return place;
   }
 
   private remember(done: UndoEntry): void {
