@@ -63,7 +63,9 @@ const updateThrottled = throttledTogether<null>(
   () => (run.fast ? inOwnFrame(update) : update()),
 );
 watch([() => run.world?.seq, () => run.playing, () => timeline.shownIncident], () => updateThrottled(null));
-watch([() => run.withholds, () => periods.shown.at(-1)?.actEnd], update);
+// The periods can arrive after the events that they tell of.
+const lastDiscards = () => String(periods.shown.at(-1)?.islands.map((row) => row.latestDiscards.at(-1)?.seq));
+watch([() => run.withholds, () => periods.shown.at(-1)?.actEnd, lastDiscards], update);
 watch([() => run.session?.run, () => run.past, () => run.backfills, () => lesson.shown], rebuild);
 onMounted(rebuild);
 </script>

@@ -6,7 +6,7 @@ import { readable, slotWord } from '#view/model/words.ts';
 import type { StoryEntry } from './entries.ts';
 
 /** Returns an entry for each step in which a server gave up entries of its log for those of another leader. */
-export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]): StoryEntry[] {
+export function discardEntries(protocol: AnyProtocol, periods: readonly Period[], isMutant: boolean): StoryEntry[] {
   const face = faceOf(protocol);
   const steps = periods.flatMap(({ islands }) => islands.flatMap(({ latestDiscards }) => latestDiscards));
   return steps.map(({ seq, at, node, count, ends }) => {
@@ -18,8 +18,8 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
       node,
       tone: 'node',
       title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
-      // The leader may hold the same command elsewhere, from a client's retry.
-      detail: `The leader does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
+      // The leader may hold the same command elsewhere, from a client's retry. A mutant may cut what the leader has.
+      detail: isMutant ? undefined : `The leader does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
     };
   });
 }

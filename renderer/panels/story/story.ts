@@ -103,7 +103,7 @@ export class Story {
     const told = [
       ...drafts,
       ...ranks,
-      ...discardEntries(this.protocol, periods.slice(periodIndexOf(periods, from))),
+      ...discardEntries(this.protocol, periods.slice(periodIndexOf(periods, from)), world.isMutant),
     ].sort((a, b) => a.seq - b.seq);
     const isAsked = ({ slot, value }: ChosenWorld): boolean =>
       this.asked.size > 0 && (this.asked.has(slot) || this.asked.has(value.split(' ', 1)[0]!));

@@ -43,6 +43,7 @@ export class IslandTally {
     lost: 0,
     failed: 0,
     rejected: 0,
+    refused: 0,
     campaigns: 0,
     preVotes: 0,
     won: 0,
@@ -104,7 +105,7 @@ export class IslandTally {
       this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
     if (record.type !== 'answered') {
       counts.failed++;
-      if (!isEarlier && record.type === 'rejected') this.counts.rejected++;
+      if (!isEarlier && record.type !== 'abandoned') this.counts[record.type]++;
       if (!request.isOwn) this.#failures[fateOf(record)] = (this.#failures[fateOf(record)] ?? 0) + 1;
       if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
       return;

@@ -69,10 +69,11 @@ export function periodColumns(periods: readonly Period[], protocol: AnyProtocol)
     key,
     title,
     meaning: `The ${which} time of this row’s ${protocol.leaders ? 'writes' : 'proposals'}, counting those that still wait. “Over” marks a lower bound.`,
-    cell: ({ latency, answered, rejected }, { isByHand }) => {
+    cell: ({ latency, asked, answered, rejected, refused }, { isByHand }) => {
       if (isByHand) return '–';
-      // The short wait of the one request that is not aborted yet would make the row look fast.
+      // The short wait of the one request that has not failed yet would make the row look fast.
       if (rejected > 0 && answered === 0) return 'no commit';
+      if (refused > asked / 2 && answered === 0) return 'no answer';
       return latency === null || (latency[key].open && latency[key].us === 0) ? '–' : estimateText(latency[key]);
     },
   });

@@ -39,8 +39,9 @@ export interface IslandRow extends Island {
   readonly waiting: number;
   /** Refused, aborted, given up, or lost in a crash. */
   readonly failed: number;
-  /** The failed ones that were aborted. */
+  /** The failed ones that were aborted, and those that were refused. Neither has a time. */
   readonly rejected: number;
+  readonly refused: number;
   /** Of writes and proposals; `null` if none has a time. */
   readonly latency: { readonly median: Estimate; readonly worst: Estimate } | null;
   /** The longest time to answer one of the row's reads; 0 if none was answered. */

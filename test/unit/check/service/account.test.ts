@@ -36,7 +36,7 @@ it('a request is answered only by the node that was asked', () => {
     { nodes: [3, 4, 5], quorum: true, asked: 1, answered: 1, waiting: 0 },
     { nodes: [1, 2], quorum: false, asked: 1, answered: 0, waiting: 1 },
   ]);
-  expect(islands.map(({ latency }) => estimateText(latency.median))).toEqual(['2.4 s', 'over 28 s']);
+  expect(islands.map(({ latency }) => latency && estimateText(latency.median))).toEqual(['2.4 s', 'over 28 s']);
 });
 
 it('rivals are a request each, and a second value for a busy proposer is refused', () => {

@@ -127,6 +127,12 @@ it.each([
     /1 request was lost in a crash\./,
   ],
   [
+    'a row in which most requests are refused, without a time that looks fast',
+    'protocol: paxos\nnodes: 3',
+    ['a', 'b', 'c'].map((value) => `{ at: 29 s, type: propose, node: n1, value: ${value}, slot: 1 }`).join(),
+    /all 3 0 1 2 no answer no answer/,
+  ],
+  [
     'a proposal that is refused',
     'protocol: paxos\nnodes: 3',
     '{ at: 1 s, type: propose, node: n1, value: red }, { at: 1 s, type: propose, node: n1, value: blue, slot: 1 }',
