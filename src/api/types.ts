@@ -193,7 +193,7 @@ interface IslandResult {
   }[];
   /** The servers that gave up entries of their logs for those of another leader, and how many. */
   readonly discarded: readonly { readonly node: number; readonly count: number }[];
-  /** In two-phase commit, the participants that have said yes and are blocked at the end. */
+  /** The participants of a transaction that have said yes and are blocked at the end. */
   readonly blocked: readonly number[];
 }
 
