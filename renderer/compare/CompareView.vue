@@ -16,7 +16,6 @@ import UiTip from '../components/UiTip.vue';
 import WithheldNote from '../components/WithheldNote.vue';
 import { questionHeadline } from '#view/model/withheld.ts';
 import { isStarting } from '#view/model/situation.ts';
-import { asSentences } from '#view/model/moment-text.ts';
 import { stableList } from '../lib/stable.ts';
 import type { useRun } from '../stores/run.ts';
 import { useComparisonActions } from './actions.ts';
@@ -127,7 +126,7 @@ const now = computed(() => {
 const remark = computed(() => {
   if (notes.withholds) return questionHeadline.why;
   if (news.value === null) return '';
-  if (broken.value !== null) return asSentences(broken.value.text);
+  if (broken.value !== null) return broken.value.text;
   if (comparison.past === null) return latestFaultText(news.value, props.info.clusters.length, comparison.together);
   return `This is the past, ${latencyText(news.value.end - comparison.past)} ago. If you act here, all clusters continue from this moment.`;
 });

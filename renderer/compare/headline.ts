@@ -2,7 +2,7 @@ import { briefCommandText } from '#contract/command-text.ts';
 import type { ComparisonStatus } from '#contract/index.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { listText } from '#kit/face/listing.ts';
-import { violationText } from '#kit/proofs/violation-text.ts';
+import { foundWith, tellViolations } from '#engine/cluster/violations/telling.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { islandStatus } from '#view/model/islands.ts';
 
@@ -54,10 +54,11 @@ function listOf(all: readonly ClusterAvailability[]): string {
 
 export function firstViolationIn(
   all: readonly { readonly title: string; readonly world: World | null }[],
-): { readonly title: string; readonly check: string; readonly text: string } | null {
+): { readonly title: string; readonly text: string } | null {
   for (const { title, world } of all) {
     const [first] = world?.violations ?? [];
-    if (first !== undefined) return { title, check: first.check, text: violationText(first.text) };
+    if (world === null || first === undefined) continue;
+    return { title, text: tellViolations({ name: world.protocol }, foundWith(world, world.violations, first)).text };
   }
   return null;
 }

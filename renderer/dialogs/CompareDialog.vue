@@ -7,7 +7,7 @@ import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { decisionsText, slotWord } from '#view/model/words.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { namedMembers } from '#kit/named-text.ts';
+import { readable } from '#kit/face/face.ts';
 import { useBranches } from '../stores/branches.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
@@ -129,11 +129,11 @@ function barWidth(count: number): string {
               <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
                 <th scope="row">{{ slot.slot }}</th>
                 <td>
-                  <span v-if="slot.a !== null" class="value chosen">{{ namedMembers(slot.a) }}</span
+                  <span v-if="slot.a !== null" class="value chosen">{{ readable(run.face, slot.a) }}</span
                   ><span v-else class="faint-text">nothing</span>
                 </td>
                 <td>
-                  <span v-if="slot.b !== null" class="value chosen">{{ namedMembers(slot.b) }}</span
+                  <span v-if="slot.b !== null" class="value chosen">{{ readable(run.face, slot.b) }}</span
                   ><span v-else class="faint-text">nothing</span>
                 </td>
               </tr>

@@ -5,6 +5,7 @@ import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
 import { latencyText } from '#util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { slotWord } from '#view/model/words.ts';
+import { readable } from '#kit/face/face.ts';
 import { namedMembers } from '#kit/named-text.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
@@ -31,11 +32,14 @@ const suggestions = computed(() => {
   const { world, protocol, face } = run;
   if (world === null) return [];
   const words = (value: string): string => (/^[a-z]+$/.test(value) ? value : `"${value}"`);
+  // A condition names a change of members as the log has it.
+  const typed = (value: string): string =>
+    protocol.sortOf?.(value) === 'command' ? readable(face, value) : protocol.leaders ? namedMembers(value) : value;
   const decisions = [...world.chosen.values()]
     .filter(({ value, conflict }) => conflict === null && !value.includes('"'))
     .slice(-OFFERED_MAX)
     .map(({ value, slot, at, seq }) => ({
-      text: `${words(protocol.leaders ? namedMembers(value) : value)} ${face.words.chosen} in ${slotWord(protocol)} ${slot}`,
+      text: `${words(typed(value))} ${face.words.chosen} in ${slotWord(protocol)} ${slot}`,
       because: `at ${places.ofEvent({ at, seq }, latencyText)}`,
     }));
   const broken = [...new Set(world.violations.map(({ check }) => check))].map((check) => ({

@@ -3,12 +3,12 @@
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
 import { violationText } from '#kit/proofs/violation-text.ts';
-import { breachText } from '#view/model/disaster.ts';
+import { foundWith, tellViolations } from '#engine/cluster/violations/telling.ts';
+import { breachText, isHarm } from '#view/model/disaster.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
-import { stepAt } from '#engine/cluster/place.ts';
 import { onDemand } from '../lib/on-demand.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
@@ -56,10 +56,19 @@ const failure = computed(() => {
     checks.undismissed.find(({ seq }) => seq < world.seq);
   if (violation !== undefined) {
     // The violation's card has its facts. What it lacks is where the trouble began.
-    const first = world.violations[0] ?? violation;
-    const isEarlier = first.at < violation.at || stepAt(world, first.seq + 1) !== stepAt(world, violation.seq + 1);
+    const causeOf = (one: typeof violation) =>
+      tellViolations(run.protocol, foundWith(world, [...world.violations, one], one)).cause;
+    const first = causeOf(world.violations[0] ?? violation);
+    const isEarlier = foundWith(world, [first], violation).length === 0;
     const facts = isEarlier ? [`Earlier, ${violationText(first.text)}.`] : [];
-    return { title: breachText(world, session.proven, violation), facts };
+    return {
+      title: breachText(
+        world,
+        session.proven,
+        isHarm(session.proven, violation.check) ? violation : causeOf(violation),
+      ),
+      facts,
+    };
   }
   const incident = run.playing ? null : timeline.shownIncident;
   if (incident === null) return null;

@@ -6,7 +6,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { bridgesOf } from '#engine/network/bridges.ts';
 import { sameGroups, type Groups } from '#engine/network/topology.ts';
 import { nodeList } from '#kit/face/listing.ts';
-import { violationText } from '#kit/proofs/violation-text.ts';
+import { foundWith, tellViolations } from '#engine/cluster/violations/telling.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { chosenStatement, isDecided } from '#view/model/chosen.ts';
@@ -14,8 +14,8 @@ import { faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
-import { fateOf, rankPhrase, slotWord } from '#view/model/words.ts';
-import { namedMembers } from '#kit/named-text.ts';
+import { fateOf, slotWord } from '#view/model/words.ts';
+import { inRank, readable } from '#kit/face/face.ts';
 
 /** With more decisions than this at once, only their number is announced. */
 const DECISIONS_MAX = 3;
@@ -71,10 +71,10 @@ export class Announcer {
     return sentences;
   }
 
-  private failures({ violations }: World): string[] {
-    return violations
-      .slice(this.violations, this.violations + 1)
-      .map(({ text }) => `A rule is broken: ${violationText(text)}.`);
+  private failures(world: World): string[] {
+    const fresh = world.violations.slice(this.violations);
+    if (fresh.length === 0) return [];
+    return [tellViolations({ name: world.protocol }, foundWith(world, fresh, fresh[0]!)).text];
   }
 
   private decisions(world: World, slotName: string): string[] {
@@ -82,7 +82,7 @@ export class Announcer {
     if (fresh <= 0) return [];
     if (fresh > DECISIONS_MAX) return [`${fresh} more ${slotWord({ name: world.protocol, slotName }, fresh)} decided.`];
     return [...world.chosen.values()].slice(-fresh).map((one) => {
-      const { value, fate } = fateOf(faceIn(world), namedMembers(one.value));
+      const { value, fate } = fateOf(faceIn(world), readable(faceIn(world), one.value));
       return `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${value} is ${fate}.` : chosenStatement(world, one).text}`;
     });
   }
@@ -91,7 +91,7 @@ export class Announcer {
     const fresh = world.terms.filter(({ seq, until }) => seq > this.term && until === null);
     const leader = leaderOf(world);
     return fresh.map(({ node, rank }) => {
-      const text = `${nameOf(node)} ${node === leader?.node ? 'leads' : 'believes that it leads'} ${rankPhrase(faceIn(world).rank(rank), 'with')}`;
+      const text = `${nameOf(node)} ${node === leader?.node ? 'leads' : 'believes that it leads'} ${inRank(faceIn(world), rank)}`;
       return node === leader?.node || leader === null
         ? `${text}.`
         : `${text}; the real leader is ${nameOf(leader.node)}.`;

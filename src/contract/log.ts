@@ -130,6 +130,11 @@ export function lossIn(event: RunEvent): { readonly cause: LossCause; readonly p
   return { cause: event.cause, progress: event.progress };
 }
 
+/** Whether a request only tells a node that By hand has ended, which the event `byHand` says for all of them. */
+export function isResumption({ byHand }: AnyProtocol, { body }: Extract<RunEvent, { type: 'request' }>): boolean {
+  return byHand?.resume !== undefined && body === JSON.stringify(byHand.resume);
+}
+
 export function sentence(protocol: AnyProtocol, row: LogRow): string {
   return oneLine(sentenceOf(protocol, row));
 }
@@ -147,7 +152,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'deliver':
       return `${nameOf(event.node)} got ${row.packet?.from === event.node ? 'its own' : sender(row.packet)} ${packetText(protocol, row.packet)}`;
     case 'violation':
-      return `${event.check} is violated: ${namedText(event.text)}`;
+      return `${event.check} is violated: ${plainText(event.text)}`;
     case 'timer':
       if (event.name === protocol.outputTimer) return `${nameOf(event.node)} wrote to standard output`;
       return `${nameOf(event.node)} timer fired: ${protocol.describeTimer(event.name)}`;

@@ -1,5 +1,5 @@
 /** The answer to *Can it still change?* as data and text, shared by the window and `synod why`. */
-import { rankPhrase, type Face } from '#kit/face/face.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import type { PaperDifference } from '#kit/proofs/exact.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
@@ -152,7 +152,7 @@ export function outcomeText(face: Face, answer: FutureAnswer, outcome: FutureOut
 export function futurePathText(face: Face, { restarted, elected, withoutTcp }: FutureOutcome): string {
   return [
     ...(restarted.length === 0 ? [] : [`${nodeList(restarted)} ${restarted.length === 1 ? 'restarts' : 'restart'}.`]),
-    ...(elected === null ? [] : [`${nameOf(elected.node)} is elected ${rankPhrase(face.rank(elected), 'with')}.`]),
+    ...(elected === null ? [] : [`${nameOf(elected.node)} is elected ${inRank(face, elected)}.`]),
     ...(withoutTcp ? ['This future is played without TCP, because a message in it must be lost or overtaken.'] : []),
   ].join(' ');
 }

@@ -34,6 +34,13 @@ export function plainText(text: string, more: Rewordings = []): string {
   const reworded = (part: string): string =>
     [...more, ...BOOKKEEPING].reduce((own, [pattern, words]) => own.replace(pattern, words), part);
   const parts = text.split(QUOTED).map((part, at) => (at % 2 === 0 ? reworded(part) : part));
+  const firstOf = new Map<string, string>();
+  const distinct = (quoted: string): string => {
+    const plain = plainValue(quoted);
+    if (!firstOf.has(plain)) firstOf.set(plain, quoted);
+    // Two requests of one client can differ in their numbers alone.
+    return firstOf.get(plain) === quoted || !QUOTED_COMMAND.test(quoted) ? plain : `${plain} (another request)`;
+  };
   // A quoted change of members is recognised by its stored form, so it is named first.
-  return namedText(parts.join('')).replaceAll(RegExp(QUOTED, 'g'), plainValue);
+  return namedText(parts.join('')).replaceAll(RegExp(QUOTED, 'g'), distinct);
 }

@@ -365,6 +365,12 @@ export interface PhaseRules<Config> {
     slot: number,
     reactions: readonly Reaction[],
   ): readonly string[] | null;
+  /** Says what a mutant's proposer believes, once it has counted the promise of another rank for this one. */
+  miscounted(
+    view: OutcomeView<Config>,
+    node: NodeId,
+    counted: { readonly node: NodeId; readonly slot: number; readonly rank: Rank },
+  ): string;
   /** Returns traces that may tell what happened, the most readable first. The caller must play them to know. */
   retell(occurrences: readonly RunOccurrence[]): readonly (readonly TraceStep[])[];
   /** Returns the highest round that the node has used. */
@@ -414,6 +420,8 @@ export interface HandKit<Config = unknown> {
   /** The timer on which a leader sends its heartbeat. */
   readonly heartbeat?: string;
   readonly obstacles?: ObstacleWords<ObstacleContext>;
+  /** The sentences that runs of engine 8 store, where `obstacles` has reworded them since. */
+  readonly storedObstacles?: ObstacleWords<void>;
   /** Returns the rank and the slot by which a step can name a message. */
   placeOf(message: never): { readonly rank?: StepRank | undefined; readonly slot?: number | undefined };
   /** Returns what a message says beyond its kind and rank, in a word or two: `no`, `for n3`. */

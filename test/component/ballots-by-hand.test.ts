@@ -77,7 +77,7 @@ it('a cell’s menu holds back, duplicates and drops, and an early accept is ref
   const { length } = steps();
   await click('1.1:2:2');
   expect(steps()).toHaveLength(length);
-  expect(JSON.stringify(ui.toasts)).toContain('n1 has 1 promise, and needs 2');
+  expect(JSON.stringify(ui.toasts)).toContain('n1 has 1 of the 2 promises that it needs');
 });
 
 it('an exam’s names stand in the rows and the headings', () => {

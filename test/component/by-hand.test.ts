@@ -119,7 +119,7 @@ describe('steps by clicking', () => {
     const on = await byHand();
     await type(['n1 prepares 1 for red with n1']);
     expect(await useByHand().take({ type: 'accept', node: 1, to: [2] })).toBe(false);
-    expect(on.ui.toasts.at(-1)!.title).toContain('n1 has 1 promise, and needs 2');
+    expect(on.ui.toasts.at(-1)!.title).toContain('n1 has 1 of the 2 promises that it needs');
     expect(written()).toHaveLength(1);
   });
 

@@ -181,10 +181,10 @@ it('the show-checks action opens the Checks panel', async () => {
 });
 
 describe('the violation card', () => {
-  it('the violation card names the check, its meaning and the contradicting facts', async () => {
+  it('the violation card tells the contradicting facts and the rule', async () => {
     const { violation } = await violated();
     expect(card()!.getAttribute('aria-label')).toBe('A rule is broken');
-    expect(card()!.textContent).toContain('At most one value is chosen in an instance.');
+    expect(card()!.textContent).toContain('That breaks the rule that a chosen value never changes.');
     expect(card()!.textContent).toContain(violation.text.slice(1));
     expect(card()!.textContent).toContain('instance 1');
   });
@@ -260,7 +260,7 @@ describe('the violation card', () => {
     const { violations } = world;
     announcer.changes({ ...world, violations: [] }, 'instance');
     expect(announcer.changes({ ...world, violations }, 'instance')).toContain(
-      `A rule is broken: ${violations[0]!.text}.`,
+      `T${violations[0]!.text.slice(1)}. That breaks the rule that a chosen value never changes.`,
     );
     expect(announcer.changes({ ...world, violations }, 'instance')).toEqual([]);
   });

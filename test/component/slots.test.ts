@@ -88,7 +88,8 @@ describe('facts of a slot', () => {
     const rows = serverRows(world);
     const chosen = [...world.chosen.values()].at(-5)!;
     const facts = slotTipFactsOf(world, rows, chosen.slot);
-    expect(facts).toMatchObject({ value: chosen.value, rank: { text: formatRank(chosen.rank) }, chosen: true });
+    const value = chosen.value.replace(/\.\d+#\d+/, ':');
+    expect(facts).toMatchObject({ value, rank: { text: formatRank(chosen.rank) }, chosen: true });
     expect(facts.voters).toEqual(expect.arrayContaining([...chosen.quorum]));
     expect(facts.applied).toEqual(rows.filter(({ applied }) => applied >= chosen.slot).map(({ node }) => node));
   });
@@ -159,7 +160,7 @@ describe('panel of slots', () => {
     await settled();
     expect(spoken()).toMatch(
       new RegExp(
-        `^Slot ${latest - 20}, n\\d: applied\\. c\\d\\.\\d+#\\d+ .*, chosen in ballot \\d+\\.\\d; accepted by .*; applied by `,
+        `^Slot ${latest - 20}, n\\d: applied\\. c\\d: .*, chosen in ballot \\d+\\.\\d; accepted by .*; applied by `,
       ),
     );
     press('Enter');

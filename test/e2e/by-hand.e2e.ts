@@ -75,7 +75,7 @@ test('a trace that is named at the start opens with its steps @long', async ({ l
     'synod: 1\ntitle: T\nprotocol: paxos\nnames: [A, B, P]\ntrace:\n  - P prepares 1 for x with A\n  - P sends accept to A\n',
   );
   const { page } = await launch({ args: [file] });
-  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('P has 1 promise, and needs 2');
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('P has 1 of the 2 promises that it needs');
   await expect(page.getByRole('button', { name: 'Let it run' })).toBeVisible();
 });
 

@@ -26,7 +26,7 @@ test('a violation pauses the run; its card covers no node, and leads to the even
   const { app, page } = person;
   await disagreement(person);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect(alert(page)).toContainText('At most one value is chosen in an instance.');
+  await expect(alert(page)).toContainText('That breaks the rule that a chosen value never changes.');
   await expect(alert(page)).toContainText(/"left", accepted by n1, n2, and .*"right", accepted by n3, n4/);
 
   await person.waitForStillStage();

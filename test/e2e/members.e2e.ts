@@ -85,7 +85,7 @@ test('a client that is dragged away with the old leader waits, and two servers s
   await person.app.advance(1);
   await expect(app.node(C1)).toHaveAccessibleName(/waits for put x = 3/);
   await person.app.advance(20);
-  await expect(app.node(old)).toHaveAccessibleName(/leading with .*outdated: n\d leads with/);
+  await expect(app.node(old)).toHaveAccessibleName(/leading in ballot .*outdated: n\d leads in ballot/);
   await expect(app.node(C1)).toHaveAccessibleName(/waits for put x = 3/);
   await page.getByRole('button', { name: /^Heal/ }).click();
   await person.app.advance(30);

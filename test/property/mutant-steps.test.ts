@@ -1,13 +1,14 @@
-/** With every mutant, a step tells what arrived, what the rule demands, and what the node did. Its cells are true. */
+/** With every mutant, a step tells once what the node did, the rule, and what follows. Its cells are true. */
 import { describe, expect, it } from 'vitest';
 import { flawCode } from '#kit/mutants/hidden-flaw.ts';
-import { mutantsOf, protocols } from '#protocols/kits.ts';
+import { mutantNamed, mutantsOf, protocols } from '#protocols/kits.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { attemptsIn } from '#test/support/attempts.ts';
 import { whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import { createRandom } from '#util/random.ts';
 import { breadth } from '../support/breadth.ts';
+import { jargonIn } from '../support/jargon.ts';
 import { nextStep } from '../support/random-trace.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 import { headerWith, Played } from '../support/trace.ts';
@@ -46,6 +47,18 @@ function expectTrueCells({ cluster, world }: Played): void {
   }
 }
 
+/** Every step with a violation tells of one rule, no rule is spelled out twice, and all of it is in plain words. */
+function expectToldOnce({ world }: Played): void {
+  const { steps, violations, protocol } = world;
+  for (const { outcome, seq, end } of steps) {
+    const isViolated = violations.some((one) => one.seq >= seq && one.seq < end!);
+    expect(isViolated ? [1] : [0, 1], outcome).toContain(outcome.split('That breaks ').length - 1);
+    expect(jargonIn(outcome, protocol), outcome).toEqual([]);
+  }
+  const rules = steps.flatMap(({ outcome }) => /the rule that [^.]*/.exec(outcome) ?? []);
+  expect(rules).toEqual([...new Set(rules)]);
+}
+
 /** Returns the first step that tells of a broken rule. No violation may come before it. */
 function firstTold({ mutant, lines, fields }: ReturnType<typeof casesOf>[number]): string {
   const played = Played.byHand({ ...fields, mutant });
@@ -59,16 +72,18 @@ function firstTold({ mutant, lines, fields }: ReturnType<typeof casesOf>[number]
     null,
     cluster.digest,
   ]);
-  const at = world.steps.findIndex(({ outcome }) => /The rule: |That violates/.test(outcome));
-  expect(world.steps.at(at)!.outcome).toMatch(/The rule: .* should .*, but /);
+  const at = world.steps.findIndex(({ outcome }) => outcome.includes('That breaks'));
+  const { rule } = mutantNamed(fields.protocol, mutant);
+  expect(world.steps.at(at)!.outcome).toMatch(RegExp(`\\. That breaks the rule that ${rule}\\. (So|As a result,) `));
+  expectToldOnce(played);
   return `# ${mutant}\n${lines[at]}\n    ${world.steps[at]!.outcome}\n`;
 }
 
 describe.each(protocols.map(({ name }) => name))('the mutants of %s', (protocol) => {
   it('each has a rule, and a trace unless it needs time', () => {
     const traced = [...casesOf(protocol).map(({ mutant }) => mutant), ...NEED_TIME];
-    for (const { name, rule, control = false } of mutantsOf(protocol))
-      expect([name, rule !== undefined, traced.includes(name)]).toEqual([name, !control, !control]);
+    for (const { name, rule, risk, control = false } of mutantsOf(protocol))
+      expect([name, Boolean(rule && risk), traced.includes(name)]).toEqual([name, !control, !control]);
   });
 
   it('each is told of in the step in which it acts', slowUnless(protocol === 'twophase'), async () => {
@@ -80,7 +95,7 @@ describe.each(protocols.map(({ name }) => name))('the mutants of %s', (protocol)
   it.each(sampled)(
     'in a random trace of $name, cells are true and no violation comes untold',
     SLOW,
-    ({ name, control }) => {
+    ({ name, rule, control }) => {
       const random = createRandom(name.length);
       const played = Played.byHand({ protocol, mutant: name });
       if (played.cluster.scheduler.protocol.leaders) played.type('n3 asks n1, n2 for votes');
@@ -88,8 +103,10 @@ describe.each(protocols.map(({ name }) => name))('the mutants of %s', (protocol)
         const step = nextStep(random, played);
         if (whyNotStep(played.world, step) === null) expectTrueCells(played.command({ type: 'step', step }));
       }
-      const first = played.world.steps.find(({ outcome }) => /The rule: |That violates/.test(outcome));
-      expect(first?.outcome ?? '').toMatch(control ? /^$/ : /^$|The rule: /);
+      const first = played.world.steps.find(({ outcome }) => outcome.includes('That breaks'));
+      if (control) expect(first).toBeUndefined();
+      else if (first) expect(first.outcome).toContain(`That breaks the rule that ${rule}.`);
+      expectToldOnce(played);
     },
   );
 });
@@ -100,7 +117,7 @@ it.each(['older-terms-committed', 'previous-entry-not-checked', 'members-changed
   (mutant) => {
     const played = Played.byHand({ protocol: 'raft', mutant });
     played.type('n1 is elected by n2', 'n1 is asked to put x = 1', 'n1 is asked to put y = 2', 'n1 replicates to all');
-    expect(played.world.steps.map(({ outcome }) => outcome).join()).not.toContain('The rule');
+    expect(played.world.steps.map(({ outcome }) => outcome).join()).not.toContain('That breaks');
   },
 );
 

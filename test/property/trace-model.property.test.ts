@@ -18,7 +18,8 @@ it.each(range(1, QUICK_SEEDS))('the trace of seed %i agrees with the paper’s r
 it('random traces agree with the paper’s rules, and meet each of them', SLOW, () => {
   const seen = new Set(range(QUICK_SEEDS + 1, breadth(200, 2000)).flatMap((seed) => [...compare(seed)]));
   const refusals = [
-    ...['must send', 'and needs', 'only one value', 'must be higher', 'is down', 'is on its way', 'forgot'],
+    ...['of the 2 promises that it needs'],
+    ...['must send', 'only one value', 'must be higher', 'is down', 'is on its way', 'forgot'],
     ...['cannot learn', 'not what happened', 'has reached', 'has not reached', 'without a reply', 'cannot be checked'],
     ...['is not chosen', 'TCP keeps', 'so that is chosen', 'is in two groups', 'delivers each message once'],
     ...['cut already', 'not cut'],

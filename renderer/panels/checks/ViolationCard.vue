@@ -1,33 +1,41 @@
 <script setup lang="ts">
 /**
- * An alert for a new violation: the rule, the two conflicting facts, and next steps. It sits beside the stage, so that
- * the cause stays visible. Once closed, it returns only for a new violation.
+ * An alert for a new violation: what the node did, the rule, the harm, and next steps. It sits beside the stage, so
+ * that the cause stays visible. Once closed, it returns only for a new violation.
  */
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { DisagreementForecast } from '#contract/index.ts';
+import { foundWith, harmSentence, ruleSentence, tellViolations } from '#engine/cluster/violations/telling.ts';
 import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '#view/model/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
+import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import FindingCard from './FindingCard.vue';
-import { factsText, useViolationLocationText } from './violation-text.ts';
+import { useViolationLocationText } from './violation-text.ts';
 
 const run = useRun();
 const ui = useUi();
 const checks = useChecks();
 const column = useColumn();
 const why = useWhy();
+const places = usePlaces();
 const placeText = useViolationLocationText();
 
 const violation = computed(() => checks.undismissed[0] ?? null);
-const more = computed(() => checks.undismissed.length - 1);
-const meaning = computed(() => checks.states.find(({ name }) => name === violation.value?.check)?.meaning ?? '');
+/** One mistake fails several checks, which are told as one. */
+const together = computed(() => {
+  const all = checks.undismissed;
+  return violation.value === null ? [] : foundWith(places.record, all, violation.value).sort((a, b) => a.seq - b.seq);
+});
+const telling = computed(() => (together.value.length === 0 ? null : tellViolations(run.protocol, together.value)));
+const hasMore = computed(() => checks.undismissed.length > together.value.length);
 const isOpen = ref(false);
 /** The result of searching for harm that the violation can cause; `null` until known. */
 const disaster = shallowRef<DisagreementForecast | null>(null);
@@ -63,18 +71,19 @@ function resume(): void {
 
 <template>
   <FindingCard
-    v-if="violation !== null"
+    v-if="violation !== null && telling !== null"
     aria-label="A rule is broken"
     :title="consequence || 'A rule is broken'"
     :seq="violation.seq"
     :account="column.account.slice(1)"
     @close="checks.close()"
   >
-    <p class="meaning small-print">The rule: {{ meaning }}</p>
-    <p class="text selectable">{{ column.account[0] ?? factsText(violation) }}</p>
-    <p class="place small-print">
-      {{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template>
+    <p class="text selectable">{{ column.account[0] ?? telling.deed }}</p>
+    <p v-if="telling.rule" class="meaning small-print">{{ ruleSentence(telling.rule) }}</p>
+    <p v-if="telling.harm && telling.harm !== telling.cause" class="text selectable">
+      {{ harmSentence(telling.harm) }}
     </p>
+    <p class="place small-print">{{ placeText(violation) }}<template v-if="hasMore"> · more in Checks</template></p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>
       <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."

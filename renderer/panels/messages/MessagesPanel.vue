@@ -4,7 +4,8 @@ import { computed, shallowRef, watch } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
 import KindGlyph from '../../components/KindGlyph.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { rankPhrase, slotWord } from '#view/model/words.ts';
+import { inRank } from '#kit/face/face.ts';
+import { slotWord } from '#view/model/words.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../lib/throttle.ts';
@@ -51,7 +52,7 @@ const agreement = computed(() => counters.value?.purposes.find(({ purpose }) => 
 const since = computed(() => {
   const term = counters.value?.term ?? null;
   if (term === null) return 'since the run started';
-  return `since ${nameOf(term.node)} became leader ${rankPhrase(run.face.rank(term.rank), 'with')}`;
+  return `since ${nameOf(term.node)} became leader ${inRank(run.face, term.rank)}`;
 });
 const none = computed(() => counters.value === null || counters.value.purposes.every(({ total }) => total === 0));
 </script>

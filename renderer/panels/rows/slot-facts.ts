@@ -9,7 +9,6 @@ import { chosenEntry, isChosenEntry, replacedAt } from '#view/model/entries.ts';
 import { stateOf, type ServerRow, type ServerSlotState } from '#view/model/server-rows.ts';
 import { readable } from '#view/model/words.ts';
 import type { Column, TableRow } from '#view/stage/rows/table.ts';
-import { namedMembers } from '#kit/named-text.ts';
 
 export interface SlotTipFacts {
   readonly slot: number;
@@ -61,9 +60,6 @@ export function slotTipFactsOf(
     if (face.entries !== undefined && chosenEntry(world, slot) !== null) return isChosenEntry(world, vote.rank, slot);
     return vote.rank === null || vote.value === known.value;
   };
-  // If the protocol has no `Face.entries`, keep the session numbers in the value. They are the only way to tell two
-  // identical commands apart.
-  const shown = (value: string): string => (face.entries === undefined ? namedMembers(value) : readable(face, value));
   // A server that has learned the chosen value shows that value, whatever it voted for.
   const hasLearned =
     face.entries === undefined && known !== undefined && pointed?.slots.get(slot)?.chosen?.value === known.value;
@@ -76,7 +72,7 @@ export function slotTipFactsOf(
     const rank = rankOf(face, vote?.rank ?? null);
     return {
       slot,
-      value: vote === undefined ? null : shown(vote.value),
+      value: vote === undefined ? null : readable(face, vote.value),
       sort: null,
       rank,
       own: face.entries === undefined ? null : rank,
@@ -99,7 +95,7 @@ export function slotTipFactsOf(
   const credited = face.entries === undefined && known?.electorate !== undefined ? votersFor(world, known) : null;
   return {
     slot,
-    value: value === undefined ? null : shown(value),
+    value: value === undefined ? null : readable(face, value),
     sort: known?.sort ?? world.special.get(slot) ?? null,
     rank: rankOf(face, known?.rank ?? holders[0]?.rank ?? null),
     own: face.entries === undefined ? null : rankOf(face, chosenEntry(world, slot) ?? holders[0]?.rank ?? null),
@@ -185,9 +181,10 @@ export function stateAt(world: World, row: ServerRow | undefined, slot: number, 
 }
 
 /** Returns the unabridged heading of a slot that is decided on its own, and the cell of the row at `index`. */
-export function columnText({ words }: Face, slotName: string, column: Column, index: number, row?: TableRow): string[] {
+export function columnText(face: Face, slotName: string, column: Column, index: number, row?: TableRow): string[] {
   const { from, verdict, values, cells } = column;
-  const named = values.map((value) => `"${namedMembers(value)}"`).join(' and ');
+  const { words } = face;
+  const named = values.map((value) => `"${readable(face, value)}"`).join(' and ');
   const fate = {
     chosen: `: ${named || 'a value'} is ${words.chosen}`,
     conflict: `: ${named} conflict`,

@@ -2,8 +2,10 @@
  * Turns log rows into the story's entries about requests, elections and decisions. An act has an entry only if there is
  * more to say than the heading of its period does.
  */
+import { tellViolations } from '#engine/cluster/violations/telling.ts';
+import { plainText } from '#kit/plain-text.ts';
 import type { Period } from '#check/service/period.ts';
-import { sentence, type LogRow } from '#contract/index.ts';
+import { isResumption, sentence, type LogRow } from '#contract/index.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { SessionInfo } from '#engine/cluster/events/frames.ts';
 import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
@@ -16,7 +18,7 @@ import { describeResult, isUserSession } from '#service/operation.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { Reader } from '#util/codec.ts';
 import { capital } from '#util/format.ts';
-import { breachText, isHarm } from '#view/model/disaster.ts';
+import { breachText } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
 import { fateOf, readable } from '#view/model/words.ts';
@@ -75,6 +77,9 @@ export class Story {
   private readonly noted = new Set<NodeId>();
   /** The event that began the latest step By hand. */
   private stepStart = 0;
+  /** The violations of the latest step that had any, and the checks that are told already. */
+  private violations: Event<'violation'>[] = [];
+  private readonly failedChecks = new Set<string>();
   /** The times of the requests that proposed a value, and whether the user made them, by request number. */
   private readonly proposals = new Map<number, RunPlace & { readonly isUsers: boolean }>();
   /** The number of elections won so far. */
@@ -147,7 +152,7 @@ export class Story {
         if (isClient(event.node)) return;
         if (event.reply.ok) return this.onAnswer(event, world);
         return this.add(event, `${nameOf(event.node)} ${event.reply.outcome === 'unknown' ? 'gives up' : 'refuses'}`, {
-          detail: `${capital(namedText(event.reply.text))}.`,
+          detail: `${capital(plainText(event.reply.text))}.`,
         });
       case 'send':
         return this.onSend(event, world);
@@ -191,7 +196,7 @@ export class Story {
     const name = nameOf(node);
     const wanted = body.operation ?? body.value;
     // A change of configuration has its own event.
-    if (body.type === 'configure') return;
+    if (body.type === 'configure' || isResumption(this.protocol, event)) return;
     if (wanted === undefined) return this.add(event, `${name} is asked to ${this.protocol.describeRequest(body)}`);
     const slot: number | undefined = body.slot ?? body[this.protocol.slotName];
     const isRoutine = client !== 'you';
@@ -283,7 +288,7 @@ export class Story {
     const [note = '', members] = (this.face.rewordNote?.(event.text) ?? event.text).split(
       /\b(members(?: n\d+(?:@\d+)?)+)$/,
     );
-    const text = namedText(note) + (members === undefined ? '' : readable(this.face, members));
+    const text = plainText(note) + (members === undefined ? '' : readable(this.face, members));
     if (text === '' || ROUTINE_NOTE.test(text)) return;
     this.noted.add(node);
     const [, rank, rival] = this.ranks === undefined ? [] : (OVERTAKEN.exec(namedText(event.text)) ?? []);
@@ -319,16 +324,21 @@ export class Story {
     this.add(event, `${nameOf(node)} ${isOpaque ? 'leads' : 'wins'}${office}`, { detail });
   }
 
-  /** One step often violates several checks. Only the first is told, and any that is actual harm. */
+  /** One step often violates several checks, and a mutant breaks its rule again and again. Each is told once. */
   private onViolation(event: Event<'violation'>, world: World): void {
     const { proven } = this.session;
-    const last = this.drafts.at(-1);
-    if (last?.tone === 'broken' && this.isSameMoment(last, event) && !isHarm(proven, event.check)) return;
-    const second = event.check === proven.disaster && world.chosen.get(event.slot)?.alsoChosen?.[0];
+    if (!this.isSameMoment(this.violations[0], event)) this.violations = [];
+    const topic = event.check === proven.disaster ? `${event.check} ${event.slot}` : event.check;
+    if (this.failedChecks.has(topic)) return;
+    this.failedChecks.add(topic);
+    this.violations.push(event);
+    const { cause, harm, text } = tellViolations(this.protocol, this.violations);
+    const told = harm ?? cause;
+    const second = told.check === proven.disaster && world.chosen.get(told.slot)?.alsoChosen?.[0];
     const title = second
       ? `${capital(readable(this.face, second))} is ${this.face.words.chosen} as well`
-      : breachText(world, proven, event);
-    this.add(event, title, { tone: 'broken' });
+      : breachText(world, proven, told);
+    this.add(told, title, { tone: 'broken', detail: text, topic: `violation ${this.violations[0]!.seq}` });
   }
 
   private onDrop(row: LogRow): void {

@@ -5,10 +5,9 @@
  */
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
 import type { Term } from '#engine/cluster/world/world.ts';
-import type { Face } from '#kit/face/face.ts';
+import { inRank, type Face } from '#kit/face/face.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { Rank } from '#kit/votes/rank.ts';
-import { rankPhrase } from '#view/model/words.ts';
 
 /** One leader's term. `text` is its label: `n2 7.2`, or `n2` if it is known only from a mark. */
 export interface TermSpan {
@@ -54,7 +53,7 @@ export class TermMemory {
         node,
         rank: own,
         text: `${nameOf(node)} ${rank.name ?? rank.text}`,
-        summary: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`,
+        summary: `${nameOf(node)} led ${inRank(face, own)}`,
         seq,
         from,
         until,

@@ -2,7 +2,7 @@ import type { LabFinding, LabKind, LabUpdate, LabRequest, LabState } from '#cont
 import type { Finding, JobUpdate, JobProgress, JobResult } from '#explore/job.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
 import { withNames } from '#util/names.ts';
-import { namedText } from '#kit/named-text.ts';
+import { violationText } from '#kit/proofs/violation-text.ts';
 
 /** Further findings are only counted: a broken protocol fails in nearly every run. */
 export const FINDINGS_MAX = 100;
@@ -123,6 +123,6 @@ export class LabJob {
 function toLabFinding({ id, finding }: { readonly id: number; readonly finding: Finding }): LabFinding {
   const { violation, seed, size, before, scenario } = finding;
   const { check, slot } = violation;
-  const text = withNames(finding.run.header.names, () => namedText(violation.text));
+  const text = withNames(finding.run.header.names, () => violationText(violation.text));
   return { id, violation: { check, slot, text }, seed, size, before, testable: scenario !== null };
 }

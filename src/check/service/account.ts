@@ -7,7 +7,7 @@ import { actText } from './act-text.ts';
 import { PARTITION, undoes, type Change } from './changes.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
 import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
-import type { CatchUp, IslandRow, Period } from './period.ts';
+import type { CatchUp, FailedCheck, IslandRow, Period } from './period.ts';
 
 /** Acts this close together are one, if the cluster did nothing between them. */
 const QUIET_US = 2_000_000;
@@ -31,7 +31,8 @@ interface OpenPeriod {
   readonly early: { readonly node: NodeId; readonly count: (tally: IslandTally) => void }[];
   readonly catchUps: Map<NodeId, CatchUp>;
   readonly incumbents: Map<NodeId, number | null>;
-  readonly counts: { dropped: number; violation: number };
+  readonly counts: { dropped: number };
+  readonly violations: FailedCheck[];
 }
 
 export class Account {
@@ -126,8 +127,10 @@ export class Account {
           this.#countAt(record.doubt.node, (tally) => tally.unblocked.add(record.doubt, record.at));
         return void this.#doubts.delete(record.doubt);
       case 'dropped':
+        open.counts.dropped++;
+        return;
       case 'violation':
-        open.counts[record.type]++;
+        if (open.violations.every(({ check }) => check !== record.found.check)) open.violations.push(record.found);
     }
   }
 
@@ -186,7 +189,8 @@ export class Account {
       early: [],
       catchUps: new Map(),
       incumbents: new Map([...this.#leading].map((node) => [node, null])),
-      counts: { dropped: 0, violation: 0 },
+      counts: { dropped: 0 },
+      violations: [],
     };
   }
 
@@ -211,7 +215,7 @@ export class Account {
       kind: kindOf(changes, last),
       isByHand: last.isByHand,
       dropped: counts.dropped,
-      violations: counts.violation,
+      violations: [...this.#open.violations],
       islands: tallies.map((tally) => this.#rowOf(tally, to)),
     };
   }

@@ -1,4 +1,5 @@
 /** Tells a period in a few sentences, for *Story* and the terminal. A sentence about nodes stays within one island. */
+import { breachSentences } from '#engine/cluster/violations/telling.ts';
 import { slotWord } from '#kit/face/face.ts';
 import { listText, nodeList } from '#kit/face/listing.ts';
 import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
@@ -24,7 +25,7 @@ export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = f
     isStuck ? `No island ${had} ${quorumWords(protocol).one}.` : '',
     ...islands.flatMap((row) => new IslandStory(row, period, protocol, isCurrent).sentences(isStuck)),
     dropped > 0 ? `${plural(dropped, 'message')} ${was(dropped)} dropped by hand.` : '',
-    violations > 0 ? 'The checks found a violation.' : '',
+    ...breachSentences(protocol, violations),
   ].filter((sentence) => sentence !== '');
 }
 
@@ -34,7 +35,7 @@ export function briefStory(period: Period, protocol: AnyProtocol): string[] {
   const story = periodStory(period, protocol);
   const isIdle = ({ quorum, chosen, won, aborts, answered, own, blocked }: IslandRow): boolean =>
     !quorum && chosen.count + won + aborts + answered + own.count + blocked.nodes.length === 0;
-  if (islands.length < 3 || violations > 0 || !islands.every(isIdle)) return story;
+  if (islands.length < 3 || violations.length > 0 || !islands.every(isIdle)) return story;
   const sum = (count: (row: IslandRow) => number): number => islands.reduce((all, row) => all + count(row), 0);
   const [tried, waiting] = [sum((row) => row.campaigns), sum((row) => row.waiting + row.earlier.waiting)];
   const [noun, outcome] = protocol.leaders
@@ -166,7 +167,7 @@ class IslandStory {
     const what = valuesText(chosen, outcome ? 'transaction' : this.#protocol.leaders ? 'command' : 'value');
     const verb = outcome ? 'committed' : words.chosen;
     if (this.#isSplit && quorum && aborts === 0) return `${this.#who} ${verb === 'chosen' ? 'chose' : verb} ${what}.`;
-    const late = quorum || this.#period.violations > 0 ? '' : ', with the help of earlier votes';
+    const late = quorum || this.#period.violations.length > 0 ? '' : ', with the help of earlier votes';
     return `${capital(what)} ${was(chosen.count)} ${verb}${where}${late}${aborted && `, and ${aborted}`}.`;
   }
 

@@ -122,7 +122,7 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
     : `${earlier.answered > 1 ? ', the slowest' : ''} after ${latencyText(earlier.longest ?? 0)}`;
   const within = isByHand ? '' : ` in ${latencyText(Math.max(0, ...caughtUp.map(({ us }) => us)))}`;
   return [
-    violations > 0 && 'a check failed in this period',
+    violations.length > 0 && 'a check failed in this period',
     !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
     down.length > 0 && `${nodeList(down)} down`,
     blocked.nodes.length > 0 && `${nodeList(blocked.nodes)} blocked`,

@@ -1,4 +1,5 @@
 /** The account of a run as plain data: a period for each act, and in it a row for each island. Times are virtual µs. */
+import type { Violation } from '#kit/proofs/checker.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Estimate } from './latencies.ts';
 
@@ -15,7 +16,8 @@ export interface Period {
   readonly isByHand: boolean;
   /** Messages that the user or the scenario dropped. */
   readonly dropped: number;
-  readonly violations: number;
+  /** The first violation of each check that failed in this period. */
+  readonly violations: readonly FailedCheck[];
   /** Those with a quorum come first. */
   readonly islands: readonly IslandRow[];
 }
@@ -150,3 +152,5 @@ export interface ToldValue {
   /** Asked for by the user or the scenario, not by a built-in client. */
   readonly isOwn: boolean;
 }
+
+export type FailedCheck = Pick<Violation, 'check' | 'slot' | 'text'>;

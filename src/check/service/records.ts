@@ -2,7 +2,7 @@
 import type { Topology } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Change } from './changes.ts';
-import type { DiscardedEntry, Island } from './period.ts';
+import type { DiscardedEntry, FailedCheck, Island } from './period.ts';
 
 export interface ServiceRequest {
   /** The client or, in a protocol without clients, the server that was asked. */
@@ -69,7 +69,8 @@ export type RecordBody =
   | { readonly type: 'doubt'; readonly doubt: Doubt; readonly isOverdue: boolean }
   /** The participant has learned the outcome, or lost its disk. */
   | { readonly type: 'resolved'; readonly doubt: Doubt; readonly hasLearned: boolean }
-  | { readonly type: 'dropped' | 'violation' }
+  | { readonly type: 'dropped' }
+  | { readonly type: 'violation'; readonly found: FailedCheck }
   | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
 
 /** The cluster as an act has left it. */

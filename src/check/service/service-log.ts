@@ -114,7 +114,8 @@ export class ServiceLog {
     this.catchUps.take(event, world);
     // The act comes first, so that older requests that a crash loses are told in the crash's period.
     if (mayBeAct(event)) this.followActs(event, world);
-    else if (event.type === 'violation') this.record({ type: 'violation' });
+    else if (event.type === 'violation')
+      this.record({ type: 'violation', found: { check: event.check, slot: event.slot, text: event.text } });
     else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
       this.record({ type: 'dropped' });
     this.requests.take(event, world);

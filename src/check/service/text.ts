@@ -37,5 +37,5 @@ function latencySummary(service: Service): string {
 }
 
 function spanText({ from, us, open }: ServiceSpan): string {
-  return `${latencyText(us)}${open ? ' and not over' : ''}, starting at ${latencyText(from)}`;
+  return `${latencyText(us)}${open ? ' and not over' : ''}, ${from === 0 ? 'from the start' : `starting at ${latencyText(from)}`}`;
 }

@@ -1,3 +1,4 @@
+import { violationText } from '#kit/proofs/violation-text.ts';
 import type { RetoldFinding } from '#explore/search/as-trace.ts';
 import type { Exploration } from '#explore/search/explore-job.ts';
 import { plural } from '#util/plural.ts';
@@ -66,7 +67,9 @@ export function exploreText(
     );
     if (trace !== null)
       lines.push('The same as a trace, for synod run or synod app:', trace.scenario.trimEnd().replace(/^/gm, '  '));
-    lines.push(`In a run of the app the checks say: ${finding.violation.check}: ${named(finding.violation.text)}`);
+    lines.push(
+      `In a run of the app the checks say: ${finding.violation.check}: ${withNames(finding.run.header.names, () => violationText(finding.violation.text))}`,
+    );
     if (written !== null)
       lines.push(
         `The run is in ${written.run}${written.scenario === null ? '' : `, as a scenario in ${written.scenario}`}.`,

@@ -1,3 +1,4 @@
+import { violationText } from '#kit/proofs/violation-text.ts';
 import * as z from 'zod';
 import { eventLabel } from '#contract/event-label.ts';
 import {
@@ -150,7 +151,7 @@ export function describeFinding({
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
   const [headline, ...details] = text.split('\n');
   const files = [...details, file, scenario, command?.replace(/^synod/, invocation)].filter((one) => one != null);
-  return `seed ${seed}: ${check}: ${headline} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
+  return `seed ${seed}: ${check}: ${violationText(headline!)} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
 }
 
 export function nextSteps({ program, out }: FuzzOptions, saved: SavedFinding): string {

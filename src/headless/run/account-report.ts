@@ -75,7 +75,7 @@ export class AccountReport {
     const isFirstReport = event.type === 'decided' && this.#world.chosenCount > this.#chosenCount;
     this.#chosenCount = this.#world.chosenCount;
     if (event.type === 'lead' && event.on) return [`${nameOf(event.node)} is elected`];
-    if (event.type === 'violation' && this.#world.violations.length === 1) return ['The checks find a violation'];
+    if (event.type === 'violation' && this.#world.violations.length === 1) return ['A rule is broken'];
     return (isFirstReport ? [this.#world.chosen.get(event.slot)!] : chosen).map((one) => {
       const { value, fate } = fateOf(face, one.conflict?.value ?? one.value);
       return `${capital(slotWord(this.#protocol))} ${one.slot}: "${readable(face, value)}" is ${fate}${one.conflict ? ' as well' : ''}`;

@@ -7,7 +7,7 @@ import { givenReach } from '#engine/cluster/given.ts';
 import type { Run, RunHeader } from '#engine/cluster/run.ts';
 import type { ExpectationState } from '#engine/cluster/timeline.ts';
 import { clockText } from '#util/format.ts';
-import { logGroups, logRow, sentence, type LogGroup, type LogRow } from '#contract/log.ts';
+import { isResumption, logGroups, logRow, plainSentence, sentence, type LogGroup, type LogRow } from '#contract/log.ts';
 import { summaryLines } from '#view/model/summary.ts';
 import { formatRank } from '#kit/votes/rank.ts';
 import { ENGINE_VOTES } from '#kit/engine.ts';
@@ -43,10 +43,13 @@ import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
 import { realityLines } from '#check/reality/text.ts';
 import { afterEvent, placeText, stepAt } from '#engine/cluster/place.ts';
 import { withNames } from '#util/names.ts';
-import { namedText } from '#kit/named-text.ts';
+import { harmIn } from '#engine/cluster/violations/telling.ts';
+import { clientHarms } from '#kit/proofs/harm.ts';
+import { violationLines } from './violation-lines.ts';
 
 /** The indent of a summary line's continuation. */
 const HANGING = 13;
+const TRACE_ENDED = 'The trace has ended, and the cluster now runs by itself.\n';
 
 interface ReportOptions {
   readonly title: string;
@@ -98,6 +101,8 @@ export class RunReport {
   /** The warnings that the user has been shown already. */
   readonly #warned: string[] = [];
   readonly #recheck: Recheck | null;
+  /** The IDs of the requests that ended By hand. */
+  readonly #resumptions = new Set<number>();
   #releaseNotes: readonly string[] = [];
   #proposed = false;
   #stepsPrinted = 0;
@@ -190,6 +195,7 @@ export class RunReport {
       const row = logRow(this.#world, event);
       if (event.type === 'byHand' && !event.on) {
         text += this.#traceTable();
+        if (!this.#options.json && this.#world.steps.length > 0) text += TRACE_ENDED;
         this.#releaseNotes = releaseNotes(this.#world);
       }
       const isPrinted = this.#isPrinted(event, row.group);
@@ -219,8 +225,14 @@ export class RunReport {
     const isInTable =
       !this.#options.json &&
       this.#groups.length === logGroups.length &&
-      (this.#world.byHand || event.type === 'byHand');
+      (this.#world.byHand || event.type === 'byHand' || this.#isHandover(event));
     return this.#groups.includes(group) && !isInTable;
+  }
+
+  /** Whether the event is a request with which the end of By hand wakes a node, or the reply to one. */
+  #isHandover(event: RunEvent): boolean {
+    if (event.type === 'request' && isResumption(this.#protocol, event)) this.#resumptions.add(event.request);
+    return (event.type === 'request' || event.type === 'reply') && this.#resumptions.has(event.request);
   }
 
   /** Returns the rows of the steps that have not been printed yet. */
@@ -333,9 +345,15 @@ export class RunReport {
       this.#line(
         `${label} in ${count(chosenCount - values.length, `earlier ${this.#protocol.slotName}`)}, too many to list here`,
       );
-    for (const { text } of values.flatMap((chosen) => summaryLines(this.#world, chosen))) this.#line(`  ${text}`);
-    for (const { check, seq, step, text } of this.#violations().all.map((one) => this.#withStep(one)))
-      this.#line(`  VIOLATED ${check}, ${step === undefined ? '' : `step ${step}, `}event ${seq}: ${namedText(text)}`);
+    const violations = this.#violations().all;
+    // The line about the harm tells the conflict in its slot.
+    const harm = harmIn(this.#protocol, violations);
+    const told = harm === null || harm.check in clientHarms ? null : harm.slot;
+    for (const chosen of values)
+      for (const { text } of summaryLines(this.#world, chosen).slice(0, chosen.slot === told ? 1 : undefined))
+        this.#line(`  ${text}`);
+    for (const line of violationLines(this.#world, violations))
+      this.#options.write(textOf(wrap(printableLine(line), HANGING)));
     for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
@@ -344,12 +362,13 @@ export class RunReport {
         this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
     const reality = realityOf(this.#header, this.#world.exposure);
     for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
+    const usual = isTimed ? ['loss', 'cut', 'dead'] : [];
     const lost = lossCauses
-      .filter((cause) => counters.lost[cause] > 0 || cause === 'loss' || cause === 'cut' || cause === 'dead')
+      .filter((cause) => counters.lost[cause] > 0 || usual.includes(cause))
       .map((cause) => `${counters.lost[cause]} ${lossTexts[cause]}`);
     this.#line(
       `  packets  ${counters.sent} sent, ${counters.duplicated} duplicated, ${counters.delivered} arrived; ` +
-        `lost: ${lost.join(', ')}`,
+        `lost: ${lost.join(', ') || 'none'}`,
     );
     if (this.#world.transport === 'tcp') {
       const waiting = [...this.#world.packets.values()].filter(({ waits }) => waits !== undefined).length;
@@ -422,7 +441,9 @@ export class RunReport {
     const { event } = row;
     if (this.#options.json)
       return withNames(this.#header.names, () => eventLine(this.#protocol, row, stepAt(this.#world, event.seq + 1)));
-    const text = printableLine(sentence(this.#protocol, row) + (changes && `: ${changes}`));
+    // The names of the checks are for those who ask for them.
+    const said = this.#options.only.includes('checks') ? sentence : plainSentence;
+    const text = printableLine(said(this.#protocol, row) + (changes && `: ${changes}`));
     if (event.type === 'given' && logRulesOf(this.#world) && stepsToEnd(this.#header.script))
       return `${wrap(text, HANGING).join('\n')}\n`;
     return `${placeText(this.#world, afterEvent(event), clockText).padEnd(9)}  ${text}\n`;
@@ -438,10 +459,8 @@ export class RunReport {
   }
 
   #line(text: string, mayWrap = true): void {
-    // The summary below a story or a table of logs keeps to its width.
-    const wraps =
-      mayWrap &&
-      (this.#options.only.includes('story') || (this.#world.byHand && logRulesOf(this.#world) !== undefined));
+    // The summary below a story or a table of steps keeps to its width.
+    const wraps = mayWrap && (this.#options.only.includes('story') || this.#world.byHand);
     const line = printableLine(text);
     this.#options.write(`${wraps ? wrap(line, HANGING).join('\n') : line}\n`);
   }

@@ -8,9 +8,11 @@ import { formatRank } from '#kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { withRankNumbers } from '#scenario/names.ts';
+import { columnsOf } from '#util/graphemes.ts';
 import { logFields, logLines, logRulesOf } from './log-table.ts';
+import { COLUMNS_MAX, padEnd, wrap } from './wrap.ts';
 
-const GAP = '   ';
+const GAPS = ['   ', '  '];
 
 function textOf({ names, protocol }: World, { step }: PlayedStep): string {
   return stepText(step, names, protocolNamed(protocol));
@@ -36,21 +38,30 @@ export function traceLines(world: World, first: number): string[] {
     }),
   ]);
   const head = [columns.length === 0 ? 'Step' : 'Step, then each promise and vote', ...columns.map(nameOf)];
-  const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => row[column]!.length)));
-  const lineOf = (row: readonly string[]): string =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join(GAP)
-      .trimEnd();
+  const [heading, ...lines] = fitted([head, ...rows], digits + 4);
   return [
     '',
-    lineOf(head),
+    ...heading!,
     ...steps.flatMap(({ outcome, impossible }, at) => [
-      lineOf(rows[at]!),
-      `${' '.repeat(digits + 4)}${impossible ? 'Impossible.' : outcome}`,
+      ...lines[at]!,
+      ...wrap(`${' '.repeat(digits + 4)}${impossible ? 'Impossible.' : outcome}`, digits + 4),
     ]),
     '',
   ];
+}
+
+/** Returns the lines of each row. If the table is too wide, a row's cells go below its text. */
+function fitted(rows: readonly (readonly string[])[], indent: number): string[][] {
+  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => columnsOf(row[column]!))));
+  const cellsOf = (row: readonly string[]): string[] => row.map((cell, column) => padEnd(cell, widths[column]!));
+  for (const gap of GAPS) {
+    const lines = rows.map((row) => cellsOf(row).join(gap).trimEnd());
+    if (lines.every((line) => columnsOf(line) <= COLUMNS_MAX)) return lines.map((line) => [line]);
+  }
+  return rows.map((row) => {
+    const cells = cellsOf(row).slice(1).join(GAPS.at(-1)).trimEnd();
+    return [...wrap(row[0]!, indent), ...(cells === '' ? [] : [' '.repeat(indent) + cells])];
+  });
 }
 
 /** Returns `Step 6: n1 must send blue, …` for the impossible step at which the run stands; otherwise `null`. */

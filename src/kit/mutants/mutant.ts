@@ -12,16 +12,24 @@ export interface Mutant {
   readonly change: (protocol: AnyProtocol) => AnyProtocol;
   /** The rule that it breaks, as a clause. Steps tell nothing of a mutant without one: a control, or a hidden flaw. */
   readonly rule?: string | undefined;
+  /** What can go wrong without that rule, as a clause that can follow "So". */
+  readonly risk?: string | undefined;
   /** The correct variant with which its steps are compared (departure.ts). @default the protocol as it is */
   readonly reference?: (protocol: AnyProtocol) => AnyProtocol;
 }
 
-/** The names of the mutants that break each rule. */
-export type BrokenRules = { readonly [rule: string]: readonly string[] };
+/** Each rule and its risk, with the names of the mutants that break it. */
+export type BrokenRules = readonly {
+  readonly rule: string;
+  readonly risk: string;
+  readonly mutants: readonly string[];
+}[];
 
 export function withRules(mutants: readonly Mutant[], ...tables: readonly BrokenRules[]): readonly Mutant[] {
-  const rules = tables.flatMap((table) => Object.entries(table));
-  return mutants.map((mutant) => ({ ...mutant, rule: rules.find(([, names]) => names.includes(mutant.name))?.[0] }));
+  return mutants.map((mutant) => {
+    const broken = tables.flat().find((one) => one.mutants.includes(mutant.name));
+    return { ...mutant, rule: broken?.rule, risk: broken?.risk };
+  });
 }
 
 /** The reference of a mutant whose flaw is its quorums, which a node keeps in its configuration. */

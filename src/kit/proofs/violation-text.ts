@@ -7,6 +7,7 @@ const SPECIFICATION: Rewordings = [
   [RegExp(`${NO_ACTION}: `), ', but '],
   [RegExp(`${NO_ACTION}|, which is (?:(?:not a|no) step of Consensus|no stutter)|, of which there is no Phase1a`), ''],
   [/, which no step does.*/, ''],
+  [/^the response to (.*?) was (.*?), but /, '$1 was answered “$2”, but '],
   [/\bits maxBal was –/, 'it had promised nothing'],
   [/\bits maxBal was/, 'it had promised'],
   [/\bthe (?:maxBal|promise) on its disk is –/, 'its disk holds no promise'],

@@ -118,7 +118,7 @@ export const programFace: Face = {
   readableValue: readableEntry,
   breaches: {
     Agreement: {
-      headline: 'Nodes disagree about {slot}',
+      headline: 'There are two versions of committed {slot}',
       rule: 'every server commits the same entry at an index',
       kind: 'harm',
     },

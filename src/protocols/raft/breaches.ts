@@ -2,7 +2,7 @@ import type { Face } from '#kit/face/face.ts';
 
 export const breaches: Face['breaches'] = {
   StateMachineSafety: {
-    headline: 'Nodes disagree about {slot}',
+    headline: 'There are two versions of committed {slot}',
     rule: 'every server applies the same entry at an index',
     kind: 'harm',
   },

@@ -20,6 +20,7 @@ export const twophaseKit: Kit = {
       protocol: twophase.name,
       meaning: 'The coordinator takes a no for a yes.',
       rule: 'a single no aborts the transaction',
+      risk: 'some servers can commit what another has aborted',
       change: (protocol) =>
         tampered(protocol as typeof twophase, {
           input: (input) =>

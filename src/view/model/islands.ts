@@ -2,7 +2,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { partnerOf, serversAmong, shareIsland, shownIslands } from '#engine/network/bridges.ts';
 import { directionsWhere, type Groups } from '#engine/network/topology.ts';
 import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import type { Face, IslandStatus } from '#kit/face/face.ts';
+import { inRank, type Face, type IslandStatus } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { barredBy } from '#kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
@@ -15,7 +15,6 @@ import { topologyWith } from './island-moves.ts';
 import { isLinked, type LinkPair } from './links.ts';
 import { leaderOf, successorOf } from './leader.ts';
 import { quorumsOf } from './voters.ts';
-import { rankPhrase } from './words.ts';
 
 /** Returns what an island's nodes can decide together. Only nodes that are up and not frozen count. */
 export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
@@ -90,10 +89,7 @@ export const islandLacks = phrase('island', ({ status }) => {
 });
 
 const isFrozenNow = phrase('status', () => 'It is frozen and cannot respond.');
-const hasLed = phrase(
-  'elected',
-  ({ rank }, face: Face) => `${nameOf(rank.node)} has led since, ${rankPhrase(face.rank(rank), 'with')}`,
-);
+const hasLed = phrase('elected', ({ rank }, face: Face) => `${nameOf(rank.node)} has led since, ${inRank(face, rank)}`);
 const hears = phrase('island', ({ status }) => `it hears ${status.count}, counting itself; ${status.needed}`);
 
 /**

@@ -80,7 +80,7 @@ describe('leaders on the stage', () => {
     });
     await until(made, 'a second leader', () => document.querySelectorAll('.leader').length === 2);
     expect(node(first).querySelector('.leader')!.classList).toContain('outdated');
-    expect(node(first).getAttribute('aria-label')).toMatch(/leading with \d+\.\d+, outdated: n\d leads with/);
+    expect(node(first).getAttribute('aria-label')).toMatch(/leading in ballot \d+\.\d+, outdated: n\d leads in ballot/);
   });
 });
 

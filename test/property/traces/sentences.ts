@@ -11,6 +11,8 @@ const ballotIn = (text: string): number =>
     .reduce((round, node) => 100 * round + node);
 const voteText = ({ value, ballot }: Vote): string => `${value} in ${ballotText(ballot)}`;
 const counted = (count: number, noun: string): string => `${count || 'no'} ${noun}${count > 1 ? 's' : ''}`;
+const share = (count: number, needed: number, noun: string): string =>
+  needed === 1 ? `no ${noun}, but needs 1` : `${count || 'none'} of the ${needed} ${noun}s that it needs`;
 const listed = (items: readonly string[]): string => items.join(', ').replace(/, (?!.*, )/, ' and ');
 const requestText = ({ value, ballot }: Reply): string => `${value ? 'accept' : 'prepare'} ${ballotText(ballot)}`;
 
@@ -29,7 +31,11 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
   for (const reply of now.replies)
     if (step.type === 'prepare' && reply.did === 'promise' && reply.heardBy.has(step.node)) untold.delete(reply);
   const mistakes = now.replies.flatMap((reply) => mistakeIn(reply, model) ?? []);
-  if (mistakes.length > 0 && !outcome.includes(' should ')) untold.add('a broken rule');
+  if (mistakes.length > 0 && !outcome.includes('That breaks ')) untold.add('a broken rule');
+  const isMistake = (names: string, request: string, deed: string): boolean =>
+    nodesIn(names).every((node) =>
+      mistakes.some(({ reply, did }) => reply.node === node && requestText(reply) === request && did.test(deed)),
+    );
   const tells = (facts: readonly unknown[]): boolean => facts.map((fact) => untold.delete(fact)).length > 0;
   const sentences = outcome.slice(0, -1).split('. ').flatMap(forEachNode);
 
@@ -53,18 +59,18 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
     const reach = (near: string, far: string, can: boolean): boolean =>
       nodesIn(near).every((from) => nodesIn(far).every((to) => model.reaches({ from, to }) === can));
     const rules: [RegExp, (...parts: string[]) => boolean][] = [
-      [/^The rule: /, () => mistakes.length > 0],
-      [/^The step has more such mistakes$/, () => mistakes.length > 2],
+      [/^(?:That breaks the|So|As a result,) /, () => model.setup.mutant !== undefined],
+      [/ such a mistake too$/, () => who.every((node) => mistakes.some(({ reply }) => reply.node === node))],
       [
-        /^On n\d+’s (\w+ [\d.]+).*?, (n.*) should (.*), but (.*)/,
-        (request, names, demanded, done) =>
-          nodesIn(names).every((node) =>
-            mistakes.some(
-              ({ reply, due, did }) =>
-                reply.node === node && requestText(reply) === request && demanded.includes(due) && did.test(done),
-            ),
-          ),
+        /^(n.*) ha\w+ promised ballot (\S+), but do\w* not refuse n\d+’s (\w+ [\d.]+)/,
+        (names, promised, request) => isMistake(names, request, `past ${promised}`),
       ],
+      [
+        /^On n\d+’s (\w+ [\d.]+).*?, ((?:n\d+(?:, | and )?)+) (.*)/,
+        (request, names, deed) => isMistake(names, request, deed),
+      ],
+      // A later consequence of a mistake, in the words of the check that finds it.
+      [/^(?:n\d+ (?:had )?[a-z]+ed .*|Two values are chosen) in instance \d/, () => model.setup.mutant !== undefined],
       [/^True: no ballot/, () => model.chosen(slot).length === 0],
       [
         /^True: (.*)/,
@@ -119,7 +125,7 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
           return (
             length < majority &&
             barsOf(model, slot, ballotIn(ballot)) === null &&
-            rest === `${counted(length, 'vote')}, and needs ${majority}`
+            rest === share(length, majority, 'vote')
           );
         },
       ],
@@ -131,7 +137,7 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
           ),
       ],
       [
-        /^(?:In its earlier ballot (\S+), )?n\d+ (has \w+ promise.*|hears of .*)/,
+        /^(?:In its earlier ballot (\S+), )?n\d+ (has (?:\w+ of the )?\w+ promise.*|hears of .*)/,
         (earlier, rest) => {
           const latest = Math.max(...own.proposals.keys());
           return (
@@ -153,19 +159,22 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       ],
       [/ counts no vote$/, () => !own.learned && own.heard.size === 0],
       [
-        / learns nothing yet: it has (.*), and needs (\d)/,
-        (tallies, needed) =>
-          !own.learned &&
-          Number(needed) === majority &&
-          tallies ===
-            listed([...own.heard].map(([ballot, { size }]) => `${counted(size, 'vote')} in ${ballotText(ballot)}`)),
+        / learns nothing yet: it has (.*)/,
+        (text) => {
+          const heard = [...own.heard].map(([ballot, { size }]) => [size, ballotText(ballot)] as const);
+          const each = listed(heard.map(([size, ballot]) => `${counted(size, 'vote')} in ${ballot}`));
+          const [size, ballot] = heard[0]!;
+          const one = `${share(size, majority, 'vote')} in ballot ${ballot}`;
+          return (
+            !own.learned && text === (heard.length === 1 ? one : `${each}, but needs ${majority} in the same ballot`)
+          );
+        },
       ],
       [
         /^Now (\w+) is chosen(?: in instance (\d+))?( too)?$/,
         (value, place = '1', too) =>
           untold.delete(`${place} ${value}`) && (!too || model.chosen(Number(place)).length > 1),
       ],
-      [/^That violates /, () => model.setup.mutant !== undefined],
       [/\d is down(?:, so the (\w+) is lost)?$/, (kind) => model.down.has(who[0]) && (!kind || isLost(kind))],
       [/ (?:has only what was saved|is up again)$/, () => step.type === 'restart'],
       [/ is cut off, so the (\w+) is lost$/, (kind) => isLost(kind) && now.lost.some((one) => !model.reaches(one))],
@@ -228,16 +237,16 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
   return [...wrong, ...[...untold].map((fact) => `untold: ${JSON.stringify(fact)}`)];
 }
 
-/** Returns words of what the paper demands in place of a mutant's reply, and of what it did. */
+/** Returns the words for a mutant's reply that the paper forbids. */
 function mistakeIn(reply: Reply, { setup: { mutant, nacks } }: PaperTrace) {
   const { did, ballot, value, before } = reply;
   if (did === 'accepted' && ballot < before.promised)
-    return nacks
-      ? { reply, due: `nack ${ballotText(ballot)} (promised ${ballotText(before.promised)})`, did: /^sends? accepted/ }
-      : { reply, due: 'not send accepted', did: /^do(es)?$/ };
+    return { reply, did: nacks ? RegExp(`^past ${ballotText(before.promised)}$`) : /^wrongly sends? accepted/ };
   if (did === 'accepted' && mutant === 'vote-not-stored' && (!before.vote || voteText(before.vote) !== voteText(reply)))
-    return { reply, due: `remember the vote for ${value}`, did: before.vote ? /^remember/ : / not$/ };
-  return reply.hidden ? { reply, due: `(${voteText(reply.hidden)})`, did: /^sends? promise \S+ to/ } : null;
+    return { reply, did: RegExp(`${before.vote ? '^remember.*instead of' : 'not remember'} the vote for ${value}`) };
+  return reply.hidden
+    ? { reply, did: RegExp(`^sends? promise \\S+ to .*instead of promise \\S+ \\(${voteText(reply.hidden)}\\)`) }
+    : null;
 }
 
 /** Says who keeps a ballot from a majority for ever; `null` if it can still get one. */
@@ -267,8 +276,7 @@ function barsOf(model: PaperTrace, slot: number, ballot: number): string | null 
 function proposerText(proposal, majority: number): string {
   const votes = reportedTo(proposal);
   if (proposal.value !== null) return 'has sent its accept';
-  if (proposal.promises.size < majority)
-    return `has ${counted(proposal.promises.size, 'promise')}, and needs ${majority}`;
+  if (proposal.promises.size < majority) return `has ${share(proposal.promises.size, majority, 'promise')}`;
   if (votes.length === 0) return `hears of no vote, and may send ${proposal.wanted ?? 'any value'}`;
   return `hears of ${listed([...new Set(votes.map(voteText))])}, and must send ${votes.at(-1).value}`;
 }

@@ -33,7 +33,7 @@ export class PaperTrace extends PaperNodes {
       case 'chosen': {
         const chosen = this.chosen(step.slot ?? 1, step.rank?.round);
         if (chosen.length > 0) return chosen.includes(step.value) ? null : 'so that is chosen';
-        return step.value === null ? null : step.rank ? 'in that ballot, and needs' : 'is not chosen';
+        return step.value === null ? null : step.rank ? ' in that ballot' : 'is not chosen';
       }
       case 'crash':
         if (this.down.has(step.nodes[0])) return 'is down already';
@@ -143,7 +143,8 @@ export class PaperTrace extends PaperNodes {
     const request = (to: number): Message => ({ kind: 'accept', from, to, slot, ballot });
     let sent: Message[] = [];
     if (proposal?.value === null) {
-      if (proposal.promises.size < this.majority) return `and needs ${this.majority}`;
+      if (proposal.promises.size < this.majority)
+        return this.majority > 1 ? `of the ${this.majority} promises that it needs` : 'needs 1';
       const highest = reportedTo(proposal).at(-1);
       if (highest && named && named !== highest.value) return `must send ${highest.value}`;
       if (highest && highest.value !== proposal.wanted) this.seen.add('adoption');

@@ -1,4 +1,5 @@
 /** The reference for the terminal's summary: each field of its JSON, and each line of its text. */
+import { isHarm } from '#kit/proofs/harm.ts';
 import { latencyIn } from '#check/service/summary.ts';
 import { survivalQuantile } from '#test/support/survival.ts';
 import { HistoryRecorder } from '#check/linearizability/history.ts';
@@ -261,18 +262,22 @@ export function checkText(text: string, summary: Summary, history: History, comp
       ['answered', 'waiting', 'failed'].map((word) => Number(new RegExp(`(\\d+) ${word}`).exec(operations)?.[1] ?? 0)),
       [service.answered, service.waiting, service.unfinished - service.waiting + (service.aborted ?? 0)],
     );
-  const violated = lines.flatMap(
-    (line) => /^ {2}VIOLATED (\w+), (?:step \d+, )?event (\d+)/.exec(line)?.slice(1).join() ?? [],
-  );
+  const violations = history.of('violation');
+  const lineOf = (label: string): string | undefined => lines.find((line) => line.startsWith(`  ${label} `));
   compare(
     'violations',
-    [violated, violated.length],
-    [history.of('violation').map(({ check, seq }) => `${check},${seq}`), violationCount],
+    [lineOf('VIOLATED')?.match(/\w+/g)!.slice(1) ?? [], violationCount],
+    [[...new Set(violations.map(({ check }) => check))], violations.length],
   );
+  const proofs = { disaster: disasterOf(history.scene.header.protocol) };
+  const harm = violations.find(({ check }) => isHarm(proofs, check));
+  compare('harm', lineOf('harm')?.includes('none was found'), violations.length === 0 ? undefined : harm === undefined);
+  // The line about the harm tells the conflict in its slot.
+  const told = harm?.check === proofs.disaster ? harm.slot : null;
   compare(
     'broken',
     text.split('AGREEMENT IS BROKEN').length - 1,
-    new Set(history.conflicts.map(({ slot }) => slot)).size,
+    new Set(history.conflicts.map(({ slot }) => slot).filter((slot) => slot !== told)).size,
   );
   compare('nothing', /^ {2}(?!expected)\w+ +nothing/m.test(text), summary.chosenCount === 0);
   compare('history', text.includes('NOT LINEARIZABLE'), linearizability === 'violation');

@@ -173,8 +173,8 @@ test.each([
   };
   const [plain, json] = [await printed(false), await printed(true)];
   expect([plain.code, json.code]).toEqual([code, code]);
-  expect(plain.text).toMatch(
-    /\n {2}VIOLATED Agreement, event \d+: two values are chosen in instance 1: 1\.\d = "\w+", accepted by n\d, and 1\.\d = "\w+", accepted by n\d\n/,
+  expect(plain.text.replaceAll(/\n {13}(?=\S)/g, ' ')).toMatch(
+    /\n {2}cause +The quorums do not intersect\.\n {2}harm +[\d:.]+: Two values are chosen in instance 1: 1\.\d = "\w+", accepted by n\d, and 1\.\d = "\w+", accepted by n\d\.\n {2}VIOLATED Agreement, Consensus\n/,
   );
   const violation = {
     check: expect.any(String) as unknown,

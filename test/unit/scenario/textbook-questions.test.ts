@@ -27,13 +27,13 @@ function printed(text: string, engine = ENGINE_VERSION): string {
   const report = new RunReport(header, {
     title: '',
     json: false,
-    only: ['notes'],
+    only: ['notes', 'checks'],
     expected: run.expected && expectedOf(run.expected.list, run.until!, header),
     write: (more) => (output += more),
   });
   report.events(played({ ...run, header }).scheduler.log.since(LOG_START)!);
   report.end({ at: run.until!, digest: null });
-  return output;
+  return output.replaceAll(/\n {13}(?=\S)/g, ' ');
 }
 
 const violationsIn = (output: string): string[] => output.split('\n').filter((line) => line.startsWith('  VIOLATED'));
@@ -52,7 +52,7 @@ until: 10 s
     const erase = `  - { at: 1 s, type: crash, node: n2 }\n  - { at: 1.1 s, type: restart, node: n2, disk: erased }\nuntil`;
     const expected = 'expect: [two values, Agreement violated, Consensus violated, never two values]';
     const output = printed(scenario('paxos', OLD_ACCEPT.replace('until', erase) + expected), engine);
-    expect(output).toContain('AGREEMENT IS BROKEN');
+    expect(output).toMatch(/\n {2}harm +[\d:.]+: Two values are chosen in instance 1/);
     expect(output.match(/(?<=expected .*: )\w+/g)).toEqual(['met', 'met', 'met', 'BROKEN']);
     expect(violationsIn(output).join('\n')).toMatch(/P1a[^]*Agreement/);
   });
@@ -77,12 +77,14 @@ commands:
   - { at: 600 ms, type: crash, node: n2 }
   - { at: 700 ms, type: restart, node: n2, disk: erased }
 until: 3 s`;
-    expect(printed(scenario('paxos', rest), engine)).toMatch(/Phase2a.* n2 voted 1\.1 "red" after its promise/);
+    // An event keeps the words of its engine.
+    const words = engine === RELEASED ? 'had voted 1.1 "red"' : 'voted 1.1 "red" after its promise';
+    expect(printed(scenario('paxos', rest), engine)).toMatch(RegExp(`Phase2a.* n2 ${words}`));
   });
 
   it('the first violation of a vote that raises no promise says so', () => {
-    expect(violationsIn(printed(libraryText('broken-low-promise'), engine))[0]).toMatch(
-      /Phase2b, event \d+: n2 voted for "blue" in ballot 2\.5 in instance 1 and left its promise at 1\.1/,
+    expect(printed(libraryText('broken-low-promise'), engine)).toMatch(
+      /cause +[\d:.]+: n2 voted for "blue" in ballot 2\.5 in instance 1 and left its promise at 1\.1/,
     );
   });
 

@@ -88,7 +88,7 @@ describe('a trace', () => {
     const expected = 'expect: [red chosen in ballot 3.1, ShowsSafeAt violated]\n';
     expect(unmet(runOf(fileOf(WRONG, `mutant: any-reported-value\n${expected}`)))).toEqual([]);
     const quorum = 'config: { quorum: { type: counted, phase1: 3, phase2: 1 } }';
-    expect(printed(fileOf(STEPS, quorum))).toContain('Step 2: n1 has 2 promises, and needs 3.');
+    expect(printed(fileOf(STEPS, quorum))).toContain('Step 2: n1 has 2 of the 3 promises that it needs.');
     const given = 'given: { n2: { accepted: { ballot: 1.3, value: old } } }';
     expect(printed(fileOf(['n1 prepares 2 for new with n1, n2'], given))).toContain('must send old.');
   });

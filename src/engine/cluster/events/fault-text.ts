@@ -32,7 +32,7 @@ export const nodeChanges = {
 } as const;
 
 /** The error of a full disk lists its records. Any other may be a program's own text. */
-function errorText(error: string): string {
+export function errorText(error: string): string {
   return error.endsWith(' could not be saved') ? plainText(error) : error;
 }
 

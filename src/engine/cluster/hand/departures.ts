@@ -1,16 +1,16 @@
-/** Tells of a mutant's step: what arrived, what the rule demands, and what the node did instead. */
+/** Tells of a mutant's step: what arrived, and what the node did with it that a correct one does not. */
 import { slotWord } from '#kit/face/face.ts';
 import { listText } from '#kit/face/listing.ts';
 import type { NodeAction, Departure } from '#kit/mutants/departure.ts';
 import { nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, stepValueText } from '#kit/trace.ts';
+import { STEP_SLOT_DEFAULT, stepValueText, type Reaction } from '#kit/trace.ts';
 import type { Rank } from '#kit/votes/rank.ts';
-import { kitNamed, mutantNamed } from '#protocols/kits.ts';
+import { kitNamed } from '#protocols/kits.ts';
 import type { OpenStep, World } from '../world/world-types.ts';
 import { wordsOfMessage } from './step-messages.ts';
+import { handViewOf } from './world-view.ts';
 
-/** A talk can hold hundreds of departures, and a restart can lose a whole log. */
-const SENTENCES_MAX = 2;
+/** A restart can lose a whole log. */
 const ACTIONS_MAX = 2;
 
 /** A verb in its plain form, and what follows it. */
@@ -18,35 +18,97 @@ type Predicate = readonly [verb: string, rest: string];
 
 const namesText = (nodes: readonly NodeId[]): string => listText(nodes.toSorted((a, b) => a - b).map(nameOf));
 
-export function departureSentences(world: World, { departures }: OpenStep): string[] {
-  if (departures.length === 0) return [];
-  const alike = new Map<string, { departure: Departure; nodes: NodeId[] }>();
-  for (const { node, departure } of departures) {
-    const key = sentenceOf(world, departure, []);
-    alike.set(key, { departure, nodes: [...new Set([...(alike.get(key)?.nodes ?? []), node])] });
-  }
-  const told = [...alike.values()]
-    .slice(0, SENTENCES_MAX)
-    .map(({ departure, nodes }) => sentenceOf(world, departure, nodes));
-  const rest = alike.size > SENTENCES_MAX ? ['The step has more such mistakes.'] : [];
-  return [`The rule: ${mutantNamed(world.protocol, world.mutant!).rule}.`, ...told, ...rest];
+/** Tells a step's first departure, for all nodes that share it. A talk can hold hundreds of others. */
+export function departureDeed(world: World, { departures }: OpenStep): string {
+  const first = departures[0]!.departure;
+  const key = sentenceOf(world, first, []);
+  const alike = new Set(departures.flatMap((one) => (sentenceOf(world, one.departure, []) === key ? one.node : [])));
+  const others = [...new Set(departures.map(({ node }) => node))].filter((node) => !alike.has(node));
+  const rest =
+    others.length === 0 ? '' : ` ${namesText(others)} ${others.length === 1 ? 'makes' : 'make'} such a mistake too.`;
+  return sentenceOf(world, first, [...alike]) + rest;
 }
 
-function sentenceOf(world: World, { cause, demanded, done }: Departure, nodes: readonly NodeId[]): string {
-  const isOne = nodes.length === 1;
+/** Says what a proposer believes, after it has counted a promise for the wrong rank. */
+export function miscountedSentence(world: World, { departures }: OpenStep): string | undefined {
+  const { node, departure } = departures[0]!;
+  const count = miscountOf(world, departure);
+  if (count?.action.type !== 'promises') return undefined;
+  return kitNamed(world.protocol).hand?.phases?.miscounted(handViewOf(world), node, {
+    ...count.action,
+    slot: count.slot,
+  });
+}
+
+/** Returns a step's reactions, except that of which `miscountedSentence` tells. */
+export function withoutMiscounted(world: World, { departures: [first], reactions }: OpenStep): readonly Reaction[] {
+  const count = first && miscountOf(world, first.departure);
+  if (count?.action.type !== 'promises') return reactions;
+  const isCounted = ({ node, input }: Reaction): boolean =>
+    node === first!.node &&
+    input?.from === count.from &&
+    JSON.stringify(input.message) === JSON.stringify(count.message);
+  return reactions.filter((one) => !isCounted(one));
+}
+
+/** Recognises a reply that is counted for another rank than its own. */
+function miscountOf(world: World, { cause, done }: Departure) {
+  const { machine, hand } = kitNamed(world.protocol);
+  const action = done.find((one) => one.type === 'promises' || one.type === 'lead');
+  if (cause.type !== 'message' || action === undefined || !('rank' in action)) return undefined;
+  const { rank: own, slot = STEP_SLOT_DEFAULT } = hand?.placeOf(cause.message as never) ?? {};
+  if (own === undefined || own.round >= action.rank.round || (action.type === 'lead' && !action.on)) return undefined;
+  const label = machine.messages[machine.kindOf(cause.message)]!.name;
+  return { ...cause, label, action, slot, rank: { round: own.round, node: own.node ?? action.rank.node } };
+}
+
+function sentenceOf(world: World, departure: Departure, nodes: readonly NodeId[]): string {
+  const { cause } = departure;
+  const [names, isOne] = [namesText(nodes), nodes.length === 1];
+  const say = wordsOf(world);
+  const count = miscountOf(world, departure);
+  if (count !== undefined)
+    return `${nameOf(count.from)}’s ${count.label} was for ${say.rank(count.rank)}, but ${names} ${isOne ? 'counts' : 'count'} it for ${say.rank(count.action.rank)}.`;
+  const doesNot = isOne ? 'does not' : 'do not';
+  const rival = refusedFor(world, departure);
+  if (rival !== undefined && cause.type === 'message')
+    return `${names} ${isOne ? 'has' : 'have'} promised ${say.rank(rival)}, but ${doesNot} refuse ${nameOf(cause.from)}’s ${messageText(world, cause.message)}.`;
+  const opening = causeText(world, cause) + names;
+  // What is done too early already says what should have come first.
+  if (departure.demanded[0]?.type === 'save-first')
+    return `${opening} ${actionsText(world, departure.done, isOne, false)}.`;
+  const { demanded, done, isAlike } = contrastOf(world, departure);
   // Two messages can differ in a field that their short texts leave out.
   const isDetailed = actionsText(world, demanded, false, false) === actionsText(world, done, false, false);
-  const text = (actions: readonly NodeAction[], isInflected = false): string =>
-    actionsText(world, actions, isInflected, isDetailed);
-  const opening = `${causeText(world, cause)}${namesText(nodes)} should`;
-  if (demanded.length === 0) return `${opening} not ${text(done)}, but ${isOne ? 'does' : 'do'}.`;
-  return `${opening} ${text(demanded)}, but ${done.length > 0 ? text(done, isOne) : isOne ? 'does not' : 'do not'}.`;
+  const [due, deed] = [actionsText(world, demanded, false, isDetailed), actionsText(world, done, isOne, isDetailed)];
+  if (done.length === 0) return `${opening} ${doesNot} ${due}.`;
+  if (demanded.length === 0) return `${opening} wrongly ${deed}.`;
+  if (!isAlike) return `${opening} ${deed}, and ${doesNot} ${due}.`;
+  // The verb is said once, and so are the receivers.
+  const to = ` to ${namesText([...new Set(done.flatMap((one) => (one.type === 'send' ? one.to : [])))])}`;
+  const rest = due.slice(due.indexOf(' ') + 1);
+  return `${opening} ${deed}, instead of ${deed.endsWith(to) && rest.endsWith(to) ? rest.slice(0, -to.length) : rest}.`;
+}
+
+/** Narrows a departure to the actions of its first type, if the correct node has some of that type too. */
+function contrastOf(world: World, { demanded, done }: Departure) {
+  const ofType = (actions: readonly NodeAction[]) => actions.filter(({ type }) => type === done[0]?.type);
+  const own = ofType(demanded).length > 0 ? { demanded: ofType(demanded), done: ofType(done) } : { demanded, done };
+  const verbs = new Set([...own.demanded, ...own.done].map((action) => predicateOf(world, action, false)[0]));
+  return { ...own, isAlike: verbs.size === 1 };
+}
+
+/** Returns the promise on account of which a correct node refuses the request. */
+function refusedFor(world: World, { demanded }: Departure): Rank | undefined {
+  const { phases } = kitNamed(world.protocol).face;
+  const [due] = demanded.flatMap((one) => (one.type === 'send' ? (phases?.read(one.message) ?? []) : []));
+  return due?.type === 'refusal' ? due.rival : undefined;
 }
 
 function causeText(world: World, cause: Departure['cause']): string {
   if (cause.type === 'message') return `On ${nameOf(cause.from)}’s ${messageText(world, cause.message)}, `;
   if (cause.type === 'broken') return `On losing the connection to ${nameOf(cause.peer)}, `;
-  return { start: 'On restarting, ', timer: 'On its timeout, ', request: 'Here, ' }[cause.type];
+  return { start: 'On restarting, ', timer: 'On its timeout, ', request: '' }[cause.type];
 }
 
 function messageText(world: World, message: unknown, isDetailed = false): string {

@@ -19,7 +19,7 @@ import { NO_ANSWERS, withGiven, withMessage, withSave } from './answers.ts';
 import { handViewIn, heldPackets } from './cluster-view.ts';
 import type { HandState } from './hand-state.ts';
 import { act, applyHandAction } from './moves.ts';
-import { ImpossibleStep } from './obstacles.ts';
+import { ImpossibleStep, storedObstacleText } from './obstacles.ts';
 import { NOT_BY_HAND, planStep } from './plan-step.ts';
 import { decoded } from './waiting.ts';
 
@@ -78,10 +78,10 @@ export function beginStep(cluster: Cluster, step: TraceStep): void {
 }
 
 /** Records that a scenario's step is impossible. */
-export function logRefusal({ log, now, header }: Cluster, step: TraceStep, error: CommandError): void {
+export function logRefusal({ log, now, header, protocol }: Cluster, step: TraceStep, error: CommandError): void {
   if (error instanceof ImpossibleStep && header.engine >= ENGINE_STEP_RULES)
     log.write(now, { type: 'handRefused', step, obstacle: error.obstacle });
-  else log.write(now, { type: 'handRefused', step, why: error.message });
+  else log.write(now, { type: 'handRefused', step, why: storedObstacleText(protocol, error, header.names) });
 }
 
 /** A client's operation has limits of its own, such as the length of a value. */

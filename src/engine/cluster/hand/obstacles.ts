@@ -80,6 +80,14 @@ export function obstacleText(protocol: AnyProtocol, obstacle: Obstacle, names = 
   return own ?? (words as ObstacleWords<AnyProtocol>)[obstacle.code]!(obstacle as never, namer(names), protocol);
 }
 
+/** Returns the sentence that a run of engine 8 stores for an impossible step. */
+export function storedObstacleText(protocol: AnyProtocol, error: CommandError, names = shownNames()): string {
+  if (!(error instanceof ImpossibleStep)) return error.message;
+  const { obstacle } = error;
+  const stored = kitNamed(protocol.name).hand?.storedObstacles?.[obstacle.code];
+  return stored?.(obstacle as never, namer(names)) ?? error.message;
+}
+
 /** Words the event of an impossible step, of any engine. */
 export function whyImpossible(
   protocol: AnyProtocol,

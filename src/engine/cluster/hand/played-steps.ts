@@ -5,14 +5,16 @@ import { isClient, nameOf } from '#kit/protocol.ts';
 import { describeOperation, describeResult } from '#service/operation.ts';
 import { isPhaseStep, STEP_SLOT_DEFAULT, type MessageStep, type TraceStep, type WaitingMessage } from '#kit/trace.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
-import { namedText } from '#kit/named-text.ts';
+import { plainText } from '#kit/plain-text.ts';
 import { DEPARTURES_ENTRY, type Departure } from '#kit/mutants/departure.ts';
 import type { RunEvent } from '../events/events.ts';
+import { errorText } from '../events/fault-text.ts';
 import { operationKey, type OpenStep, type PlayedStep, type World } from '../world/world-types.ts';
 import { onlyGiven, withGiven, withMessage, withSave } from './answers.ts';
 import { canJoin, joinedStep, withoutJoin } from './join.ts';
 import { logOutcome } from './log-outcome/log-outcome.ts';
 import { staleReadSentence } from './log-outcome/stale-read.ts';
+import { mistakeIn } from './mistake.ts';
 import { serverLogs } from './server-logs.ts';
 import { whyImpossible } from './obstacles.ts';
 import { afterCrash, standingOf, withEntry } from './standings.ts';
@@ -93,7 +95,7 @@ function begin(world: World, step: TraceStep, seq: number): void {
     consequences: [],
     replies: [],
     departures: [],
-    violated: [],
+    violations: [],
     chosen: new Map(world.chosen),
     servers: world.steps.at(-1)!.servers,
     standings: world.standings,
@@ -136,13 +138,17 @@ function close(world: World, end: number): void {
   const servers = serverLogs(world, last.servers);
   const log = logOutcome(world, last.step, openStep, servers);
   const { stuck } = openStep;
+  const mistake = mistakeIn(world, openStep);
   // An election that is lost gives each voter's reason.
   const sentences =
-    stuck !== undefined && !isLogStep(last.step) ? [] : stepOutcome(world, last.step, slot, openStep, log?.sentences);
+    stuck !== undefined && !isLogStep(last.step)
+      ? []
+      : stepOutcome(world, last.step, slot, openStep, mistake, log?.sentences);
   world.steps = steps.with(steps.length - 1, {
     ...last,
     end,
     outcome: [...(stuck === undefined ? [] : [stuck]), ...sentences].join(' '),
+    ...(mistake && { mistake }),
     impossible: stuck !== undefined,
     servers,
     votes: log?.votes ?? [],
@@ -207,7 +213,7 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
     }
     case 'note':
       // Where a protocol has steps for its phases, its own outcome says the same.
-      return hand?.phases === undefined ? withAction(event.node, namedText(event.text)) : open;
+      return hand?.phases === undefined ? withAction(event.node, plainText(event.text)) : open;
     case 'return': {
       const { node, session, sequence } = event;
       const asked = world.operations.get(operationKey({ client: node, session, sequence }));
@@ -223,11 +229,13 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
         const isAsked =
           world.requests.get(event.request)?.client === 'you' &&
           !(isClient(event.node) && event.reply.outcome !== 'retry');
-        return isAsked ? withReply(`${nameOf(event.node)} answers: ${namedText(event.reply.text)}.`) : open;
+        return isAsked ? withReply(`${nameOf(event.node)} answers: ${plainText(event.reply.text)}.`) : open;
       }
-      return event.reply.outcome === 'refused' ? withFact(`Refused: ${namedText(event.reply.text)}.`) : open;
+      return event.reply.outcome === 'refused' ? withFact(`Refused: ${plainText(event.reply.text)}.`) : open;
     case 'crash':
-      return event.error === '' ? open : withFact(`${nameOf(event.node)} crashes: ${event.error.split('\n')[0]}.`);
+      return event.error === ''
+        ? open
+        : withFact(`${nameOf(event.node)} crashes: ${errorText(event.error).split('\n')[0]}.`);
     case 'standing': {
       const own = (event.value as unknown as Departure[]).map((departure) => ({ node: event.node, departure }));
       return { ...open, departures: [...open.departures, ...own] };
@@ -235,7 +243,8 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
     case 'handStuck':
       return { ...open, stuck: `${whyImpossible(machine, event, world.names)}.` };
     case 'violation':
-      return { ...open, violated: [...open.violated, event.check] };
+      if (open.violations.some(({ check }) => check === event.check)) return open;
+      return { ...open, violations: [...open.violations, { check: event.check, text: event.text }] };
     default:
       return open;
   }

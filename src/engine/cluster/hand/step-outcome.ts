@@ -11,8 +11,9 @@ import { connected, directionKey } from '../../network/topology.ts';
 import type { LossCause } from '../events/events.ts';
 import { chosenValues } from '../world/credits.ts';
 import { reaches } from '../world/arrivals.ts';
-import type { OpenStep, World } from '../world/world-types.ts';
-import { departureSentences } from './departures.ts';
+import type { Mistake, OpenStep, World } from '../world/world-types.ts';
+import { withoutMiscounted } from './departures.ts';
+import { mistakeSentences } from './mistake.ts';
 import { directionsOfStep } from './link-step.ts';
 import { wordsOfMessage } from './step-messages.ts';
 import { handViewOf } from './world-view.ts';
@@ -50,28 +51,28 @@ export function stepOutcome(
   step: TraceStep,
   slot: number,
   open: OpenStep,
+  mistake: Mistake | undefined,
   ofLog?: readonly string[],
 ): string[] {
   const phases = kitNamed(world.protocol).hand?.phases;
-  const told = phases?.outcome(handViewOf(world), step, slot, open.reactions);
+  const told = phases?.outcome(handViewOf(world), step, slot, withoutMiscounted(world, open));
   // What a restarted voter holds is in the table; the query that it sends would only distract.
   const isQuiet = (phases !== undefined && step.type === 'restart') || step.type === 'talk' || isLogStep(step);
   const choices = ofLog === undefined ? choiceSentences(world, open) : [];
   // A talk can have much to tell, so its news comes first.
   const [first, last] = step.type === 'talk' ? [choices, []] : [[], choices];
-  const departures = departureSentences(world, open);
+  const wrong = mistake === undefined ? [] : mistakeSentences(world, mistake);
   // A slide has room only for the start of a long outcome.
   const isLong = ofLog !== undefined || step.type === 'talk';
   const sentences = [
     ...first,
-    ...(isLong ? departures : []),
+    ...(isLong ? wrong : []),
     ...lossSentences(world, step, open),
     ...heldUpSentences(world, step),
     ...(ofLog ?? []),
     ...(told ?? (isQuiet ? [] : sendSentences(world, open.reactions))),
     ...(ofLog === undefined ? [...last, ...new Set(open.facts)] : []),
-    ...(isLong ? [] : departures),
-    ...(open.violated.length === 0 ? [] : [`That violates ${listText([...new Set(open.violated)])}.`]),
+    ...(isLong ? [] : wrong),
   ];
   const own = plainOutcome(world, step, open);
   return TOLD_PLAINLY.includes(step.type) || isLinkStep(step) || sentences.length === 0

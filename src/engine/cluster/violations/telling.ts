@@ -10,6 +10,8 @@ import { violationText } from '#kit/proofs/violation-text.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { stepAt, type StepHistory } from '../place.ts';
+import type { RunPlace } from '../run.ts';
 
 type Named = Pick<AnyProtocol, 'name'>;
 type Found = Pick<Violation, 'check' | 'text'>;
@@ -41,6 +43,12 @@ export function harmIn<V extends Found>(protocol: Named, violations: readonly V[
   return violations.find(({ check }) => breachOf(protocol, check)?.kind === 'harm') ?? null;
 }
 
+/** Returns the violations of the same step By hand as `one`, or else of the same instant. */
+export function foundWith<V extends RunPlace>(history: StepHistory, violations: readonly V[], one: V): V[] {
+  const step = stepAt(history, one.seq + 1);
+  return violations.filter(({ at, seq }) => at === one.at && stepAt(history, seq + 1) === step);
+}
+
 export const ruleSentence = (rule: string): string => `That breaks the rule that ${rule}.`;
 export const harmSentence = ({ text }: Found): string => `As a result, ${violationText(text)}.`;
 
@@ -62,4 +70,19 @@ export function breachHeadline(
   return (breachOf(protocol, check)?.headline ?? 'A rule is broken')
     .replace('{node}', () => namedText(/^n\d+/.exec(text)?.[0] ?? 'A server'))
     .replace('{slot}', `${slotWord(faceOf(protocol), protocol)} ${slot}`);
+}
+
+/** Tells violations briefly, for a view that has the facts elsewhere: the cause, then the harm. */
+export function breachSentences(
+  protocol: Parameters<typeof breachHeadline>[0],
+  violations: readonly Parameters<typeof breachHeadline>[1][],
+): string[] {
+  if (violations.length === 0) return [];
+  const { cause, harm } = tellViolations(protocol, violations);
+  const told = harm === null || harm === cause ? [cause] : [cause, harm];
+  const sentences = told.map((one) => `${breachHeadline(protocol, one)}.`);
+  return [
+    'A rule was broken.',
+    ...(violations.indexOf(told.at(-1)!) < violations.indexOf(cause) ? sentences.reverse() : sentences),
+  ];
 }

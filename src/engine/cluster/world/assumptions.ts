@@ -9,6 +9,8 @@ import { readerOf } from './votes.ts';
 import type { World } from './world-types.ts';
 import { foundersOf } from '../deployment.ts';
 
+export const CHECK_FAILED = 'a check has failed';
+
 /** Describes the safety assumption that a run violates from its start; `null` if none. */
 export function breachAtStart(header: RunHeader): string | null {
   const { protocol, mutant, config } = header;
@@ -24,7 +26,7 @@ export function breachAtStart(header: RunHeader): string | null {
 export function breachBy(event: RunEvent, world: World): string | null {
   switch (event.type) {
     case 'violation':
-      return 'a check has failed';
+      return CHECK_FAILED;
     case 'start': {
       // Where members can change, a server with an erased disk has no vote until it has joined again.
       // Earlier engines counted it as its former self.

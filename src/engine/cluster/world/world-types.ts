@@ -170,6 +170,16 @@ export interface UserRequest {
   readonly evicted: ChosenWorld | null;
 }
 
+/** What went wrong in a step, in plain words. */
+export interface Mistake {
+  /** What the node did, in a sentence or two. */
+  readonly deed: string;
+  /** The rule that forbids it, as a clause; `null` if the protocol has no words for it. */
+  readonly rule: string | null;
+  /** What follows from it, as a sentence. */
+  readonly result: string | null;
+}
+
 /** A step that was played By hand. Immutable. */
 export interface PlayedStep {
   readonly step: TraceStep;
@@ -178,6 +188,8 @@ export interface PlayedStep {
   readonly end: number | null;
   /** What came of it, in a line; empty while it runs. */
   readonly outcome: string;
+  /** Its sentences are part of `outcome`. */
+  readonly mistake?: Mistake;
   /** A scenario's step, or one that fails midway, is recorded although it is impossible. `outcome` gives the rule. */
   readonly impossible: boolean;
   /** Each voter's promise and vote after the step; empty in a protocol without steps for its phases. */
@@ -224,8 +236,8 @@ export interface OpenStep {
   readonly stuck?: string;
   /** Where a mutant has departed from the rules. */
   readonly departures: readonly { readonly node: NodeId; readonly departure: Departure }[];
-  /** The checks that have failed. */
-  readonly violated: readonly string[];
+  /** The first violation of each check that has failed. */
+  readonly violations: readonly Pick<Violation, 'check' | 'text'>[];
   /** The slots and values that were chosen before the step. */
   readonly chosen: ReadonlyMap<number, ChosenWorld>;
   /** The logs, reports and partition before the step. */

@@ -34,7 +34,7 @@ function statusOf(state: ServerState): string {
   const waiting = waitingCount(state);
   const waits = waiting > 0 ? `, ${waiting} waiting` : '';
   if (term !== null && state.mode === 'candidate') return `phase 1 of ${formatBallot(term.ballot)}${waits}`;
-  if (term !== null) return `leads with ${formatBallot(term.ballot)}, ${term.proposals.size} in flight${waits}`;
+  if (term !== null) return `leads in ballot ${formatBallot(term.ballot)}, ${term.proposals.size} in flight${waits}`;
   const memberStatus = memberStatusOf(state);
   if (memberStatus !== 'member') return memberStatus;
   return state.leader === null ? `no leader known${waits}` : `follows ${nameOf(state.leader.node)}`;

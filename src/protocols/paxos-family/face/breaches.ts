@@ -1,7 +1,7 @@
 import type { Face } from '#kit/face/face.ts';
 
 export const breaches: Face['breaches'] = {
-  Agreement: { headline: 'Nodes disagree about {slot}', rule: 'a chosen value never changes', kind: 'harm' },
+  Agreement: { headline: 'Two values count as chosen in {slot}', rule: 'a chosen value never changes', kind: 'harm' },
   Validity: {
     headline: 'A value that nobody asked for counts as chosen',
     rule: 'only a value that was asked for is chosen',

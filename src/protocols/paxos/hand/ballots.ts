@@ -120,6 +120,13 @@ export function countWithNoun(count: number, noun: string): string {
   return `${count === 0 ? 'no' : count} ${noun}${count > 1 ? 's' : ''}`;
 }
 
+/** Says how far a count is from a quorum: `1 of the 2 promises that it needs`. */
+export function shareText(count: number, quorums: PhaseQuorums, phase: Phase): string {
+  const [noun, needed] = [phase === 1 ? 'promise' : 'vote', neededText(quorums, phase)];
+  if (!(Number(needed) > Math.max(1, count))) return `${countWithNoun(count, noun)}, but needs ${needed}`;
+  return `${count === 0 ? 'none' : count} of the ${needed} ${noun}s that it needs`;
+}
+
 export const voteText = (value: string, ballot: Ballot): string => `${stepValueText(value)} in ${formatBallot(ballot)}`;
 
 export function namesText(view: PaxosView, nodes: readonly NodeId[]): string {

@@ -4,9 +4,9 @@ import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { RETRY } from '../machine/proposer.ts';
 import { bids, holds, lastRound, voteText } from './ballots.ts';
-import { obstacles } from './obstacles.ts';
+import { obstacles, storedObstacles } from './obstacles.ts';
 import { extras } from './extras.ts';
-import { outcome } from './outcome.ts';
+import { miscounted, outcome } from './outcome.ts';
 import { plan, planSending } from './plan.ts';
 import { retell } from './retell.ts';
 import { answered } from './answer-log.ts';
@@ -36,5 +36,6 @@ export const paxosHand: HandKit<PaxosConfig> = {
     return voteText(message.acceptedValue, message.acceptedBallot);
   },
   obstacles,
-  phases: { extras, plan, planSending, answered, outcome, retell, lastRound, bids, holds },
+  storedObstacles,
+  phases: { extras, plan, planSending, answered, outcome, miscounted, retell, lastRound, bids, holds },
 };

@@ -5,7 +5,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { stepValueText, type VoterAnswer, type RepliedStep } from '#kit/trace.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
-import { countWithNoun, neededText, voteText, type PhaseQuorums } from './ballots.ts';
+import { countWithNoun, neededText, shareText, voteText, type PhaseQuorums } from './ballots.ts';
 
 type At = { readonly node: NodeId };
 type Valued = { readonly value: string };
@@ -40,13 +40,13 @@ export const obstacles = {
   forgotten: (ballot: Ballot, name) =>
     `${name(ballot.node)} forgot ballot ${formatBallot(ballot)} and its promises when it crashed, so it must prepare a higher one`,
   'few-promises': ({ node, count, quorums }: At & { count: number; quorums: PhaseQuorums }, name) =>
-    `${name(node)} has ${countWithNoun(count, 'promise')}, and needs ${neededText(quorums, 1)}`,
+    `${name(node)} has ${shareText(count, quorums, 1)}`,
   'must-send': ({ node, value, ballot, by }: At & Valued & { ballot: Ballot; by: NodeId | null }, name) =>
     `${name(node)} must send ${stepValueText(value)}, which ${by === null ? 'a promise' : name(by)} reported from ballot ${formatBallot(ballot)}`,
   'down-no-learning': ({ node }: At, name) => `${name(node)} is down, so it cannot learn`,
   'no-vote': ({ node }: At, name) => `no vote is on its way to ${name(node)}`,
   'few-votes': ({ node, value, count, quorums }: At & Valued & { count: number; quorums: PhaseQuorums }, name) =>
-    `${name(node)} cannot learn ${stepValueText(value)}: it hears ${countWithNoun(count, 'vote')} in one ballot, and needs ${neededText(quorums, 2)}`,
+    `${name(node)} cannot learn ${stepValueText(value)}: it hears ${shareText(count, quorums, 2)} in one ballot`,
   'learns-other': ({ node, value, learned }: At & Valued & { learned: string }, name) =>
     `${name(node)} learns ${stepValueText(learned)}, not ${stepValueText(value)}`,
 
@@ -65,13 +65,20 @@ export const obstacles = {
   'chosen-otherwise': ({ value, ballot, voters }: Valued & { ballot: Ballot; voters: readonly NodeId[] }, name) =>
     `that is not what happened: ${listText(voters.map(name))} accepted ${voteText(value, ballot)}, so that is chosen`,
   'not-chosen': ({ value, count, quorums }: Valued & { count: number; quorums: PhaseQuorums }) =>
-    `${stepValueText(value)} is not chosen: it has ${countWithNoun(count, 'vote')} in one ballot, and needs ${neededText(quorums, 2)}`,
+    `${stepValueText(value)} is not chosen: it has ${shareText(count, quorums, 2)} in one ballot`,
   'not-chosen-there': ({ value, count, quorums }: Valued & { count: number; quorums: PhaseQuorums }) =>
-    `${stepValueText(value)} has ${countWithNoun(count, 'vote')} in that ballot, and needs ${neededText(quorums, 2)}`,
+    `${stepValueText(value)} has ${shareText(count, quorums, 2)} in that ballot`,
   'stated-value-as-round': ({ node, round }: Ballot, name) =>
     `no such accept has reached ${name(node)}. A lone number is a round; for the value, write "${round}" in quotes`,
   unseen: (_: object) =>
     'this cannot be checked: the steps do not show it, and the cluster ran by itself before them. State it under "expect"',
 } satisfies ObstacleWords;
+
+export const storedObstacles = {
+  'few-promises': ({ node, count, quorums }: At & { count: number; quorums: PhaseQuorums }, name) =>
+    `${name(node)} has ${countWithNoun(count, 'promise')}, and needs ${neededText(quorums, 1)}`,
+  'few-votes': ({ node, value, count, quorums }: At & Valued & { count: number; quorums: PhaseQuorums }, name) =>
+    `${name(node)} cannot learn ${stepValueText(value)}: it hears ${countWithNoun(count, 'vote')} in one ballot, and needs ${neededText(quorums, 2)}`,
+} satisfies ObstacleWords<void>;
 
 export const impossible = obstaclesOf<typeof obstacles>();

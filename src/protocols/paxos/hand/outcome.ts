@@ -4,7 +4,7 @@ import { listText } from '#kit/face/listing.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { stepValueText, type OutcomeView, type Reaction, type TraceStep } from '#kit/trace.ts';
 import type { Phase } from '#kit/votes/quorum.ts';
-import { compareBallots, formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { words } from '../../paxos-family/face/words.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accept, PaxosMessage, Prepare } from '../machine/messages.ts';
@@ -20,6 +20,7 @@ import {
   neededText,
   ofType,
   phaseQuorumsOf,
+  shareText,
   voteText,
 } from './ballots.ts';
 import { answerText } from './obstacles.ts';
@@ -169,13 +170,37 @@ function votesText(view: View, { instance, ballot }: Prepare | Accept): string {
   const voters = view.votedIn(instance, ballot);
   const chance = view.chance({ rank: ballot, slot: instance });
   if ((voters.length === 0 && chance?.state !== 'beaten') || isEnough(view, 2, voters)) return '';
-  return `Ballot ${formatBallot(ballot)} has ${countWithNoun(voters.length, 'vote')}, and ${lackText(view, 2, chance)}.`;
+  return `Ballot ${formatBallot(ballot)} has ${lackText(view, 2, voters.length, chance, '')}.`;
 }
 
-/** Says what a ballot needs in a phase, unless it cannot win anyway. */
-function lackText(view: View, phase: Phase, chance: Chance | null): string {
-  if (chance?.state === 'beaten') return `can no longer win: ${refusalReasonsText(chance, { words }, view.name)}`;
-  return `needs ${neededText(phaseQuorumsOf(view), phase)}`;
+/** Says what a ballot has in a phase, and what it needs, unless it cannot win anyway. */
+function lackText(view: View, phase: Phase, count: number, chance: Chance | null, subject: string): string {
+  if (chance?.state !== 'beaten') return shareText(count, phaseQuorumsOf(view), phase);
+  const why = refusalReasonsText(chance, { words }, view.name);
+  return `${countWithNoun(count, phase === 1 ? 'promise' : 'vote')}, and ${subject}can no longer win: ${why}`;
+}
+
+export function miscounted(
+  view: View,
+  node: NodeId,
+  { slot, rank, node: from }: { slot: number; rank: Ballot; node: NodeId },
+): string {
+  const held = ballotIn(view.standing(node), slot, rank.round);
+  const [name, ballot] = [view.name(node), formatBallot(rank)];
+  if (held === undefined) return `${name} no longer works on ballot ${ballot}.`;
+  if (!isEnough(view, 1, held.promises))
+    return `So ${name} wrongly believes that it has ${shareText(held.promises.length, phaseQuorumsOf(view), 1)}.`;
+  const value = held.value ?? held.highest?.value ?? held.wanted;
+  const next = `may send ${value === NO_VALUE ? 'any value' : stepValueText(value)}`;
+  // The other promises may be a quorum by themselves.
+  const isSound = isEnough(
+    view,
+    1,
+    held.promises.filter((one) => one !== from),
+  );
+  return isSound
+    ? `${name} has a quorum even without it, and ${next}.`
+    : `So ${name} wrongly believes that it has a quorum, and ${next}.`;
 }
 
 function proposerText(view: View, node: NodeId, instance: number, round: number): string {
@@ -186,8 +211,7 @@ function proposerText(view: View, node: NodeId, instance: number, round: number)
   const place = latestBallot(view.standing(node), instance) === held ? '' : `In its earlier ballot ${ballot}, `;
   if (!isEnough(view, 1, held.promises)) {
     const chance = view.chance({ rank: { round, node }, slot: instance, supporters: held.promises });
-    const subject = chance?.state === 'beaten' ? `ballot ${ballot} ` : '';
-    return `${place}${name} has ${countWithNoun(held.promises.length, 'promise')}, and ${subject}${lackText(view, 1, chance)}.`;
+    return `${place}${name} has ${lackText(view, 1, held.promises.length, chance, `ballot ${ballot} `)}.`;
   }
   const { highest, wanted } = held;
   const own = wanted === NO_VALUE ? 'any value' : stepValueText(wanted);
@@ -221,7 +245,10 @@ function learnerText(view: View, node: NodeId, instance: number): Shared {
   const counts = tallies.map(
     ({ ballot, voters }) => `${countWithNoun(voters.length, 'vote')} in ${formatBallot(ballot)}`,
   );
-  const lack = `has ${listText(counts)}, and needs ${neededText(phaseQuorumsOf(view), 2)} in one ballot`;
+  const lack =
+    tallies.length === 1
+      ? `has ${shareText(tallies[0]!.voters.length, phaseQuorumsOf(view), 2)} in ballot ${formatBallot(tallies[0]!.ballot)}`
+      : `has ${listText(counts)}, but needs ${neededText(phaseQuorumsOf(view), 2)} in the same ballot`;
   return { node, one: `learns nothing yet: it ${lack}`, several: `learn nothing yet: each ${lack}` };
 }
 

@@ -128,7 +128,7 @@ function configure(state: PaxosState, id: number, config: PaxosConfig, out: Out)
 
 function describeRequest(request: PaxosRequest): string {
   if (request.type === 'propose') return `propose ${quote(request.value)} in instance ${request.instance}`;
-  if (request.type === 'resume') return 'begin its phases unprompted again';
+  if (request.type === 'resume') return 'run by itself again';
   if (request.type !== 'configure')
     return `send the ${request.type} of round ${request.round} in instance ${request.instance}`;
   const { roles, quorum, backoff, nacks } = request.config;

@@ -22,8 +22,8 @@ commands:
   - { when: c1 answered, plus: 1 s, type: request, node: c1, request: { type: operate, operation: begin } }
 until: 20 s
 expect:
-  - '"c1.1500#1 begin" committed in entry 2'
-  - '"c1.1500#1 begin" committed in entry 4'
+  - '"c1: begin" committed in entry 2'
+  - '"c1: begin" committed in entry 4'
   - 'c1 answered #1'
   - 'c1 answered #2'
   - never two values

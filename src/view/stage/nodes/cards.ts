@@ -2,7 +2,7 @@ import { shownIslands } from '#engine/network/bridges.ts';
 import type { ChosenWorld, NodeWorld, Term, World } from '#engine/cluster/world/world.ts';
 import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
 import { regionOf } from '#engine/network/regions.ts';
-import type { Face, LabelledValue } from '#kit/face/face.ts';
+import { inRank, type Face, type LabelledValue } from '#kit/face/face.ts';
 import { isClient, nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
@@ -13,15 +13,7 @@ import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts'
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
 import { shownText, withoutGoal } from '../../model/withheld.ts';
-import {
-  fateOf,
-  isAborted,
-  isMembershipChange,
-  rankPhrase,
-  readable,
-  slotWord,
-  withoutClient,
-} from '../../model/words.ts';
+import { fateOf, isAborted, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
@@ -298,7 +290,7 @@ function outdatedText(world: World, own: Term): string {
   const other = successor === null || leader?.node === own.node ? successor : leader;
   return other === null
     ? ''
-    : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${rankPhrase(faceIn(world).rank(other.rank), 'with')}`;
+    : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${inRank(faceIn(world), other.rank)}`;
 }
 
 function memberStatusOf({ node, view }: NodeWorld, leaving: Focus['leaving']): NodeCard['memberStatus'] {
@@ -398,9 +390,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     isClient(card.node) ? 'client' : roles.join(' '),
     card.up ? 'up' : card.starting ? 'starting' : 'crashed',
     ...(card.error === '' ? [] : [card.error]),
-    ...(card.leading
-      ? [term === null ? 'leading' : `leading ${rankPhrase(faceIn(world).rank(term.rank), 'with')}`]
-      : []),
+    ...(card.leading ? [term === null ? 'leading' : `leading ${inRank(faceIn(world), term.rank)}`] : []),
     ...(card.outdated === '' ? [] : [`outdated: ${card.outdated}`]),
     region === undefined ? '' : `in ${region.name}`,
     card.memberStatus,

@@ -88,9 +88,8 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
     return;
   }
   yield ['headline', JSON.stringify(headline), () => drawHeadline(scene)];
-  const broken = new Set(world.violations.map(({ check }) => check)).size;
-  const violated = broken === 1 ? 'A rule is broken' : `${broken} rules are broken`;
-  if (broken > 0 && !scene.focus.withholds)
+  const violated = 'A rule is broken';
+  if (world.violations.length > 0 && !scene.focus.withholds)
     yield ['checks', violated, () => line(MARGIN, 80, 13, { ...BOLD, fill: '--danger' }, span(violated))];
 }
 

@@ -87,9 +87,11 @@ describe('reading a step', () => {
 describe('a proposer By hand', () => {
   it('says what it hears, and what the acceptors do', () => {
     const played = Played.byHand(EXAM);
-    expect(played.type('P1 prepares 1 for red with A')).toBe('P1 has 1 promise, and needs 2.');
+    expect(played.type('P1 prepares 1 for red with A')).toBe('P1 has 1 of the 2 promises that it needs.');
     expect(played.type('P1 prepares 1 with B')).toBe('P1 hears of no vote, and may send red.');
-    expect(played.type('P1 sends accept to A')).toBe('A accepts red in 1.P1. Ballot 1.P1 has 1 vote, and needs 2.');
+    expect(played.type('P1 sends accept to A')).toBe(
+      'A accepts red in 1.P1. Ballot 1.P1 has 1 of the 2 votes that it needs.',
+    );
     expect(played.type('P2 prepares 2 for blue with A, B')).toBe('P2 hears of red in 1.P1, and must send red.');
     expect(played.type('C crashes', 'P1 sends accept to B, C')).toBe(
       'C is down, so the accept is lost. B refuses, having promised 2.P2.',
@@ -102,18 +104,18 @@ describe('a proposer By hand', () => {
   it.each([
     [[], 'P1 sends accept to A', 'P1 has prepared no ballot, and an accept needs promises'],
     [[], 'A prepares 1', 'A is not a proposer; P1 and P2 are'],
-    [['P1 prepares 1 with A'], 'P1 sends accept red to A', 'P1 has 1 promise, and needs 2'],
+    [['P1 prepares 1 with A'], 'P1 sends accept red to A', 'P1 has 1 of the 2 promises that it needs'],
     [['P1 prepares 1 with A, B', 'P1 crashes', 'P1 restarts'], 'P1 sends accept red to A', 'P1 forgot ballot 1.P1'],
     [
       ['P1 prepares 1 with A, B', 'P1 sends accept red to A'],
       'P2 learns red',
-      'hears 1 vote in one ballot, and needs 2',
+      'hears 1 of the 2 votes that it needs in one ballot',
     ],
     [['P1 prepares 1 with A, B', 'P1 sends accept red to A, B'], 'P2 learns blue', 'P2 learns red, not blue'],
     [['P1 prepares 1 for 8 with A, B'], 'P1 sends accept 8 to A', 'A lone number is a round'],
     [[], 'deliver accept from P1 to A', 'An accept leaves with "P1 sends accept to A"'],
     [[], 'P1 times out', 'P1 has no election or retry timer running'],
-    [['P1 prepares 1'], 'deliver accept from P1 to A', 'P1 has no promise, and needs 2'],
+    [['P1 prepares 1'], 'deliver accept from P1 to A', 'P1 has none of the 2 promises that it needs'],
   ])('after %j, refuses %s', (before, line, rule) => {
     const played = Played.byHand(EXAM);
     if (before.length > 0) played.type(...before);

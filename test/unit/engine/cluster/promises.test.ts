@@ -105,7 +105,7 @@ describe('TCP', () => {
 describe('By hand', () => {
   it('By hand, a slow disk syncs at once', () => {
     const played = Played.byHand().command({ type: 'fault', node: 2, fault: 'slow-disk', settings: { sync: 5 * MS } });
-    expect(played.type('n1 prepares 1 for red with n2')).toBe('n1 has 1 promise, and needs 2.');
+    expect(played.type('n1 prepares 1 for red with n2')).toBe('n1 has 1 of the 2 promises that it needs.');
   });
 
   it('By hand, a timer that is due does not fire, and time stands still', () => {

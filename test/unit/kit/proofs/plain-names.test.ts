@@ -2,7 +2,14 @@ import { expect, it } from 'vitest';
 import { InlineCluster } from '#simulator/inline.ts';
 import { violationText } from '#kit/proofs/violation-text.ts';
 import { library } from '#scenario/library.ts';
-import { libraryRun } from '#test/support/scenarios.ts';
+import { faultSentence } from '#engine/cluster/events/fault-text.ts';
+import { breachOf } from '#engine/cluster/violations/telling.ts';
+import { isHarm } from '#kit/proofs/harm.ts';
+import { protocols } from '#protocols/kits.ts';
+import { checkNames, disasterOf } from '#protocols/proofs.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { jargonIn } from '#test/support/jargon.ts';
+import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 
 it('violationText removes the check name from every violation of the broken stories', () => {
   const violations = library()
@@ -27,7 +34,8 @@ it.each([
     'n2 restarts: it had promised 1.1, and its disk holds no promise',
   ],
   ['n1 learned 1.1 = "c1.1001#17 put x = 1" in slot 2', 'n1 learned 1.1 = "c1: put x = 1" in slot 2'],
-  ['the response to c1.1001#3 get x was 1', 'the response to c1’s get x was 1'],
+  ['the response to c1.1001#3 get x was 1, but its result is 2', 'c1’s get x was answered “1”, but its result is 2'],
+  ['n1 has "c1.1#1 begin" and "c1.1#2 begin"', 'n1 has "c1: begin" and "c1: begin" (another request)'],
   [
     'c1.1001#3 was given transaction #1, which c2.1001#1 already had',
     'c1 was given transaction #1, which c2 already had',
@@ -44,3 +52,26 @@ it.each(['c1.1001#17', 'its maxBal was n3@2, which no step does'])(
     expect(violationText(text)).toBe(text);
   },
 );
+
+it.each(protocols.map(({ name }) => name))('every check of %s has a rule in plain words', (name) => {
+  for (const check of checkNames(name)) {
+    const { rule = '', headline = '', kind } = breachOf({ name }, check) ?? {};
+    expect([check, rule !== '', jargonIn(`${headline} ${rule}`, name)]).toEqual([check, true, []]);
+    expect([check, kind === 'harm']).toEqual([check, isHarm({ disaster: disasterOf(name) }, check)]);
+  }
+});
+
+// The digests are those of the last version that showed these texts as they are stored.
+it.each([
+  ['multipaxos', '798e43a53e97e81d'],
+  ['raft', '5bd7437ded145aa1'],
+  ['zab', '0a168e2c4b4f4019'],
+])('a full disk of %s stores its crash with the session numbers, and shows it without', (protocol, digest) => {
+  const fault = { at: '9 s', type: 'fault', node: 'n2', fault: 'full-disk', settings: { full: 'yes' } };
+  const file = { synod: 1, title: 'Full', protocol, nodes: 3, seed: 2, until: '20 s', commands: [fault] };
+  const run = runOf(JSON.stringify(file));
+  const cluster = played(run);
+  const crash = [...eventsOf(cluster.scheduler.log)].find((event) => event.type === 'crash')!;
+  expect([crash.error, cluster.digest]).toEqual([expect.stringMatching(/c\d\.\d+#\d+/), digest]);
+  expect(jargonIn(faultSentence(crash), protocol)).toEqual([]);
+});

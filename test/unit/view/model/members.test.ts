@@ -81,9 +81,9 @@ describe('leaders', () => {
   it('two leaders show their ballots, and the older one is marked as outdated', () => {
     const world = worldAfter(leads(1, 1), leads(2, 3));
     const card = (node: number) => cardOf(world, world.nodes.get(node)!, focus);
-    expect(card(1)).toMatchObject({ leading: true, term: '1.1', outdated: 'n2 leads with 3.2' });
+    expect(card(1)).toMatchObject({ leading: true, term: '1.1', outdated: 'n2 leads in ballot 3.2' });
     expect(card(2)).toMatchObject({ leading: true, term: '3.2', outdated: '' });
-    expect(card(1).name).toContain('leading with 1.1, outdated: n2 leads with 3.2');
+    expect(card(1).name).toContain('leading in ballot 1.1, outdated: n2 leads in ballot 3.2');
     expect(card(3)).toMatchObject({ leading: false, memberStatus: 'leaving', leaving: 'waits for a leader' });
   });
 
@@ -103,6 +103,6 @@ describe('leaders', () => {
       [false, true],
       [false, false],
     ]);
-    expect(cardOf(world, world.nodes.get(2)!, focus).outdated).toBe('n1 leads with 4.1');
+    expect(cardOf(world, world.nodes.get(2)!, focus).outdated).toBe('n1 leads in ballot 4.1');
   });
 });

@@ -73,13 +73,14 @@ function campaignSentences({ view, before, face, world }: OutcomeContext, { node
   const needed = (own.members[0]!.length >> 1) + 1;
   const bid = { rank: { round: own.round, node }, slot: 0, supporters: own.votes, groups: own.members };
   const chance = own.role === 'candidate' && face.bids && world.votes ? chanceOf(world, bid) : null;
-  const open = isPlain && count < needed ? `needs ${needed}` : 'does not lead yet';
   const isBeaten = chance?.state === 'beaten' && chance.phase === 1;
   const lack = isBeaten
     ? `can no longer win ${word} ${face.rank(bid.rank).text}: ${refusalReasonsText(chance, face, view.name)}`
-    : open;
+    : 'does not lead yet';
   const tally = (noun: string): string =>
-    `${name} has ${count === 1 ? `only its own ${noun}` : `${count} ${noun}s with its own`}, and ${lack}`;
+    isPlain && count < needed && !isBeaten
+      ? `${name} has ${count} of the ${needed} ${noun}s that it needs, counting its own`
+      : `${name} has ${count === 1 ? `only its own ${noun}` : `${count} ${noun}s with its own`}, and ${lack}`;
   if (own.role === 'candidate') return [`${tally('vote')}.`];
   return [`${tally('pre-vote')}, so no ${word} began. With "preVote: false" under "config", it would stand at once.`];
 }
