@@ -72,7 +72,7 @@ test("the tutorial's steps for a value, rival values, a crash, packet loss and t
     await app.advanceUntil(person.rows.locator('[data-column="2"][data-chosen="blue"]'));
     await person.waitForStillStage();
   });
-  await tutorialStep('Click a node and press `C`', async () => {
+  await tutorialStep('Press `C` to crash', async () => {
     await app.node(2).locator('.disc').click();
     await page.keyboard.press('c');
     await expect.poll(() => promiseOf(person)).toEqual({ memory: '', disk: expect.stringMatching(/^\d+\.\d$/) });
