@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { violationText } from '#kit/proofs/violation-text.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import LabChip from '#renderer/panels/lab/LabChip.vue';
 import LabDialog from '#renderer/panels/lab/LabDialog.vue';
@@ -114,7 +115,7 @@ describe('the fuzzer', () => {
     await work(0);
     const { violation, seed, size, before } = found[0]!;
     const text = one('[data-finding="1"]').textContent;
-    expect(text).toContain(violation.text);
+    expect(text).toContain(violationText(violation.text));
     expect(text).toContain(`seed ${seed}`);
     expect(text).toContain(`${size.packets} packets`);
     expect(size.packets).toBeLessThan(before!.packets);

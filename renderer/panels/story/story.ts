@@ -2,7 +2,7 @@
  * Turns log rows into the story's entries about requests, elections and decisions. An act has an entry only if there is
  * more to say than the heading of its period does.
  */
-import { tellViolations } from '#engine/cluster/violations/telling.ts';
+import { breachOf, tellViolations } from '#engine/cluster/violations/telling.ts';
 import { plainText } from '#kit/plain-text.ts';
 import type { Period } from '#check/service/period.ts';
 import { isResumption, sentence, type LogRow } from '#contract/index.ts';
@@ -329,7 +329,9 @@ export class Story {
     const { proven } = this.session;
     if (!this.isSameMoment(this.violations[0], event)) this.violations = [];
     const topic = event.check === proven.disaster ? `${event.check} ${event.slot}` : event.check;
-    if (this.failedChecks.has(topic)) return;
+    // After the first mistake, a correct node's steps leave the specification too.
+    const isAftermath = this.failedChecks.size > 0 && breachOf(this.protocol, event.check)?.kind === 'action';
+    if (isAftermath || this.failedChecks.has(topic)) return;
     this.failedChecks.add(topic);
     this.violations.push(event);
     const { cause, harm, text } = tellViolations(this.protocol, this.violations);

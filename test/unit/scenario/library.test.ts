@@ -256,7 +256,7 @@ const without: readonly (readonly [string, string, string | RegExp, string, read
     'checkQuorum: true',
     ['nothing committed within 16 s after partitioned', 'never leader changes before 20 s'],
   ],
-  ['raft-client-retry', 'the crash', /.*type: crash.*\n/, '', ['"c1.1500#1 begin" committed in entry 4']],
+  ['raft-client-retry', 'the crash', /.*type: crash.*\n/, '', ['"c1: begin" committed in entry 4']],
   [
     'raft-stale-read',
     'the careless read',
