@@ -14,7 +14,7 @@ const SPECIFICATION: Rewordings = [
   [/\bthe maxBal on/, 'the promise on'],
   [/\bmakes its maxBal/, 'also promises'],
   [/\bdisk holds –/, 'disk holds no promise'],
-  [/\bthe 2a of that ballot is for/, 'that ballot proposed'],
+  [/\bthe 2a of that (\w+) is for/, 'that $1 proposed'],
   [/\bno phase-1 quorum\b/, 'no quorum'],
 ];
 
