@@ -146,7 +146,7 @@ export function clientClauses(step: NodeStep<Typed>, { who, notes }: Wording): s
   // A retry's note only repeats the line, with the numbers of the session.
   const remarks = sent.length > 0 && invoked.length === 0 ? [] : notes;
   return [
-    input.type === 'timer' && invoked.length === 0 && sent.length > 0 ? 'has no answer yet' : '',
+    input.type === 'timer' && invoked.length === 0 && sent.length > 0 ? 'still has no result' : '',
     redirect === null ? '' : `is turned away by ${from}: ${whyText(redirect.why)}`,
     message !== null && redirect === null && results.length === 0 && step.effects.every(isTimer)
       ? `ignores a late answer from ${from}`

@@ -75,6 +75,7 @@ function ends(step: Step): string[] {
   // A proposer that is overtaken notes it, and sends nothing.
   const givesUp = messageIn(step)?.type === 'nack' || (roleOf(step) === 'acceptor' && step.saved.length > 0);
   return [
+    ...(messageIn(step)?.type === 'learned' ? step.replies.map(({ slot }) => `promises ${slot} `) : []),
     ...(givesUp && effectsOf(step, 'note').length > 0 ? [`promises ${instance} `, `refusals ${instance} `] : []),
     ...effectsOf(step, 'chosen').flatMap(({ slot }) =>
       ['promises', 'votes', 'refusals'].map((what) => `${what} ${slot} `),
@@ -142,7 +143,7 @@ function sends(step: Step, { who }: Wording): string[] {
       case 'accept':
         return `asks ${who(to)} to accept ${quote(message.value)} in ${ballot}`;
       case 'accepted':
-        return `accepts ${quote(message.value)} in ${ballot}`;
+        return `accepts ${quote(message.value)} in ${ballot}${who(to) === 'all' ? '' : `, and tells ${who(to)}`}`;
       case 'nack': {
         const what = input?.type === 'accept' ? `to accept ${quote(input.value)} in ${ballot}` : ballot;
         return `refuses ${what}: it has promised ${formatBallot(message.promised)}`;
@@ -154,7 +155,7 @@ function sends(step: Step, { who }: Wording): string[] {
 function decisions(step: Step, { who }: Wording): string[] {
   const learned = effectsOf(step, 'chosen');
   const [first] = learned;
-  if (first === undefined) return [];
+  if (first === undefined) return heardOf(step, 'learned').map(({ from }) => `hears from ${who([from])} of a decision`);
   if (learned.length === 1 && first.quorum.length > 0)
     return [`${has('vote', `in ${formatBallot(first.rank)}`, first.quorum, who)}: ${quote(first.value)} is chosen`];
   const source = step.input.type === 'message' ? `learns from ${who([step.input.from])}` : 'learns from its disk';

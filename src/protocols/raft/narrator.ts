@@ -43,7 +43,7 @@ const senders: Partial<Record<RaftMessage['type'], string>> = {
 };
 
 const reasons: Readonly<Record<Exclude<Refuse['why'], 'term'>, string>> = {
-  voted: 'has voted for another',
+  voted: 'has already voted',
   log: 'has a more up-to-date log',
   leader: 'still hears a leader',
 };

@@ -17,7 +17,7 @@ import { decisionClauses, entriesText, replyClauses, serviceInput, serviceSends 
 import { logState } from '../log-family/narration.ts';
 import type { Choice, Vote, ZabMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
-import { VOTE } from './machine/timers.ts';
+import { FINALIZE, VOTE } from './machine/timers.ts';
 import type { ZabReplica } from './machine/view.ts';
 import { zxidText } from './machine/zxid.ts';
 
@@ -192,6 +192,7 @@ function tell(step: Step, wording: Wording): string[] {
       on ? `becomes leader of epoch ${rank.round}` : `stops leading epoch ${rank.round}`,
     ),
     ...notes.filter((note) => !isLate(note)),
+    step.input.type === 'timer' && step.input.name === FINALIZE ? 'has waited in vain for a better candidate' : '',
     ...clauses(votes),
     isElected ? 'is elected' : '',
     ...saves(step),

@@ -61,7 +61,7 @@ const DEEDS = [
   [/(?:is|are) (?:chosen|committed)(?: in instance.*)?$|^commits (?:entr|transaction)/, 'chosen'],
   [/^(?:commits|aborts) "|^reports .* as committed/, 'decided'],
   [/^(?:becomes leader|stops leading|reports that it)/, 'lead'],
-  [/^times out|^has no answer yet|^its timer/, 'timer|broken'],
+  [/^times out|^still has no result|^has waited|^its timer/, 'timer|broken'],
   [/^answers the client/, 'reply'],
   [/^wants "/, 'request'],
   [/^(?:re)?starts(?: with|$)/, 'start'],
