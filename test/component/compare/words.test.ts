@@ -130,7 +130,7 @@ test('a violation in any cluster is reported with the title of that cluster', ()
       { title: 'A', world: fine },
       { title: 'B', world },
     ]),
-  ]).toEqual([null, { title: 'B', check: 'Agreement', text: 'two values are chosen' }]);
+  ]).toEqual([null, { title: 'B', text: 'Two values are chosen.' }]);
 });
 
 test.each<[string, ComparisonStatus['faults'], string]>([
