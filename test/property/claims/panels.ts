@@ -67,7 +67,7 @@ export function checkCells(scene: AuditScene, slots: readonly number[]): void {
     // A learner's cell shows the learned value, regardless of its vote.
     if (face.entries === undefined && (row.slots.get(slot)!.chosen?.value ?? value) !== value) continue;
     const facts = slotTipFactsOf(world, rows, slot, row);
-    const entry = face.entries === undefined ? [value, null] : [readable(face, value), face.rank(own.rank)];
+    const entry = [readable(face, value), face.entries === undefined ? null : face.rank(own.rank)];
     scene.equal('tooltip: vote', [facts.value, facts.own], entry, own);
     const deciding = facts.chosen && face.entries === undefined ? scene.ledger.decision(slot)?.entry : undefined;
     const holders = votes.filter((vote) =>

@@ -50,7 +50,9 @@ export function checkSummary(scene: AuditScene): void {
     scene.equal('summary: knowers', knownTo, ledger.knowers(slot, value), slot);
     for (const line of summaryLines(scene.world, scene.world.chosen.get(slot)!)) {
       checkStatement(scene, 'summary', line);
-      scene.recordClaim('summary: printed', lines.includes(`  ${line.text}`), line.text);
+      // The line about the harm tells a conflict in its slot.
+      const isHarm = line.text.includes('AGREEMENT IS BROKEN') && lines.some((one) => /^ {2}(harm|cause) /.test(one));
+      scene.recordClaim('summary: printed', isHarm || lines.includes(`  ${line.text}`), line.text);
     }
     if (quorum.length === 0) continue;
     const real = ledger.decision(slot);

@@ -4,7 +4,7 @@ import { loadDatabase, viewDatabase } from '#service/database/database.ts';
 import type { Database } from '#service/database/database.ts';
 import { getPaged, latestPaged } from '#util/paged.ts';
 import { nameOrNumber, type Json, type Saved } from '#kit/protocol.ts';
-import { describeCommand, describeNewDisk, textOf, textOfMember } from '#service/command.ts';
+import { describeCommand, textOfMember } from '#service/command.ts';
 import { memberStatusOf } from './members.ts';
 import type { MemberConfig } from './messages.ts';
 import { readRecord, slotOfRecord } from './records.ts';
@@ -114,8 +114,7 @@ function databaseTree(database: Database): Json {
 }
 
 /** Describes a disk record: `promised 3.1`; `accepted 2.3 = put x = 3 (slot 4)`. */
-export function describeSaved(record: Saved, form?: 'stored'): string {
-  const commandText = form === 'stored' ? textOf : describeCommand;
+export function describeSaved(record: Saved): string {
   const fact = readRecord(record);
   if (fact === null) {
     const slot = slotOfRecord(record);
@@ -123,14 +122,13 @@ export function describeSaved(record: Saved, form?: 'stored'): string {
   }
   switch (fact.type) {
     case 'born':
-      if (form !== 'stored') return describeNewDisk(fact.member);
       return `a disk of incarnation ${fact.diskId}${fact.member ? ', a member’s' : ''}`;
     case 'ballot':
       return `promised ${formatBallot(fact.ballot)}`;
     case 'round':
       return `used round ${fact.round}`;
     case 'vote':
-      return `accepted ${formatBallot(fact.vote.ballot)} = ${commandText(fact.vote.command)} (slot ${fact.slot})`;
+      return `accepted ${formatBallot(fact.vote.ballot)} = ${describeCommand(fact.vote.command)} (slot ${fact.slot})`;
     case 'snapshot':
       return `the state after slot ${fact.snapshot.upTo}`;
   }

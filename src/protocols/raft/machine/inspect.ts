@@ -1,13 +1,6 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import {
-  describeCommand,
-  describeMember,
-  describeNewDisk,
-  textOf,
-  textOfMember,
-  type Member,
-} from '#service/command.ts';
+import { describeCommand, textOfMember, type Member } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
@@ -92,9 +85,7 @@ function configText({ index, members, old }: Config): string {
 }
 
 /** Describes a disk record in words, such as `term 3, voted for n1`. */
-export function describeSaved(record: Saved, form?: 'stored'): string {
-  const commandText = form === 'stored' ? textOf : describeCommand;
-  const memberText = form === 'stored' ? textOfMember : describeMember;
+export function describeSaved(record: Saved): string {
   const fact = readRecord(record);
   if (fact === null) {
     const index = indexOf(record);
@@ -102,12 +93,11 @@ export function describeSaved(record: Saved, form?: 'stored'): string {
   }
   switch (fact.type) {
     case 'born':
-      if (form !== 'stored') return describeNewDisk(fact.member);
       return `a disk from start ${fact.diskId}${fact.member ? ', of a member' : ''}`;
     case 'term':
-      return `term ${fact.term}, ${fact.vote === null ? 'no vote yet' : `voted for ${memberText(fact.vote)}`}`;
+      return `term ${fact.term}, ${fact.vote === null ? 'no vote yet' : `voted for ${textOfMember(fact.vote)}`}`;
     case 'entry':
-      return `${commandText(fact.entry.command)} (term ${fact.entry.term}) (index ${fact.index})`;
+      return `${entryText(fact.entry)} (index ${fact.index})`;
     case 'snapshot':
       return `the state after entry ${fact.snapshot.upTo}`;
   }

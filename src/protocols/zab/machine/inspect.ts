@@ -1,6 +1,6 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { describeCommand, describeMember, describeNewDisk, textOf, textOfMember } from '#service/command.ts';
+import { textOfMember } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
@@ -87,8 +87,8 @@ export function disk(stored: readonly Saved[]): Json {
 }
 
 /** Formats a configuration, such as `n1 n2 n3, from transaction 4 on`. */
-function membersText({ index, members }: Config, memberText = describeMember): string {
-  return members.map(memberText).join(' ') + (index === 0 ? '' : `, from transaction ${index} on`);
+function membersText({ index, members }: Config): string {
+  return members.map(textOfMember).join(' ') + (index === 0 ? '' : `, from transaction ${index} on`);
 }
 
 function snapshotTree(snapshot: SavedSnapshot | null): Json {
@@ -102,8 +102,7 @@ function snapshotTree(snapshot: SavedSnapshot | null): Json {
 }
 
 /** Describes a disk record in words, such as `accepted epoch 3`. */
-export function describeSaved(record: Saved, form?: 'stored'): string {
-  const commandText = form === 'stored' ? textOf : describeCommand;
+export function describeSaved(record: Saved): string {
   const fact = readRecord(record);
   if (fact === null) {
     const index = indexOf(record);
@@ -111,15 +110,15 @@ export function describeSaved(record: Saved, form?: 'stored'): string {
   }
   switch (fact.type) {
     case 'born':
-      return describeNewDisk(fact.member);
+      return fact.member ? 'that it has a vote' : 'that its disk is new, and that it has no vote yet';
     case 'members':
-      return `members ${membersText(fact.config, form === 'stored' ? textOfMember : describeMember)}`;
+      return `members ${membersText(fact.config)}`;
     case 'accepted':
       return `accepted epoch ${fact.epoch}`;
     case 'current':
       return `current epoch ${fact.epoch}, led by ${nameOf(fact.leader)}`;
     case 'entry':
-      return `${zxidText(fact.entry)} ${commandText(fact.entry.command)} (transaction ${fact.index})`;
+      return `${entryText(fact.entry)} (transaction ${fact.index})`;
     case 'snapshot':
       return `the state after transaction ${fact.snapshot.upTo}`;
   }

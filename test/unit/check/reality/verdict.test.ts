@@ -252,5 +252,5 @@ test('each point of a sweep has its verdict, also from a shard or the cache', ()
   expect(json).toMatch(/"status":"measured".*\n.*"status":"unmeasured"/);
   expect([merged, cached].map((one) => sweepJson(one, [failover]))).toEqual([json, json]);
   expect(sweepText([results.report(failover)])).toContain('etcd at 7: not compared with a real etcd: 7 servers');
-  expect(released.warnings[0]).toContain('an earlier Synod');
+  expect(released.warnings[0]).toContain('Synod 1.2 or earlier');
 });

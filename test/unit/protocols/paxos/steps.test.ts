@@ -119,7 +119,9 @@ describe('a stated outcome', () => {
 
   it('of a choice in one ballot counts that ballot alone', () => {
     const played = after([...RED, 'P2 prepares 2 with B, C', 'P2 sends accept to C']);
-    expect(() => played.type('red is chosen in ballot 2')).toThrow('red has 1 vote in that ballot');
+    expect(() => played.type('red is chosen in ballot 2')).toThrow(
+      'red has 1 of the 2 votes that it needs in that ballot',
+    );
     expect(() => played.type('nothing is chosen in ballot 1')).toThrow('so that is chosen');
     expect(played.type('nothing is chosen in ballot 2')).toMatch(/^True: no such ballot/);
     expect(played.type('P2 sends accept to B', 'red is chosen in ballot 2')).toBe(
@@ -135,7 +137,7 @@ describe('a stated outcome', () => {
 
   it('counts only saved votes as a choice', () => {
     expect(after(RED).type('red is chosen')).toBe('True: A and B accepted red in 1.P1.');
-    expect(() => after(RED, { mutant: 'vote-not-saved' }).type('red is chosen')).toThrow('it has no vote');
+    expect(() => after(RED, { mutant: 'vote-not-saved' }).type('red is chosen')).toThrow('it has none of the 2 votes');
   });
 
   it('is not judged after a node has answered only itself', () => {

@@ -221,7 +221,10 @@ test('synod grade gives each trace in a folder a row, on the challenge’s own s
       .map((row) => JSON.parse(row)),
   ).toMatchObject([
     { outcome: 'solved', moves: 5 },
-    { outcome: 'failed', reason: expect.stringMatching(/^step 2.*needs 2; "nodes" is not as in the challenge/) },
+    {
+      outcome: 'failed',
+      reason: expect.stringMatching(/^step 2.*1 of the 2 promises that it needs; "nodes" is not as in the challenge/),
+    },
     { outcome: 'damaged', reason: expect.stringMatching(/^line 3.*dances/) },
     { outcome: 'damaged' },
   ]);

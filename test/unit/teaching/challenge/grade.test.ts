@@ -46,7 +46,7 @@ describe('moves', () => {
     expect(played(headerOf(text), ...both)).toMatchObject({ outcome: 'solved', moves: 2 });
     expect(played(headerOf(text), 'cut n1 <-> n2', 'restore all links', 'cut n1 <-> n2, n3').moves).toBe(4);
     expect(played(changed('cut, mend', 'partition, deliver'), ...both).reason).toMatch(/not let you cut a link/);
-    expect(played(changed('cut, mend', 'cut, deliver'), both[0], 'mend n1 -> n2').reason).toMatch(/mend links/);
+    expect(played(changed('cut, mend', 'cut, deliver'), both[0], 'mend n1 -> n2').reason).toMatch(/heal cut links/);
   });
 
   test('a cut of the set-up does not make the opposite direction free', () => {

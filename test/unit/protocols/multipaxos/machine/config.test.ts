@@ -81,8 +81,8 @@ describe('requests', () => {
     expect(['election', 'lease/7', 'next 1', 'ask again 500'].map((name) => multipaxos.describeTimer(name))).toEqual([
       'election timeout',
       'end of the lease of round 7',
-      'next operation of session 1',
-      'retry of the request of session 500',
+      'next operation',
+      'retry of a request',
     ]);
   });
 

@@ -85,7 +85,7 @@ describe('a server with an erased disk', () => {
   it('a server with an erased disk is removed and then re-added in single-server changes', () => {
     const cluster = rejoined('single');
     expect(raft.disk([...cluster.n(1).disk.values()])).toMatchObject({
-      log: { 1: 'no-op (term 1)', 2: 'members n1 n2 (term 1)', 3: 'members n1 n2 n3@2 (term 1)' },
+      log: { 1: 'no-op (term 1)', 2: 'members n1 n2 (term 1)', 3: 'members n1 n2 n3 (new disk) (term 1)' },
     });
     expect(cluster.n(3).replica).toMatchObject({ memberStatus: 'member', members: [1, 2, 3] });
   });
@@ -93,7 +93,7 @@ describe('a server with an erased disk', () => {
   it('a server with an erased disk replaces its old identity in one joint change', () => {
     const cluster = rejoined('joint');
     expect(raft.disk([...cluster.n(1).disk.values()])).toMatchObject({
-      log: { 2: 'members n1 n2 n3@2 and n1 n2 n3 (term 1)', 3: 'members n1 n2 n3@2 (term 1)' },
+      log: { 2: 'members n1 n2 n3 (new disk) and n1 n2 n3 (term 1)', 3: 'members n1 n2 n3 (new disk) (term 1)' },
     });
     expect(cluster.n(3).replica.memberStatus).toBe('member');
   });
