@@ -9,7 +9,7 @@ import { Reader } from '#util/codec.ts';
 import { oneLine } from '#util/one-line.ts';
 import { pluralOf } from '#util/plural.ts';
 import { isTransmissionLoss, type WaitCause } from '#engine/network/tcp/events.ts';
-import { inRank, readable, slotWord, type ShownRank } from '#kit/face/face.ts';
+import { inRank, rankPhrase, readable, slotWord, type ShownRank } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { LossCause, RunEvent } from '#engine/cluster/events/events.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
@@ -18,7 +18,8 @@ import { whyImpossible } from '#engine/cluster/hand/obstacles.ts';
 import { nodesIn, stepText } from '#engine/cluster/hand/step-text.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
 import { faultSentence } from '#engine/cluster/events/fault-text.ts';
-import { namedText } from '#kit/named-text.ts';
+import { namedMembers, namedText } from '#kit/named-text.ts';
+import { keepsBookkeeping, withBookkeeping } from '#util/bookkeeping.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -139,6 +140,11 @@ export function sentence(protocol: AnyProtocol, row: LogRow): string {
   return oneLine(sentenceOf(protocol, row));
 }
 
+/** The sentence for programs that read JSON or an export: it has the bookkeeping by which they match events. */
+export function recordedSentence(protocol: AnyProtocol, row: LogRow): string {
+  return withBookkeeping(() => sentence(protocol, row));
+}
+
 function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const event = row.event;
   const face = faceOf(protocol);
@@ -146,6 +152,9 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const slot = slotWord(face, protocol);
   // What a program prints is the user's own text.
   const stored = face.isOpaque ? namedText : plainText;
+  const isKept = keepsBookkeeping();
+  const value = (text: string): string => (isKept ? namedMembers(text) : readable(face, text));
+  const id = isKept && 'sequence' in event ? ` (${event.session}#${event.sequence})` : '';
   switch (event.type) {
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
@@ -173,29 +182,29 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${nameOf(event.node)} answered: ${stored(event.reply.text)}`;
     case 'chosen':
       return (
-        `${nameOf(event.node)} learned that "${readable(face, event.value)}" is ${words.chosen} in ${slot} ${event.slot}, ` +
+        `${nameOf(event.node)} learned that "${value(event.value)}" is ${words.chosen} in ${slot} ${event.slot}, ` +
         (event.quorum.length === 0
           ? `from another ${words.learner ?? 'node'}`
           : byText(rank(event.rank), words.held, event.quorum))
       );
     case 'decided':
-      return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${readable(face, event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
+      return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${value(event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
     case 'apply':
       return event.by === 'snapshot'
         ? `${nameOf(event.node)} installed a snapshot up to ${slot} ${event.to}`
         : `${nameOf(event.node)} applied ${event.from === event.to ? `${slot} ${event.to}` : `${slotWord(face, protocol, 2)} ${event.from} to ${event.to}`}`;
-    case 'lead':
-      return event.on
-        ? `${nameOf(event.node)} leads ${inRank(face, event.rank)}`
-        : `${nameOf(event.node)} no longer leads ${inRank(face, event.rank)}`;
+    case 'lead': {
+      const where = isKept ? rankPhrase(rank(event.rank), 'with') : inRank(face, event.rank);
+      return `${nameOf(event.node)} ${event.on ? 'leads' : 'no longer leads'} ${where}`;
+    }
     case 'members':
       return `${nameOf(event.node)} learned that from ${slot} ${event.slot} on the ${pluralOf(words.voter)} are ${nodeList(event.members)}`;
     case 'invoke':
-      return `${nameOf(event.node)} requested: ${describeOperation(JSON.parse(event.operation))}`;
+      return `${nameOf(event.node)} requested${id}: ${describeOperation(JSON.parse(event.operation))}`;
     case 'return':
-      return `${nameOf(event.node)} got a reply: ${describeResult(JSON.parse(event.result))}`;
+      return `${nameOf(event.node)} got a reply${id}: ${describeResult(JSON.parse(event.result))}`;
     case 'abandon':
-      return `${nameOf(event.node)} gave up: ${whyImpossible(protocol, event)}`;
+      return `${nameOf(event.node)} gave up${id}: ${whyImpossible(protocol, event)}`;
     case 'handStuck':
       return `the step is impossible: ${whyImpossible(protocol, event)}`;
     case 'placed':

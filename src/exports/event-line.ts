@@ -1,7 +1,7 @@
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { whyImpossible } from '#engine/cluster/hand/obstacles.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
-import { sentence, type LogRow } from '#contract/log.ts';
+import { recordedSentence, type LogRow } from '#contract/log.ts';
 import { shownNames, withoutNames } from '#util/names.ts';
 
 /** The `--json` field name for a term, epoch or proposal number in every protocol, kept from the first release. */
@@ -16,9 +16,9 @@ export function eventLine(protocol: AnyProtocol, row: LogRow, stepNumber: number
     ...fieldsOf(row.event),
     ...bodyOf(protocol, row.event),
     ...(stepNumber !== null && { stepNumber }),
-    text: sentence(protocol, row),
+    text: recordedSentence(protocol, row),
   }));
-  return `${JSON.stringify(shownNames().length === 0 ? fields : { ...fields, namedText: sentence(protocol, row) })}\n`;
+  return `${JSON.stringify(shownNames().length === 0 ? fields : { ...fields, namedText: recordedSentence(protocol, row) })}\n`;
 }
 
 function fieldsOf(event: RunEvent): object {

@@ -1,4 +1,4 @@
-import { logGroups, sentence } from '#contract/log.ts';
+import { logGroups, recordedSentence } from '#contract/log.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { csvOf } from '#util/csv.ts';
 import { eventLine } from './event-line.ts';
@@ -22,7 +22,7 @@ export const csv: Exporter = {
     head: `seq,seconds,type,group,nodes,text${record.handSpans.length > 0 ? ',step' : ''}${names ? ',names,named_text' : ''}\n`,
     write(row) {
       const { seq, at, type } = row.event;
-      const said = () => [row.nodes.map(nameOf).join(' '), printableLine(sentence(protocol, row))];
+      const said = () => [row.nodes.map(nameOf).join(' '), printableLine(recordedSentence(protocol, row))];
       const step = record.handSpans.length > 0 ? [stepAt(record, seq + 1) ?? ''] : [];
       return csvOf([[seq, at / 1_000_000, type, row.group, ...withoutNames(said), ...step, ...(names ? said() : [])]]);
     },

@@ -7,6 +7,7 @@ import { nameOf } from '#kit/protocol.ts';
 import { printableLine } from '#util/printable.ts';
 import { shownNames } from '#util/names.ts';
 import { numberedSentence, type Exporter } from './format.ts';
+import { withBookkeeping } from '#util/bookkeeping.ts';
 
 type Clock = { readonly [host: string]: number };
 
@@ -40,7 +41,7 @@ export const shiviz: Exporter = {
       head: '\n\n',
       write(row) {
         const [host, clock] = clockAt(row, 1);
-        return `${printableLine(numberedSentence({ protocol, record }, row))}\n${host} ${JSON.stringify(clock)}\n`;
+        return `${printableLine(withBookkeeping(() => numberedSentence({ protocol, record }, row)))}\n${host} ${JSON.stringify(clock)}\n`;
       },
       skip: (row) => void clockAt(row, 0),
     };

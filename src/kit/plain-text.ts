@@ -3,6 +3,7 @@
  * the numbers of sessions and disks are taken out only here.
  */
 import { namedText } from './named-text.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export type Rewordings = readonly (readonly [pattern: RegExp, words: string])[];
 
@@ -31,6 +32,7 @@ function plainValue(quoted: string): string {
  * @param more further rewordings of the text between the quotations
  */
 export function plainText(text: string, more: Rewordings = []): string {
+  if (keepsBookkeeping()) return namedText(text);
   const reworded = (part: string): string =>
     [...more, ...BOOKKEEPING].reduce((own, [pattern, words]) => own.replace(pattern, words), part);
   const parts = text.split(QUOTED).map((part, at) => (at % 2 === 0 ? reworded(part) : part));

@@ -369,8 +369,7 @@ export interface Protocol<State, Message, Config, Request> {
   /** Describes a message, without sender and receiver: `promised 3.1; it had accepted 2.3 = "red"`. */
   describe(message: Message): string;
   describeRequest(request: Request): string;
-  /** @param form `stored` for the text of a crash, which is digested, and so cannot change */
-  describeSaved(record: Saved, form?: 'stored'): string;
+  describeSaved(record: Saved): string;
   /**
    * Names of all timers that this actor can have. Some are numbered, by slot, session or round: from 1 to `highest`.
    */

@@ -3,6 +3,7 @@ import type { NodeId, ValueSort } from '#kit/protocol.ts';
 import { withoutNames } from '#util/names.ts';
 import { namedMembers } from '#kit/named-text.ts';
 import type { Operation } from './operation.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /**
  * A voting server and its disk ID: the incarnation in which its disk was created. A server that loses its disk becomes
@@ -64,12 +65,13 @@ export function commandOfClient(value: string): string {
 
 /** Like `textOf`, for a person to read. */
 export function describeCommand(command: LogCommand): string {
-  return commandOfClient(textOf(command));
+  if (!keepsBookkeeping()) return commandOfClient(textOf(command));
+  return command.type === 'members' ? namedMembers(textOf(command)) : textOf(command);
 }
 
 /** Like `textOfMember`, for a person to read. */
-export function describeMember({ node, diskId }: Member): string {
-  return diskId === 1 ? nameOf(node) : `${nameOf(node)} (new disk)`;
+export function describeMember(member: Member): string {
+  return keepsBookkeeping() || member.diskId === 1 ? textOfMember(member) : `${nameOf(member.node)} (new disk)`;
 }
 
 /** Describes the first record of a disk, as the object of "saved". */

@@ -16,6 +16,7 @@ import { legacy } from './legacy.ts';
 import { sampleOperation, samplePause, samplePlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, ClientResponse } from '../messages/client-messages.ts';
 import { homeOf, leaveHome } from './nearest.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export { forkClient, initClient } from './state.ts';
 export type { LogClientState } from './state.ts';
@@ -47,8 +48,10 @@ export function clientTimers(sessions: number): string[] {
 }
 
 export function describeClientTimer(name: string): string | null {
-  if (name.startsWith(NEXT)) return 'next operation';
-  return name.startsWith(RETRY) ? 'retry of a request' : null;
+  if (name.startsWith(NEXT))
+    return `next operation${keepsBookkeeping() ? ` of session ${name.slice(NEXT.length)}` : ''}`;
+  if (!name.startsWith(RETRY)) return null;
+  return `retry of ${keepsBookkeeping() ? `the request of session ${name.slice(RETRY.length)}` : 'a request'}`;
 }
 
 /** Maximum number of consecutive redirects followed, because servers can name each other as the leader. */

@@ -4,16 +4,18 @@ import { describeMember } from '../command.ts';
 import { describeChange } from '../log-request.ts';
 import type { MemberMessage } from '../members/messages.ts';
 import { describeOperation, describeResult } from '../operation.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export function describeServiceMessage(message: ClientMessage | MemberMessage): string {
+  const id = keepsBookkeeping() && 'sequence' in message ? `${message.session}#${message.sequence}` : '';
   switch (message.type) {
     case 'request':
-      return `${nameOf(message.client)} wants ${describeOperation(message.operation)}`;
+      return `${nameOf(message.client)}${id && `.${id}`} wants ${describeOperation(message.operation)}`;
     case 'response':
-      return describeResult(message.result);
+      return `${id && `${id}: `}${describeResult(message.result)}`;
     case 'redirect': {
       const whom = message.leader === 0 ? 'it knows of no leader' : `ask ${nameOf(message.leader)}`;
-      return `refused: ${message.why}; ${whom}`;
+      return `refused${id && ` ${id}`}: ${message.why}; ${whom}`;
     }
     case 'join':
       return `${describeMember(message)} asks to be a member`;

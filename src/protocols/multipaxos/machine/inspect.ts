@@ -4,12 +4,13 @@ import { loadDatabase, viewDatabase } from '#service/database/database.ts';
 import type { Database } from '#service/database/database.ts';
 import { getPaged, latestPaged } from '#util/paged.ts';
 import { nameOrNumber, type Json, type Saved } from '#kit/protocol.ts';
-import { describeCommand, textOfMember } from '#service/command.ts';
+import { describeNewDisk, describeCommand, textOfMember } from '#service/command.ts';
 import { memberStatusOf } from './members.ts';
 import type { MemberConfig } from './messages.ts';
 import { readRecord, slotOfRecord } from './records.ts';
 import { waitingCount } from './queue.ts';
 import type { SavedSnapshot, ServerState, Term, Vote } from './state.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /** Maximum number of slots in the inspector's memory and disk trees. */
 const TREE_SLOTS_MAX = 100;
@@ -122,6 +123,7 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
+      if (!keepsBookkeeping()) return describeNewDisk(fact.member);
       return `a disk of incarnation ${fact.diskId}${fact.member ? ', a member’s' : ''}`;
     case 'ballot':
       return `promised ${formatBallot(fact.ballot)}`;

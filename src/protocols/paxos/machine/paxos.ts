@@ -19,6 +19,7 @@ import { fork, init, readRecord, useConfig } from './state.ts';
 import type { Out, PaxosState } from './state.ts';
 import { describeSaved, describeTimer, disk, memory, view } from './view.ts';
 import { votes } from './stored-votes.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export type { PaxosConfig, PaxosRequest } from './config.ts';
 export type { PaxosMessage } from './messages.ts';
@@ -128,7 +129,8 @@ function configure(state: PaxosState, id: number, config: PaxosConfig, out: Out)
 
 function describeRequest(request: PaxosRequest): string {
   if (request.type === 'propose') return `propose ${quote(request.value)} in instance ${request.instance}`;
-  if (request.type === 'resume') return 'run by itself again';
+  if (request.type === 'resume')
+    return keepsBookkeeping() ? 'begin its phases unprompted again' : 'run by itself again';
   if (request.type !== 'configure')
     return `send the ${request.type} of round ${request.round} in instance ${request.instance}`;
   const { roles, quorum, backoff, nacks } = request.config;

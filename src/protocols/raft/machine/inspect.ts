@@ -1,6 +1,6 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { describeCommand, textOfMember, type Member } from '#service/command.ts';
+import { describeMember, describeNewDisk, describeCommand, textOfMember, type Member } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
@@ -8,6 +8,7 @@ import { memberStatusOf } from './members.ts';
 import type { Config, Entry } from './messages.ts';
 import { readRecord } from './records.ts';
 import type { LeaderState, SavedSnapshot, ServerState } from './state.ts';
+import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /** Returns a server's memory as a tree. Durable fields have the same keys as in the disk's tree, for comparison. */
 export function memoryOfServer(state: ServerState): Json {
@@ -93,9 +94,10 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
+      if (!keepsBookkeeping()) return describeNewDisk(fact.member);
       return `a disk from start ${fact.diskId}${fact.member ? ', of a member' : ''}`;
     case 'term':
-      return `term ${fact.term}, ${fact.vote === null ? 'no vote yet' : `voted for ${textOfMember(fact.vote)}`}`;
+      return `term ${fact.term}, ${fact.vote === null ? 'no vote yet' : `voted for ${describeMember(fact.vote)}`}`;
     case 'entry':
       return `${entryText(fact.entry)} (index ${fact.index})`;
     case 'snapshot':

@@ -1,6 +1,6 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { textOfMember } from '#service/command.ts';
+import { describeMember, describeNewDisk, textOfMember } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
@@ -52,7 +52,7 @@ function leaderTree({ epoch, followers, epochAcks, round, confirmed, reads, chan
     round,
     confirmed,
     reads: reads.length,
-    change: change && change.members.map(textOfMember).join(' '),
+    change: change && change.members.map(describeMember).join(' '),
   };
 }
 
@@ -110,7 +110,7 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
-      return fact.member ? 'that it has a vote' : 'that its disk is new, and that it has no vote yet';
+      return describeNewDisk(fact.member);
     case 'members':
       return `members ${membersText(fact.config)}`;
     case 'accepted':
