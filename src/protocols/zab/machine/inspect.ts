@@ -1,6 +1,6 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { describeMember, describeNewDisk, textOfMember } from '#service/command.ts';
+import { describeMember, describeNewDisk } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
@@ -88,7 +88,7 @@ export function disk(stored: readonly Saved[]): Json {
 
 /** Formats a configuration, such as `n1 n2 n3, from transaction 4 on`. */
 function membersText({ index, members }: Config): string {
-  return members.map(textOfMember).join(' ') + (index === 0 ? '' : `, from transaction ${index} on`);
+  return members.map(describeMember).join(' ') + (index === 0 ? '' : `, from transaction ${index} on`);
 }
 
 function snapshotTree(snapshot: SavedSnapshot | null): Json {
