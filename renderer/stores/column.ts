@@ -7,6 +7,7 @@ import { RECOVERY } from '#explore/fuzz/checks.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
+import { persistedRef } from './persisted-ref.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
@@ -67,15 +68,16 @@ export const useColumn = defineStore('column', () => {
     (isAboutMembers) => (ui.membersShown = isAboutMembers),
     { immediate: true },
   );
-  let hasOpenedChecks = false;
+  // Saved like the panel itself, which would otherwise stay open after a restart.
+  const hasOpenedChecks = persistedRef<boolean>('checks-opened', false, (given) => typeof given === 'boolean');
   watch(
     card,
     (now) => {
       ui.storyWanted = false;
-      if (hasOpenedChecks && ui.tab === 'checks') ui.tab = 'story';
+      if (hasOpenedChecks.value && ui.tab === 'checks') ui.tab = 'story';
       // A program's account needs the whole column.
-      hasOpenedChecks = now === 'violation' && run.program === null && ui.tab === 'story' && !run.world?.byHand;
-      if (hasOpenedChecks) ui.tab = 'checks';
+      hasOpenedChecks.value = now === 'violation' && run.program === null && ui.tab === 'story' && !run.world?.byHand;
+      if (hasOpenedChecks.value) ui.tab = 'checks';
     },
     { immediate: true },
   );

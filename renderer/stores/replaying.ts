@@ -39,6 +39,9 @@ export function createReplaying(
 
   function replay(): void {
     if (run.past === null) return;
+    // The past on screen is about to give way to a new branch, and that is what the user wants to play.
+    if (run.branching !== null)
+      return void run.branching.then((isBegun) => isBegun && run.setPlayback({ playing: true }));
     at = begun = run.past.at;
     wall = performance.now();
     if (!replaying.value) requestAnimationFrame(tick);
@@ -51,7 +54,7 @@ export function createReplaying(
 
   function tick(): void {
     const { past, speed } = run;
-    if (!replaying.value || past === null) return halt();
+    if (!replaying.value || past === null || run.branching !== null) return halt();
     const now = performance.now();
     const passed = Math.min(FRAME_MAX_MS, now - wall) * US_PER_MS * (speed === 'max' ? FASTEST : speed);
     const stop = stops().find((moment) => moment > begun) ?? Infinity;

@@ -299,6 +299,18 @@ describe('acting in the past', () => {
     expect([2, 3, 4].map((node) => on.run.world!.nodes.get(node)!.up)).toEqual([false, false, true]);
   });
 
+  it('Play during a fork plays the new branch, and not the past that it replaces', async () => {
+    on.timeline.seek(300);
+    await settled();
+    const crash = on.run.command({ type: 'crash', node: 2 });
+    on.timeline.replay();
+    expect(on.timeline.replaying).toBe(false);
+    await settled();
+    await crash;
+    await settled();
+    expect([on.run.past, on.run.playing, on.run.session!.branch]).toEqual([null, true, 2]);
+  });
+
   it('a fork from the past keeps the old world on screen until the branch is ready', async () => {
     on.timeline.seek(300);
     await settled();
