@@ -250,7 +250,7 @@ describe('the headline after a heal', () => {
     const told: string[] = [];
     for (let step = 0; step < 50; step++) told.push((await play(on, SECOND / 2), texts('.headline p').join(' / ')));
     expect(told.join('\n')).toMatch(
-      /n1 and n2 are catching up.*n1 must propose blue, not red\..*n1 and n2 caught up on 1 value in [\d.]+ s\. \/ Red lost to blue\./s,
+      /n1 and n2 are behind.*n1 must propose blue, not red\..*n1 and n2 caught up on 1 value in [\d.]+ s\. \/ Red lost to blue\./s,
     );
     expect(told.at(-1)).not.toContain('caught up');
   });

@@ -161,6 +161,10 @@ function expectTrueStory(protocol, periods, events) {
         expect(learned + left).toBeGreaterThanOrEqual(missed.length);
         expect(learned).toBeLessThanOrEqual(gained.length);
         if (left === 0) expect(gained).toEqual(expect.arrayContaining(missed));
+        else {
+          const past = events.slice(0, period.seq + own.length);
+          expect(left).toBeGreaterThanOrEqual(known(past, SERVERS).size - known(past, [node]).size);
+        }
       }
     }
     for (const row of period.islands) {

@@ -103,15 +103,17 @@ export class Account {
         if (open.incumbents.get(record.node) === null) open.incumbents.set(record.node, record.at - open.from);
         return;
       case 'learned': {
-        const { node, learned, left } = open.catchUps.get(record.node)!;
+        const { node, learned } = open.catchUps.get(record.node)!;
         open.catchUps.set(node, {
           node,
           learned: learned + record.count,
-          left: left - record.count,
+          left: record.left,
           us: record.at - open.from,
         });
         return;
       }
+      case 'behind':
+        return void open.catchUps.set(record.node, { ...open.catchUps.get(record.node)!, left: record.count });
       case 'up to date': {
         const catchUp = open.catchUps.get(record.node)!;
         if (catchUp.learned === 0) open.catchUps.delete(record.node);

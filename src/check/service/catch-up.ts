@@ -43,13 +43,14 @@ export class CatchUpWatch {
     this.#highest = Math.max(this.#highest, slot);
     if (by === null) return;
     // A follower learns from its leader, whoever cast the deciding vote.
-    const source = leaderOf(world)?.node ?? by;
+    const source = this.#coordinatorIn(world) ?? leaderOf(world)?.node ?? by;
     for (const { node, up, incarnation } of world.nodes.values()) {
       if (isClient(node)) continue;
       let learner = this.#learners.get(node);
       if (learner === undefined) this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false }));
       learner.missing = withSlot(learner.missing, slot);
       learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, source, node));
+      if (learner.owed.length > 0) this.#add({ type: 'behind', node, count: sizeOf(learner.missing) });
     }
   }
 
@@ -71,16 +72,26 @@ export class CatchUpWatch {
     const face = faceOf(this.#protocol);
     const isLearner = (node: NodeId): boolean =>
       this.#protocol.leaders || learns(face, face.rolesAt(world.config, node - 1));
+    const coordinator = this.#coordinatorIn(world);
     return islands.flatMap(({ nodes, down, quorum }) =>
       nodes.flatMap((node) => {
         const learner = this.#learners.get(node);
         if (learner === undefined) return [];
         const isDown = down.includes(node);
         learner.owed = learner.wasAway && !isDown && isLearner(node) ? learner.missing : [];
-        learner.wasAway = learner.missing.length > 0 && (learner.wasAway || isDown || !quorum);
+        // An outcome reaches a participant even if its island has too few servers to commit.
+        const isCutOff =
+          coordinator === undefined
+            ? !quorum
+            : down.includes(coordinator) || !canReachEachOther(world, coordinator, node);
+        learner.wasAway = learner.missing.length > 0 && (learner.wasAway || isDown || isCutOff);
         return learner.owed.length === 0 ? [] : { node, count: sizeOf(learner.owed) };
       }),
     );
+  }
+
+  #coordinatorIn(world: World): NodeId | undefined {
+    return faceOf(this.#protocol).outcome ? world.founders[0] : undefined;
   }
 
   /** The election rule lets only a server win whose log already has every chosen entry. */
@@ -92,13 +103,16 @@ export class CatchUpWatch {
   #learn(node: NodeId, first: number, last: number): void {
     const learner = this.#learners.get(node);
     if (learner === undefined || learner.missing.length === 0) return;
+    const lacked = sizeOf(learner.missing);
     learner.missing = without(learner.missing, first, last);
     if (learner.missing.length === 0) learner.wasAway = false;
     if (learner.owed.length === 0) return;
     const before = sizeOf(learner.owed);
     learner.owed = without(learner.owed, first, last);
     const count = before - sizeOf(learner.owed);
-    if (count > 0) this.#add({ type: 'learned', node, count });
+    const left = learner.owed.length === 0 ? 0 : sizeOf(learner.missing);
+    if (count > 0) this.#add({ type: 'learned', node, count, left });
+    else if (left !== lacked) this.#add({ type: 'behind', node, count: left });
     if (learner.owed.length === 0) learner.wasAway = false;
   }
 }

@@ -14,7 +14,11 @@ import type { IslandRow, Period, Sample, ToldValue } from './period.ts';
 /** Up to this many values are named. Of more, only the user's are. */
 const NAMED_MAX = 4;
 const STALL_FACTOR = 3;
+/** A request that has waited this long is no longer just under way, µs. */
+const LONG_WAIT_US = 10_000_000;
 const VALUE_LETTERS_MAX = 32;
+
+export const SELF_NOMINATION = 'every server that looks for a leader nominates itself';
 
 /** @param isCurrent whether the period still lasts, so that what waits is told in the present tense */
 export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = false): string[] {
@@ -177,10 +181,11 @@ class IslandStory {
       const { nodes, transactions, least, most } = one;
       if (nodes.length === 0) return [];
       const be = one === blocked && this.#isCurrent ? (nodes.length === 1 ? 'is' : 'are') : was(nodes.length);
-      const [state, span] = one === blocked ? ['still blocked', 'after'] : ['blocked', 'for'];
+      // The timeout sets them apart from a participant that waited almost as long.
+      const [state, span] = one === blocked ? [`${be} still blocked`, 'after'] : [`timed out and ${be} blocked`, 'for'];
       const upTo = latencyText(least) === latencyText(most) ? '' : 'up to ';
       const time = this.#period.isByHand || most === 0 ? '' : ` ${span} ${upTo}${latencyText(most)}`;
-      return `${nodeList(nodes)} ${be} ${state}${time}, waiting for the outcome of ${valuesText(transactions, 'transaction')}.`;
+      return `${nodeList(nodes)} ${state}${time}, waiting for the outcome of ${valuesText(transactions, 'transaction')}.`;
     });
   }
 
@@ -229,6 +234,8 @@ class IslandStory {
       told.push(
         `${plural(preVotes, 'pre-vote')}${this.#isSplit ? ` on the side of ${this.#who}` : ''} led to no election.`,
       );
+    if (won > 0 && campaigns > won && faceOf(this.#protocol).elections?.hasSelfNomination)
+      told.push(`${campaigns} campaigns began, since ${SELF_NOMINATION}.`);
     return told;
   }
 
@@ -286,7 +293,8 @@ class IslandStory {
     const count = waiting + earlier.waiting - told;
     if (this.#retriesNameWaiting()) return '';
     // A request that is merely under way is no news.
-    const isOverdue = !quorum || earlier.waiting > 0 || (!this.#isCurrent && latency?.worst.open === true);
+    const isSlowest = latency?.worst.open === true && (!this.#isCurrent || latency.worst.us >= LONG_WAIT_US);
+    const isOverdue = !quorum || earlier.waiting > 0 || isSlowest;
     if (count === 0) return '';
     if (!isOverdue && !pending.some.some(({ isOwn }) => isOwn)) return '';
     const isChosen = pending.some.some(({ value }) => this.#row.chosen.some.some((one) => one.value === value));

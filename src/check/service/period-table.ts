@@ -7,7 +7,7 @@ import { capital, latencyText } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
 import { estimateText, type Estimate } from './latencies.ts';
 import { CAMPAIGNS_FIELD, periodsJson } from './period-json.ts';
-import { quorumWords } from './period-story.ts';
+import { quorumWords, SELF_NOMINATION } from './period-story.ts';
 import type { IslandRow, Period } from './period.ts';
 
 export interface PeriodColumn {
@@ -107,9 +107,12 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
       meaning: 'How often a server reported that it had become the leader.',
       cell: ({ won }) => (won === 0 ? '–' : `${won} won`),
     };
+  const remark = elections.hasSelfNomination
+    ? `One election has several campaigns, since ${SELF_NOMINATION}.`
+    : 'Pre-votes do not count.';
   return {
     title: 'Elections',
-    meaning: 'Campaigns begun on this island in this period, and elections won. Pre-votes do not count.',
+    meaning: `Campaigns begun on this island in this period, and elections won. ${remark}`,
     cell: ({ campaigns, won }) => (campaigns + won === 0 ? '0' : `${campaigns} (${won} won)`),
   };
 }

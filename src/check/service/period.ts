@@ -101,6 +101,7 @@ export interface EarlierRequests {
 export interface CatchUp {
   readonly node: NodeId;
   readonly learned: number;
+  /** All that it lacks, later decisions included; 0 once it has those that it began without. */
   readonly left: number;
   /** From the start of the period to the last one learned. */
   readonly us: number;

@@ -60,8 +60,10 @@ export type RecordBody =
   | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId }
   /** The ballot that began at event `since` has received another promise. */
   | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
-  /** A server has learned `count` of the decisions that it lacked at the last act. */
-  | { readonly type: 'learned'; readonly node: NodeId; readonly count: number }
+  /** A server has learned `count` of the decisions that it lacked at the last act. `left` is as in `CatchUp`. */
+  | { readonly type: 'learned'; readonly node: NodeId; readonly count: number; readonly left: number }
+  /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */
+  | { readonly type: 'behind'; readonly node: NodeId; readonly count: number }
   /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
   | { readonly type: 'up to date'; readonly node: NodeId }
   | { readonly type: 'discarded'; readonly node: NodeId; readonly entries: readonly DiscardedEntry[] }

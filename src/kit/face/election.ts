@@ -48,6 +48,8 @@ export interface ElectionReader<Message = unknown> {
   readonly kinds: readonly string[];
   /** The kinds of the request and of the grant that bind a voter. Needed if the face has `bids`. */
   readonly binding?: readonly [request: string, grant: string];
+  /** Whether every server that looks for a leader begins as a candidate. */
+  readonly hasSelfNomination?: true;
   request(message: Message, from: NodeId): Candidacy | null;
   /**
    * Interprets a voter's message to the candidate as a grant or a refusal. Returns `null` if the message does not

@@ -17,6 +17,7 @@ function preference({ round, mode, choice }: Vote, own: Vote): 'granted' | VoteR
 
 export const elections: ElectionReader<ZabMessage> = {
   kinds: ['vote', 'new-epoch', 'follower-info'],
+  hasSelfNomination: true,
   request(message, node) {
     if (message.type === 'new-epoch') return { stage: 'vote', rank: { round: message.epoch, node }, slot: 0 };
     if (message.type !== 'vote' || message.mode !== 'looking' || message.choice.leader !== node) return null;

@@ -15,7 +15,7 @@ import { HEADLINE_MAX, type Situation } from './situation.ts';
 const NEWS_US = 6_000_000;
 
 export interface Recovery {
-  /** Who catches up, for the first line; empty if nobody was behind. */
+  /** Who is behind or has caught up, for the first line; empty if nobody was behind. */
   readonly lead: string;
   readonly details: readonly string[];
   /** The proposers that must give up their values at this moment. */
@@ -32,11 +32,12 @@ export function recoveryOf(world: World, period: Period): Recovery | null {
   if (row === undefined || period.isByHand || period.kind === 'setting') return null;
   const protocol = protocolNamed(world.protocol);
   const sentences = catchUpSentences(row, protocol, { isCurrent: true });
-  const isBehind = row.catchUps.some(({ left }) => left > 0);
-  // The first line names everybody until the last has caught up, so that it does not change with each value.
-  const nodes = row.catchUps.map(({ node }) => node);
+  const behind = row.catchUps.filter(({ left }) => left > 0);
+  const isBehind = behind.length > 0;
+  const nodes = (isBehind ? behind : row.catchUps).map(({ node }) => node);
   const [are, have] = nodes.length === 1 ? ['is', 'has'] : ['are', 'have'];
-  const brief = `${shortList(nodes)} ${isBehind ? `${are} catching` : `${have} caught`} up.`;
+  // Not "catching up": a server on an island with a quorum may still reach nobody who would tell it.
+  const brief = `${shortList(nodes)} ${isBehind ? `${are} behind` : `${have} caught up`}.`;
   const lead = isBehind || sentences.length > 1 ? brief : (sentences[0] ?? '');
   const forced = row.earlier.waiting > 0 ? forcedOn(world, row) : [];
   const details = [loserSentence(row), ...discardSentences(row, protocol), ...sentences].filter(

@@ -74,7 +74,7 @@ until: 30 s`),
     ),
   );
   expect(text).toContain('n2 and n3 were still blocked after 10 s, waiting for the outcome of red.');
-  expect(text).toContain('n2 and n3 were blocked for 12.1 s, waiting for the outcome of red.');
+  expect(text).toContain('n2 and n3 timed out and were blocked for 12.1 s, waiting for the outcome of red.');
   expect(text).toContain('n1 down; n2 and n3 blocked');
   expect(text).toMatch(/0:20 all 2 0 1 1 no commit no commit 1/);
   // Red's request was lost in the crash, and its transaction was aborted later.
