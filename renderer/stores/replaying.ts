@@ -40,12 +40,15 @@ export function createReplaying(
   function replay(): void {
     if (run.past === null) return;
     // The past on screen is about to give way to a new branch, and that is what the user wants to play.
-    if (run.branching !== null)
-      return void run.branching.then((isBegun) => isBegun && run.setPlayback({ playing: true }));
+    if (run.branching !== null) return void playAfter(run.branching);
     at = begun = run.past.at;
     wall = performance.now();
     if (!replaying.value) requestAnimationFrame(tick);
     replaying.value = true;
+  }
+
+  async function playAfter(branching: Promise<boolean>): Promise<void> {
+    if (await branching) await run.setPlayback({ playing: true });
   }
 
   function halt(): void {
