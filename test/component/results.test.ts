@@ -200,6 +200,17 @@ describe('the periods of the story', () => {
     expect(texts('.title').join()).toMatch(/n1 prepares \d+ ballots/);
   });
 
+  it('a bridge in two-phase commit is not told as a lack of servers', async () => {
+    const cuts = '[{ from: n1, to: n3 }, { from: n3, to: n1 }]';
+    await played(
+      `{ synod: 1, title: Bridge, protocol: twophase, nodes: 3, commands: [{ at: 1 s, type: cut, links: ${cuts} }] }`,
+      2,
+    );
+    show(StoryPanel);
+    await flushThrottled();
+    expect(one('.current .sentences').textContent).toContain('The cluster has no coordinator in reach of all servers.');
+  });
+
   it('a split without any quorum is summed up once it is over, and told by island when unfolded', async () => {
     await played(MINORITY.replace('[n3, n4, n5]', '[n3, n4], [n5]'), 31);
     show(StoryPanel);

@@ -52,6 +52,18 @@ it.each([
   expect(situationOf(traced({ protocol, nodes: 3, until: 6 * SECOND, commands }).world).text).toBe(text);
 });
 
+it.each([
+  [[split(range(1, 5), [6])], 'n6 is cut off. No learner can tell n4 and n5 what is chosen.'],
+  [[crash(6)], 'n6 is down. No learner can tell n4 and n5 what is chosen.'],
+  [[cut([6, 4])], 'No learner can tell n4 what is chosen. Link n6 → n4 is cut.'],
+  [[cut([4, 6])], 'Red is chosen. Link n4 → n6 is cut.'],
+])('the headline names the proposers that no learner reaches after %j', (faults, text) => {
+  const roles = ['acceptor', 'acceptor', 'acceptor', 'proposer', 'proposer', 'learner'].map((role) => [role]);
+  const commands = [[1000, { type: 'propose', node: 4, value: 'red' }], ...faults.map((fault) => [5 * SECOND, fault])];
+  const { world } = traced({ nodes: 6, config: { roles }, until: 6 * SECOND, commands });
+  for (const isMoving of [false, true]) expect(situationOf(world, false, isMoving).text).toBe(text);
+});
+
 it('a mutant’s quorum is not promised a decision', () => {
   const { world } = traced({ nodes: 3, until: 2000, commands: [[1000, crash(3)]] });
   expect(situationOf(world, true).text).toBe('n3 is down. The other two are a quorum.');

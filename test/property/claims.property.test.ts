@@ -21,7 +21,7 @@ import { eventsOf } from '../support/events.ts';
 import { answerAt, learnedIn, momentOf, opened, randomFuture } from '../support/futures.ts';
 import { count, runJobInline } from '../support/jobs.ts';
 import { tracePrefixes } from '../support/random-trace.ts';
-import { libraryRun } from '../support/scenarios.ts';
+import { libraryRun, runOf } from '../support/scenarios.ts';
 import { replayed } from '../support/traced.ts';
 import { audit, type Audit } from './claims/audit.ts';
 import { requiredKinds } from './claims/kinds.ts';
@@ -220,6 +220,16 @@ describe.each(protocols.map(({ name }) => name))(
     });
   },
 );
+
+it('the claims hold while the only learner is cut off, and then down', SLOW, () => {
+  const run = runOf(`{ synod: 1, title: Learner, protocol: paxos, nodes: 3, until: 6 s,
+    config: { roles: [[acceptor], [proposer], [learner]] }, commands: [
+      { at: 1 s, type: partition, groups: [[n1, n2], [n3]] }, { at: 1 s, type: propose, node: n2, value: red },
+      { at: 3 s, type: partition, groups: [[n1, n2, n3]] }, { at: 4 s, type: crash, node: n3 }] }`);
+  const { checked, refuted } = audit({ ...run, name: 'learner', eventsMax: 300, strideMax: 5 });
+  expect(refuted).toEqual([]);
+  expect(checked).toContain('situation: untold');
+});
 
 it('a corrupted packet in flight does not count as deliverable', () => {
   const network = completeNetwork({ corruption: { share: 1 } });

@@ -13,6 +13,7 @@ interface Choices {
   readonly protocol?: string;
   readonly nodes?: number;
   readonly seed?: number;
+  readonly config?: object;
   /** Each command with its virtual time in µs. */
   readonly commands: readonly (readonly [at: number, command: Command])[];
   readonly until: number;
@@ -25,9 +26,9 @@ interface Traced {
   readonly cluster: InlineCluster;
 }
 
-export function traced({ protocol: name = 'paxos', nodes = 5, seed = 1, commands, until }: Choices): Traced {
+export function traced({ protocol: name = 'paxos', nodes = 5, seed = 1, config, commands, until }: Choices): Traced {
   const protocol = protocolNamed(name);
-  const header = createHeader(protocol, { nodes, seed, client: { enabled: false } });
+  const header = createHeader(protocol, { nodes, seed, config, client: { enabled: false } });
   const cluster = new InlineCluster(header, { observe: true });
   const begin = cluster.scheduler.log.mark();
   for (const [at, command] of commands) {

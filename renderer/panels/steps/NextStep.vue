@@ -177,7 +177,7 @@ async function submit(): Promise<void> {
       <button
         type="button"
         class="button"
-        data-explain="Delivers the waiting messages and their replies, until none waits."
+        data-explain="Delivers the messages that wait among the servers, and their replies."
         @click="take({ type: 'talk' })"
       >
         all talk

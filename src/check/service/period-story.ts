@@ -56,7 +56,7 @@ export function briefStory(period: Period, protocol: AnyProtocol): string[] {
 export function quorumWords(protocol: AnyProtocol): { readonly one: string; readonly none: string } {
   if (faceOf(protocol).isOpaque) return { one: 'a majority', none: 'no majority' };
   return protocol.votes == null
-    ? { one: 'every server', none: 'too few servers to commit' }
+    ? { one: 'every server', none: 'no coordinator in reach of all servers' }
     : { one: 'a quorum', none: 'no quorum' };
 }
 

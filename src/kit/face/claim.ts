@@ -172,6 +172,8 @@ export interface ClaimFields {
   waited: { packet: number; since: number; cause: string };
   /** A partition separates each of these nodes from each node of `from`. */
   cutOff: { nodes: Nodes; from: Nodes };
+  /** These nodes are proposers, and no learner that runs and is not frozen can send to any of them. */
+  untold: { nodes: Nodes };
   /** The number of islands with a running server. */
   split: { count: number };
   /** All directions that are cut, apart from the partition. */

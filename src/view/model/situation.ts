@@ -65,6 +65,7 @@ const onlyReach = phrase(
   ({ nodes }, list: List, hasClients: boolean) =>
     `${hasClients ? 'Of the servers, only' : 'Only'} ${list(nodes)} ${nodes.length === 1 ? 'reaches' : 'reach'} both sides.`,
 );
+const noLearnerTells = phrase('untold', ({ nodes }) => `No learner can tell ${shortList(nodes)} what is chosen.`);
 const allConnected = phrase('whole', ({ count }) =>
   count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
 );
@@ -140,6 +141,9 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
   const isLeaderAway = obstacle !== null && away.includes(leader!.node);
   const opening = openingOf(world);
   const beginnings = isMoving ? lastingBeginningsOf(world, opening, able.length > 0) : beginningsOf(world, opening);
+  const untold = untoldOf(world, able);
+  // Why the proposers never finish matters more than the latest decision.
+  if (untold.length > 0) beginnings.push({ opening: null, phase: null });
   const blocked = blockedOf(world);
   const stuckText = opening?.claims[0]?.type === 'chosen' ? noMore(face.stuck) : face.stuck;
   const stuck = lastChance(
@@ -166,7 +170,7 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
   }
 
   function remarkOn(facts: readonly Statement[]): Statement[] {
-    if (face.isOpaque || !main?.status.able || main.status.isStalled) return [];
+    if (face.isOpaque || !main?.status.able || main.status.isStalled || untold.length > 0) return [];
     const rest = from.filter((node) => !frozen.includes(node)).length;
     if (facts.length === 0) return isMutant ? [] : [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
     if (rest === servers.length || (leader !== null && !isLeaderAway)) return [];
@@ -185,6 +189,7 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
       blocked.length > 0
         ? { text: `${list(blocked.map(({ node }) => node))} ${are(blocked)} blocked.`, claims: blocked }
         : null,
+      untold.length > 0 ? noLearnerTells({ nodes: untold }) : null,
       cutsSentence(world, running, list),
     ].filter((one) => one !== null);
     return { list, faults };
@@ -262,6 +267,22 @@ function openingOf(world: World): Statement | null {
   const own = face.now(clusterOf(world), slot);
   if (own?.isLasting) return own.what;
   return isLog && leaderOf(world) === null ? say`${leads({ rank: null })}.` : null;
+}
+
+/** The proposers that can have a value chosen, but would retry for ever: only a learner tells them of the decision. */
+function untoldOf(world: World, able: readonly Island[]): NodeId[] {
+  // By hand nobody retries, and the leader of a log counts its own votes.
+  if (world.byHand || protocolNamed(world.protocol).leaders) return [];
+  const { servers, isSameIsland, reaches } = clusterOf(world);
+  const learners = servers.filter(({ roles }) => roles.includes('learner'));
+  if (learners.length === 0) return [];
+  return servers
+    .filter(({ responsive, roles }) => responsive && roles.includes('proposer'))
+    .map(({ node }) => node)
+    .filter((node) => able.some(({ nodes }) => nodes.includes(node)))
+    .filter(
+      (to) => !learners.some(({ node, responsive }) => responsive && isSameIsland(node, to) && reaches(node, to)),
+    );
 }
 
 /** The waits of servers that have given their vote, and need the word of a server that is down or on another island. */

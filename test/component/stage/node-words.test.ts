@@ -164,6 +164,16 @@ it('a pre-candidate shows its own tally instead of its last vote', async () => {
   expect(card).toMatchObject({ campaign: 'pre-candidate', campaignTally: '1 pre-vote', votedFor: 0 });
 });
 
+it('a pre-candidate is not called a candidate, however narrow its plate', async () => {
+  const { run } = await scene({ us: 1000 });
+  const card = { ...cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS), campaign: 'pre-candidate' };
+  const look = looks.find(({ form }) => form === 'small')!;
+  const widths = Array.from({ length: 100 }, (_, i) => 20 + i);
+  const said = widths.flatMap((plateWidth) => figureOf(card, { ...look, plateWidth }).lines.map(({ text }) => text));
+  expect(said).toContain('pre-vote');
+  expect(said).not.toContain('candidate');
+});
+
 it('roles give way to the value that a proposer gave up', async () => {
   const { run } = await scene({ us: 1000 });
   const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);

@@ -309,6 +309,17 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
   },
   cutOff: ({ nodes, from }, scene) =>
     from.length > 0 && nodes.every((node) => from.every((other) => !scene.shareIsland(node, other))),
+  untold({ nodes }, scene) {
+    const { face, header, ledger, world } = scene;
+    const has = (role: string, node: NodeId): boolean =>
+      face.rolesAt(world.config, header.nodes.indexOf(node)).includes(role);
+    const isCut = (from: NodeId, to: NodeId): boolean =>
+      ledger.isCut(from, to) || (world.transport === 'tcp' && ledger.isCut(to, from)) || scene.losesAll(from, to);
+    const learners = nodesOf(ledger.responsiveServers()).filter((node) => has('learner', node));
+    return nodes.every(
+      (to) => has('proposer', to) && learners.every((from) => !scene.shareIsland(from, to) || isCut(from, to)),
+    );
+  },
   split: ({ count }, { cluster, ledger }) =>
     count ===
     cluster.scheduler.router.groups.filter((group) => group.some((one) => ledger.servers.get(one)?.up)).length,

@@ -204,7 +204,11 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       [/^(?:Nothing|(\d+) messages?) arrives?$/, (count = '0') => Number(count) === now.arrived.length],
       [/^A copy of the (\w+) waits too$/, (kind) => model.inFlight.at(-1).kind === kind],
       [/^All nodes are connected$/, () => model.groups.length === 1 && model.cuts.size === 0],
-      [/^All nodes are together, but cut links/, () => model.groups.length === 1 && model.cuts.size > 0],
+      [
+        /^(.*) (?:is|are) a bridge: (.*) still cannot reach (.*)$/,
+        (shared, a, b) => reach(a, b, false) && reach(shared, a, true) && reach(shared, b, true),
+      ],
+      [/^There is no partition, but cut links/, () => model.groups.length === 1 && model.cuts.size > 0],
       [/^No link is cut, but/, () => model.groups.length > 1 && model.cuts.size === 0],
       [/ restored, but the partition stays$/, () => !reach(`n${step.from[0]}`, `n${step.to.join(' n')}`, true)],
       [/^(\S+) and (\S+) can(not)? reach each other$/, (a, b, not) => reach(a, b, !not) && reach(b, a, !not)],

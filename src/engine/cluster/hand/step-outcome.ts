@@ -7,6 +7,7 @@ import { isLinkStep, STEP_SLOT_DEFAULT, stepValueText } from '#kit/trace.ts';
 import type { LinkStep, Reaction, TraceStep, WaitingMessage } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { isHiddenFlaw } from '#kit/mutants/hidden-flaw.ts';
+import { bridgesOf, serversAmong } from '../../network/bridges.ts';
 import { connected, directionKey } from '../../network/topology.ts';
 import type { LossCause } from '../events/events.ts';
 import { chosenValues } from '../world/credits.ts';
@@ -129,9 +130,12 @@ function partitionText(world: World): string {
   if (more.length > 0) return `There are ${groups.length} islands: ${[first, second, ...more].join('; ')}.`;
   if (second !== undefined) return `${first} cannot reach ${second}.`;
   const isOpen = groups[0]!.every((from) => groups[0]!.every((to) => reaches(world, from, to)));
-  return isOpen
-    ? 'All nodes are connected.'
-    : 'All nodes are together, but cut links stay cut until "restore all links".';
+  if (isOpen) return 'All nodes are connected.';
+  const [bridge] = bridgesOf(world);
+  if (bridge === undefined) return 'There is no partition, but cut links stay cut until "restore all links".';
+  const shared = serversAmong(bridge.shared).map(nameOf);
+  const [near, far] = bridge.sides.map((side) => listText(serversAmong(side).map(nameOf)));
+  return `${listText(shared)} ${shared.length === 1 ? 'is' : 'are'} a bridge: ${near} still cannot reach ${far}.`;
 }
 
 /** Says who reaches whom between the ends of a step, as earlier cuts and the partition also have it. */

@@ -139,7 +139,7 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
       card.proposalBrief,
       ...(card.proposalBrief.includes(count) ? [count] : []),
     ],
-    ['strong', card.campaign, 'candidate'],
+    ['strong', card.campaign, card.campaign === 'pre-candidate' ? 'pre-vote' : 'candidate'],
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
     ...(standalone && !card.counts && rival === '' ? [holding] : []),
   ];

@@ -324,7 +324,7 @@ export const FORMS: readonly Form[] = [
   {
     syntax: 'NODES talk',
     meaning:
-      'What waits among NODES arrives, oldest first, until nothing does. A leader among them then sends one heartbeat, and the same again',
+      'What waits among NODES arrives, oldest first, until nothing does. A leader among them then sends one heartbeat, and the same again. `all` leaves out clients and frozen servers',
     examples: ['A, B, P1 talk', 'all talk'],
     spellings: [
       ['all|everyone|everybody', verb('talk|talks')],
