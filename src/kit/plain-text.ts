@@ -18,6 +18,7 @@ const BOOKKEEPING: Rewordings = [
   [RegExp(REQUEST, 'g'), 'a request of $1'],
   [/\b(n\d+)@\d+/g, '$1 (new disk)'],
   [/ for operation \d+ of session \d+: no answer by way of /, ' again: no answer by way of '],
+  [/\boperation \d+ of this session was over before operation \d+/, 'the client has already made a later request'],
   [/\ba disk (?:of incarnation|from start) \d+(?:, a member’s|, of a member)?/, 'the record of its new disk'],
 ];
 

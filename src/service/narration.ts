@@ -90,6 +90,7 @@ function sendText(node: NodeId, to: string, message: ServiceMessage): string {
 const whyText = (why: string): string => plainText(why).replace(/^this server/, 'it');
 
 function resultText(result: Parameters<typeof describeResult>[0]): string {
+  if (result.type === 'refused') return `refused: ${plainText(result.why)}`;
   if (result.type === 'value')
     return result.value === null ? 'the key has no value' : `the value is ${describeResult(result)}`;
   return result.type === 'begun' ? `transaction ID ${result.transaction}` : describeResult(result);

@@ -34,7 +34,8 @@ export class StepPrinter {
   readonly #lines: LogLines;
   readonly #writer: LineWriter;
   readonly #options: PrinterOptions;
-  readonly #servers = new Set<NodeId>();
+  /** Every server that the run has had. */
+  readonly #servers: Set<NodeId>;
   readonly #roleColumns: number;
 
   constructor(world: World, protocol: AnyProtocol, periods: () => LineContext['periods'], options: PrinterOptions) {
@@ -44,11 +45,13 @@ export class StepPrinter {
     this.#lines = new LogLines(protocol);
     this.#writer = new LineWriter(protocol);
     this.#options = options;
+    this.#servers = new Set(world.founders);
     this.#roleColumns = Math.max(ROLE_COLUMNS_MIN, ...Object.keys(faceOf(protocol).roles).map(({ length }) => length));
   }
 
   take(row: LogRow): void {
     this.#lines.take(row);
+    if (row.event.type === 'start' && !isClient(row.event.node)) this.#servers.add(row.event.node);
   }
 
   /** Returns the text of the lines that are old enough, or at the end of all that are left. */
@@ -60,7 +63,6 @@ export class StepPrinter {
     const due = this.#lines
       .dropBefore(young?.seq ?? Infinity)
       .filter((line) => (json || line.kind !== 'gossip') && standsAt(line, Infinity));
-    for (const node of nodes.keys()) if (!isClient(node)) this.#servers.add(node);
     const periods = due.some(({ kind }) => kind === 'act') ? this.#periods() : [];
     const context = { servers: [...this.#servers], periods };
     const nameColumns = Math.max(...[...nodes.keys()].map((node) => columnsOf(nameOf(node))));

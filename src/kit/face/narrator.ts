@@ -136,7 +136,7 @@ export function alike<Item extends Heard<unknown> | Sent<unknown>>(
 
 /** Words replies that were counted: `has a vote for 1.2 from n3`, `has votes for 1.2 from n3 and n4`. */
 export function has(noun: string, about: string, from: readonly NodeId[], who: Wording['who']): string {
-  return `has ${from.length === 1 ? `a ${noun}` : `${noun}s`} ${about} from ${who(from)}`;
+  return `has ${from.length === 1 ? `a ${noun}` : `${noun}s`}${about && ` ${about}`} from ${who(from)}`;
 }
 
 const RUNS_NAMED_MAX = 3;

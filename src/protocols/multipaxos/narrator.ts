@@ -55,8 +55,7 @@ function received(step: Step, { who }: Wording): string[] {
     ...alike(
       heardOf(step, 'prevoted'),
       ({ granted }) => String(granted),
-      (_, from, { ballot, granted }) =>
-        granted ? has('pre-vote', `for ${formatBallot(ballot)}`, from, who) : `is refused a pre-vote by ${who(from)}`,
+      (_, from, { granted }) => (granted ? has('pre-vote', '', from, who) : `is refused a pre-vote by ${who(from)}`),
     ),
     ...alike(
       heardOf(step, 'promise'),

@@ -46,7 +46,7 @@ const SENDS = [
 const RECEIPTS = [
   [`^has (?:a )?(?<word>promise)s? for (?<rank>\\S+) from (?:only )?(?<from>${NODES})`],
   [`^has (?:a )?(?<word>vote)s? for (?<rank>term \\d+) from (?<from>${NODES})$`],
-  [`^has (?:a )?pre-votes? .* from (?<from>${NODES})$`],
+  [`^has (?:a )?pre-votes? .*?from (?<from>${NODES})$`],
   [`^has a (?<word>yes|no) from (?:only )?(?<from>${NODES})$`],
   [`^is (?:refused|told|turned away|answered) .*?by (?<from>${NODES})`],
   [`^hears that (?<from>${NODES}) (?:has|have|votes?|follows?|leads|wants? to follow|accepts?)\\b`],
