@@ -142,7 +142,7 @@ export function discardsIn(protocol, events) {
 /** Returns each yes of two-phase commit, with the first event at which its sender asked for the outcome or knew it. */
 export function doubtsIn(events) {
   return events
-    .filter(({ type, records }) => type === 'save' && records[0]?.value.stage === 'ready')
+    .filter(({ type, records }) => type === 'save' && records[0]?.value?.stage === 'ready')
     .map(({ node, seq, at, records: [{ key, value }] }) => ({
       node,
       seq,
