@@ -187,7 +187,8 @@ test('a node that is dropped between two islands is a bridge, also while the run
 
   await page.keyboard.press('ControlOrMeta+z');
   await app.expectIslands([[1, 2], [3, 4, 5]]); // prettier-ignore
-  await page.keyboard.press('ControlOrMeta+Shift+z');
+  // The stage shows the undone run before the undo has finished, and only then can it be redone.
+  await page.locator('.toast').getByRole('button', { name: 'Redo' }).click();
   await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
   await heal.click();
   await app.expectIslands([[1, 2, 3, 4, 5]]);
