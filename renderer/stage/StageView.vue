@@ -55,7 +55,7 @@ import { aboveRegionBar } from '#view/stage/regions.ts';
 import { onDemand } from '../lib/on-demand.ts';
 import { slotLine } from '#view/model/phases.ts';
 import { hasRoomForRoles } from '#view/stage/nodes/figure.ts';
-import { rolesLine, slideRolesLine } from '#view/stage/nodes/roles.ts';
+import { rolesLine, unequalRolesLine } from '#view/stage/nodes/roles.ts';
 import { stepPicture } from '#view/stage/step/picture.ts';
 import ActionButton from '../components/ActionButton.vue';
 import PartitionActions from './islands/PartitionActions.vue';
@@ -154,13 +154,14 @@ const step = computed(() =>
 );
 const cast = computed(() => {
   if (byHand.active) {
-    const roles = run.world && layout.value ? slideRolesLine(run.world, hasRoomForRoles(layout.value.look)) : '';
+    const roles = run.world && layout.value ? unequalRolesLine(run.world, hasRoomForRoles(layout.value.look)) : '';
     return step.value?.tally || (lecture.isSlide ? roles : 'By hand: nothing arrives until you deliver it');
   }
   // The controls of held packets take this line's place.
   if (run.world === null || layout.value === null || run.world.holding || held.value > 0) return '';
   const place = slotLine(run.world, slot.value);
-  const roles = rolesLine(run.world, hasRoomForRoles(layout.value.look));
+  // Roles that all nodes share have been read by the time of the second slot.
+  const roles = (place ? unequalRolesLine : rolesLine)(run.world, hasRoomForRoles(layout.value.look));
   return memberChange.value || [place, roles].filter(Boolean).join(' · ');
 });
 const look = computed(() => layout.value && (ui.isPresentation ? presented(layout.value.look) : layout.value.look));

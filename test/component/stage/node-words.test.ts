@@ -124,6 +124,15 @@ it.each([
   expect(rolesLine(run.world!, false)).toBe(line);
 });
 
+it('the line about roles that all nodes share gives way to the second instance', async () => {
+  const on = await stage(1000);
+  await on.run.command({ type: 'client', settings: { enabled: false } });
+  expect(texts('.cast')).toEqual(['Every node is proposer, acceptor and learner']);
+  await on.run.command({ type: 'propose', node: 2, value: 'blue', slot: 2 });
+  await play(on, 1_000_000);
+  expect(texts('.cast')).toEqual(['Ballots of instance 2']);
+});
+
 it('a client shows its pending request, and then the answer', SLOW, async () => {
   const on = await stage(20_000_000, { protocol: 'multipaxos', config: IDLE });
   for (const [operation, pending, answer] of [

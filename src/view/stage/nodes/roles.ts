@@ -50,7 +50,7 @@ export function rolesLine(world: World, onNodes: boolean): string {
     .join(' · ');
 }
 
-/** A slide leaves out the roles that all nodes share. */
-export function slideRolesLine(world: World, onNodes: boolean): string {
+/** Returns the line about roles only where they differ between the nodes. */
+export function unequalRolesLine(world: World, onNodes: boolean): string {
   return commonRoles(world) === null ? rolesLine(world, onNodes) : '';
 }

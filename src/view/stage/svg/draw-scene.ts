@@ -6,7 +6,7 @@ import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';
 import { hasRoomForRoles } from '../nodes/figure.ts';
-import { rolesLine, slideRolesLine } from '../nodes/roles.ts';
+import { rolesLine, unequalRolesLine } from '../nodes/roles.ts';
 import { widthBound } from '#picture/shapes.ts';
 import { Lanes } from '../layout/flight.ts';
 import { islandKey, type StageLayout } from '../layout/layout.ts';
@@ -78,7 +78,7 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
     () => islands.map((island) => drawCaption(island, layout)),
   ];
   const onNodes = hasRoomForRoles(layout.look);
-  const roles = step === null ? rolesLine(world, onNodes) : step.tally || slideRolesLine(world, onNodes);
+  const roles = step === null ? rolesLine(world, onNodes) : step.tally || unequalRolesLine(world, onNodes);
   // A film has its legend at the bottom, and room under its headline instead.
   const rolesAt = layout.room.top > 80 && step === null ? 68 : layout.height - 16;
   const quiet = { ...CENTRED, fill: '--text-2' };
