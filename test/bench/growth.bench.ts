@@ -8,6 +8,7 @@ import type { BenchRow } from './row.ts';
 const USUAL = new RegExp(
   [
     '(quiet|duel|partition|trace) plain, (played|opened|svg)',
+    'acts plain, (played|opened|results-csv)',
     '^paxos trace (tcp|large), played',
     '^paxos (cuts plain|lecture plain|backlog tcp), played',
     '^raft (cuts|backlog) plain, played',

@@ -19,15 +19,18 @@ const LATER_MS = 60_000;
 /** Several samples, because garbage collection makes one unreliable. */
 const MEMORY_SAMPLES = 5;
 const SAMPLE_INTERVAL_MS = 1000;
-const SPEED_PAIRS = 5;
+const SPEED_PAIRS = 9;
 const NODE = 'button[data-node="2"]';
 
-interface WindowLoad {
+interface Playing {
   /** CPU cores used. */
   readonly playing: number;
+  readonly frames: number;
+}
+
+interface WindowLoad extends Playing {
   /** Soon after the pause, when V8 collects the garbage of the run, and later. */
   readonly paused: readonly [number, number];
-  readonly frames: number;
   /** MB, after 20 seconds and a minute later. */
   readonly memory: readonly [number, number];
 }
@@ -104,10 +107,10 @@ async function click(electron: Electron, selector: string): Promise<void> {
 }
 
 /** @param selector what to open first */
-function loadWith(protocol: string, selector = '#view-rows'): Promise<{ cores: number; frames: number }> {
+function loadWith(protocol: string, selector = '#view-rows'): Promise<Playing> {
   return withSynod(protocol, 5, async (electron) => {
     await click(electron, selector);
-    return { cores: await coresOf(electron), frames: await frameRate(electron) };
+    return { playing: await coresOf(electron), frames: await frameRate(electron) };
   });
 }
 
@@ -130,50 +133,58 @@ function speedWithLog(protocol: string): Promise<number> {
   });
 }
 
-async function run(): Promise<BenchRow[]> {
-  // Run one at a time: a covered window draws nothing, and shared memory would be split between the two.
-  const bare = await watch(BARE, []);
-  const ours = await watch(SYNOD, ['--nodes', '5', '--seed', '1']);
-  const withResults = await loadWith('paxos', '#view-results');
-  const withLog = await loadWith('paxos', NODE);
+/** Measures at the first call only, so that rows can share a measurement, and one that no row wants costs nothing. */
+function once<T>(measure: () => Promise<T>): () => Promise<T> {
+  let measured: Promise<T> | undefined;
+  return () => (measured ??= measure());
+}
+
+async function run(wanted = /./): Promise<BenchRow[]> {
+  const bare = once(() => watch(BARE, []));
+  const ours = once(() => watch(SYNOD, ['--nodes', '5', '--seed', '1']));
+  const rows: BenchRow[] = [];
+  // One at a time: a covered window draws nothing, and shared memory would be split between the two.
+  async function add<T>(
+    metric: string,
+    unit: string,
+    aim: string | null,
+    measure: () => Promise<T>,
+    pick: (measured: T) => number,
+    ofBare?: (load: WindowLoad) => number,
+  ): Promise<void> {
+    if (!wanted.test(metric)) return;
+    const reference = ofBare && { reference: ofBare(await bare()), referenceName: BARE_NAME };
+    rows.push({ bench: 'window', metric, value: pick(await measure()), unit, ...reference, ...(aim && { aim }) });
+  }
+  const cores = ({ playing }: Playing): number => playing;
+  const frames = ({ frames }: Playing): number => frames;
+
+  const views: Record<string, () => Promise<Playing>> = {
+    '5 nodes at 1×': ours,
+    'with Results open': once(() => loadWith('paxos', '#view-results')),
+    'with a node’s log open': once(() => loadWith('paxos', NODE)),
+  };
+  for (const [view, load] of Object.entries(views)) {
+    await add(`Paxos, ${view}: processor`, 'cores', '<= 0.26', load, cores, cores);
+    await add(`Paxos, ${view}: frames`, 'a second', '>= 59', load, frames, frames);
+  }
+  for (const title of ['Paxos', 'Raft']) {
+    const metric = `${title}, 15 nodes at full speed: with a node’s log open, against Story`;
+    await add(metric, '×', '>= 0.9', () => speedWithLog(title.toLowerCase()), Number);
+  }
+  for (const [at, seconds] of [10, 40].entries()) {
+    const paused = (load: WindowLoad): number => load.paused[at]!;
+    await add(`Paxos, paused for ${seconds} seconds: processor`, 'cores', '<= 0.01', ours, paused, paused);
+  }
   // Replicated logs cost more: they have clients and more packets.
-  const logs = new Map<string, number>();
   for (const { name, title } of protocols.filter(({ clients }) => clients > 0))
-    logs.set(title, (await loadWith(name)).cores);
-  const speeds = { Paxos: await speedWithLog('paxos'), Raft: await speedWithLog('raft') };
-  const row = (metric: string, value: number, unit: string, reference: number, aim?: string): BenchRow => ({
-    ...{ bench: 'window', metric, value, unit, reference, referenceName: BARE_NAME },
-    ...(aim !== undefined && { aim }),
-  });
-  return [
-    row('Paxos, 5 nodes at 1×: processor', ours.playing, 'cores', bare.playing, '<= 0.26'),
-    row('Paxos, 5 nodes at 1×: frames', ours.frames, 'a second', bare.frames, '>= 59'),
-    row('Paxos, with Results open: processor', withResults.cores, 'cores', bare.playing, '<= 0.26'),
-    row('Paxos, with Results open: frames', withResults.frames, 'a second', bare.frames, '>= 59'),
-    row('Paxos, with a node’s log open: processor', withLog.cores, 'cores', bare.playing, '<= 0.26'),
-    row('Paxos, with a node’s log open: frames', withLog.frames, 'a second', bare.frames, '>= 59'),
-    ...Object.entries(speeds).map(([title, value]) => ({
-      bench: 'window',
-      metric: `${title}, 15 nodes at full speed: with a node’s log open, against Story`,
-      value,
-      unit: '×',
-      aim: '>= 0.9',
-    })),
-    row('Paxos, paused for 10 seconds: processor', ours.paused[0], 'cores', bare.paused[0], '<= 0.01'),
-    row('Paxos, paused for 40 seconds: processor', ours.paused[1], 'cores', bare.paused[1], '<= 0.01'),
-    ...[...logs].map(([title, cores]) =>
-      row(`${title}, 5 nodes at 1×: processor`, cores, 'cores', bare.playing, '<= 0.3'),
-    ),
-    row('memory of all processes, after 20 seconds', ours.memory[0], 'MB', bare.memory[0]),
-    row('memory of all processes, a minute later', ours.memory[1], 'MB', bare.memory[1]),
-    {
-      bench: 'window',
-      metric: 'the same, as a share of what it was',
-      value: ours.memory[1] / ours.memory[0],
-      unit: '×',
-      aim: '<= 1.05',
-    },
-  ];
+    await add(`${title}, 5 nodes at 1×: processor`, 'cores', '<= 0.3', () => loadWith(name), cores, cores);
+  for (const [at, when] of ['after 20 seconds', 'a minute later'].entries()) {
+    const memory = (load: WindowLoad): number => load.memory[at]!;
+    await add(`memory of all processes, ${when}`, 'MB', null, ours, memory, memory);
+  }
+  await add('the same, as a share of what it was', '×', '<= 1.05', ours, ({ memory }) => memory[1] / memory[0]);
+  return rows;
 }
 
 export default { name: 'window', run };

@@ -1,5 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { effectScope, shallowRef } from 'vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
+import { useLineWindow } from '#renderer/panels/log/use-line-window.ts';
 import NodePanel from '#renderer/panels/side/NodePanel.vue';
 import SidePanel from '#renderer/panels/side/SidePanel.vue';
 import { useFuture } from '#renderer/stores/future.ts';
@@ -118,6 +120,25 @@ describe('a node’s log', () => {
     await settled();
     expect(all('.time')[0]!.textContent).not.toBe(first);
     expect(all('.pill')).toEqual([]);
+  });
+
+  it('a fast run draws only the lines in sight, and the earlier ones return when it slows down', () => {
+    const list = Object.defineProperty(document.createElement('div'), 'clientHeight', { value: 230 });
+    const log = shallowRef(Array.from({ length: 200 }, (_, seq) => ({ seq })));
+    const isFast = shallowRef(true);
+    const scope = effectScope();
+    const { shown } = scope.run(() =>
+      useLineWindow(
+        shallowRef(list),
+        log,
+        () => Infinity,
+        () => isFast.value,
+      ),
+    );
+    expect([shown.value.length, shown.value.at(-1).seq]).toEqual([11, 199]);
+    isFast.value = false;
+    expect([shown.value.length, shown.value.at(-1).seq]).toEqual([50, 199]);
+    scope.stop();
   });
 
   it('heartbeats are folded until they are asked for', SLOW, async () => {

@@ -69,7 +69,12 @@ const folded = computed(() =>
 );
 
 const list = ref<HTMLElement | null>(null);
-const view = useLineWindow(list, listed, () => moment.value);
+const view = useLineWindow(
+  list,
+  listed,
+  () => moment.value,
+  () => run.fast && run.playing,
+);
 const { hasStart, isFollowing, unseen } = view;
 const isCutShort = computed(() => (log.value?.of.first ?? 0) > 0);
 const decimals = computed(() => (only !== null && latencyMin(run.session!.header.network) >= SLOW_NETWORK_US ? 1 : 3));

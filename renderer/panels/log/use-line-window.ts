@@ -9,17 +9,23 @@ import { onResize } from '../../lib/use-size.ts';
 
 const STRETCH = 50;
 const STRETCHES_MAX = 5;
+/** The height of a line that does not wrap, px. */
+const LINE_HEIGHT = 23;
 /** How near an end of the stretch the user must scroll for it to grow, px. */
 const NEAR = 160;
 const AT_END = 6;
 /** The position of a past moment in the list, as a fraction of its height. */
 const MOMENT_AT = 0.7;
 
-/** @param moment returns the number of events at the shown moment; `Infinity` when live */
+/**
+ * @param moment returns the number of events at the shown moment; `Infinity` when live
+ * @param isFast whether each update replaces every line, so that those out of sight would be drawn for nothing
+ */
 export function useLineWindow(
   element: Readonly<Ref<HTMLElement | null>>,
   lines: Readonly<Ref<readonly LogLine[]>>,
   moment: () => number,
+  isFast: () => boolean,
 ) {
   /** `null` while the list follows the run. */
   const held = shallowRef<{ readonly seq: number; readonly count: number } | null>(null);
@@ -29,11 +35,14 @@ export function useLineWindow(
   let hasLeftEnd = false;
   /** The moment that a click in the list has asked for, where the list stays put. */
   let clicked: number | null = null;
+  /** One more line than can be in sight, so that the list still scrolls. */
+  const screenful = ref(STRETCH);
 
   const indexOf = (seq: number): number => countBelow(lines.value, seq, (line) => line.seq);
   const from = computed(() => {
-    const tail = Math.max(0, lines.value.length - STRETCH);
-    return held.value === null ? tail : Math.min(indexOf(held.value.seq), tail);
+    const tail = (count: number): number => Math.max(0, lines.value.length - count);
+    if (held.value !== null) return Math.min(indexOf(held.value.seq), tail(STRETCH));
+    return tail(isFast() ? Math.min(screenful.value, STRETCH) : STRETCH);
   });
   const shown = computed(() => lines.value.slice(from.value, from.value + (held.value?.count ?? STRETCH)));
   const unseen = computed(() => (held.value === null ? 0 : lines.value.length - indexOf(seen.value + 1)));
@@ -100,7 +109,10 @@ export function useLineWindow(
 
   watch(moment, (now) => now !== clicked && reset());
   watch(shown, toEnd, { flush: 'post' });
-  onResize(element, toEnd);
+  onResize(element, (_, { clientHeight }) => {
+    screenful.value = Math.ceil(clientHeight / LINE_HEIGHT) + 1;
+    toEnd();
+  });
 
   return {
     shown,

@@ -9,7 +9,7 @@ import type { RetainedList } from '../../run/retained-list.ts';
 import { useRun } from '../../stores/run.ts';
 
 /** A fast run cannot be read, so only its latest events are folded, and seldom. The rest follows when it slows down. */
-const FAST_EVERY_MS = 500;
+const FAST_EVERY_MS = 1000;
 const FAST_EVENTS = 1000;
 
 /** @param only returns the node whose steps are wanted; `null` for all */
