@@ -1,5 +1,9 @@
 import { plainSentence, type LogRow } from '#contract/log.ts';
+import { newValuesText } from '#engine/cluster/events/setting-changes.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { stepAt } from '#engine/cluster/place.ts';
+import { tellViolations } from '#engine/cluster/violations/telling.ts';
+import type { Violation } from '#kit/proofs/checker.ts';
 import { animationOf } from '#view/stage/film/animation.ts';
 import type { Film, Reel } from '#view/stage/film/film.ts';
 import { Recorder } from '#view/stage/film/recorder.ts';
@@ -12,6 +16,15 @@ import { cutText, type Exporter, type RunWriter, type ExportSubject } from './fo
 const SIZE_MAX = { animation: 4_000_000, handout: 10_000_000 };
 const LINES_MAX = 20_000;
 const groups = ['messages', 'decisions', 'faults', 'requests', 'checks'] as const;
+
+/** The violations of one step By hand, or of one instant. */
+interface Breach {
+  /** The film's time. */
+  readonly at: number;
+  readonly us: number;
+  readonly step: number | null;
+  readonly violations: Pick<Violation, 'check' | 'text'>[];
+}
 
 export const animation: Exporter = {
   groups,
@@ -39,6 +52,7 @@ function filmWriter(
     stops: [...new Set(notes.map(({ at }) => at))].sort((a, b) => a - b),
   });
   const lines: Reel['lines'][number][] = [];
+  const breaches: Breach[] = [];
   let film: Film | null = null;
 
   /** The film's times of the questions, once it is finished. */
@@ -62,9 +76,30 @@ function filmWriter(
     });
   }
 
+  /** One mistake fails several checks, and gets one line, unless its step's outcome has told it. */
+  function breachLines(): Reel['lines'] {
+    return breaches
+      .filter(({ step }) => !step || world.steps[step - 1]?.mistake === undefined)
+      .map(({ at, violations }) => ({ at, text: tellViolations(protocol, violations).text }));
+  }
+
+  function list(row: LogRow): void {
+    const { event } = row;
+    const at = recorder.clock.filmTime(event.at);
+    if (event.type === 'violation') {
+      const [step, last] = [stepAt(world, event.seq + 1), breaches.at(-1)];
+      if (last?.us === event.at && last.step === step) last.violations.push(event);
+      else breaches.push({ at, us: event.at, step, violations: [event] });
+    }
+    // By hand, the steps tell what happened.
+    else if (!world.byHand && row.group !== 'messages')
+      lines.push({ at, text: plainSentence(protocol, row) + newValuesText(world, event) });
+  }
+
   function take({ event, packet }: LogRow): void {
     if (film !== null || event.at < from) return;
-    if (recorder.size < SIZE_MAX[picture] && lines.length < LINES_MAX) return recorder.take(event, packet);
+    if (recorder.size < SIZE_MAX[picture] && lines.length + breaches.length < LINES_MAX)
+      return recorder.take(event, packet);
     const notice = cutText(picture, event, subject);
     subject.warn(notice);
     film = recorder.finish(event.at, notice);
@@ -75,9 +110,7 @@ function filmWriter(
     skip: take,
     write(row) {
       take(row);
-      // By hand, the steps tell what happened.
-      if (film === null && picture === 'handout' && (world.byHand ? row.group === 'checks' : row.group !== 'messages'))
-        lines.push({ at: recorder.clock.filmTime(row.event.at), text: plainSentence(protocol, row) });
+      if (film === null && picture === 'handout') list(row);
       return '';
     },
     foot(until) {
@@ -89,7 +122,7 @@ function filmWriter(
       }));
       return textOf({
         film: shown,
-        lines: [...stepLines(), ...lines.map(afterQuestions)].sort((a, b) => a.at - b.at),
+        lines: [...stepLines(), ...[...lines, ...breachLines()].map(afterQuestions)].sort((a, b) => a.at - b.at),
         notes: timed.filter(({ at }) => at >= from && at <= shown.until),
       });
     },

@@ -27,7 +27,7 @@ import { programOf } from '#protocols/program/config.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#check/recheck.ts';
-import { isSettingsEvent, settingChanges } from '#engine/cluster/events/setting-changes.ts';
+import { newValuesText } from '#engine/cluster/events/setting-changes.ts';
 import { plural } from '#util/plural.ts';
 import { slotWord } from '#view/model/words.ts';
 import type { ReportPart } from '../options/shared.ts';
@@ -199,12 +199,7 @@ export class RunReport {
         this.#releaseNotes = releaseNotes(this.#world);
       }
       const isPrinted = this.#isPrinted(event, row.group);
-      const changes =
-        isPrinted && isSettingsEvent(event)
-          ? settingChanges(this.#world, event)
-              .map((one) => one.text)
-              .join(', ')
-          : '';
+      const changes = isPrinted ? newValuesText(this.#world, event) : '';
       const news = this.#account.take(event, applyEvent(this.#world, event));
       if (isPrinted) text += this.#eventLine(row, changes);
       if (news.length > 0) text += textOf(news);
@@ -443,7 +438,7 @@ export class RunReport {
       return withNames(this.#header.names, () => eventLine(this.#protocol, row, stepAt(this.#world, event.seq + 1)));
     // The names of the checks are for those who ask for them.
     const said = this.#options.only.includes('checks') ? sentence : plainSentence;
-    const text = printableLine(said(this.#protocol, row) + (changes && `: ${changes}`));
+    const text = printableLine(said(this.#protocol, row) + changes);
     if (event.type === 'given' && logRulesOf(this.#world) && stepsToEnd(this.#header.script))
       return `${wrap(text, HANGING).join('\n')}\n`;
     return `${placeText(this.#world, afterEvent(event), clockText).padEnd(9)}  ${text}\n`;

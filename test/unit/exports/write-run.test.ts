@@ -8,6 +8,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import type { Reel } from '#view/stage/film/film.ts';
 import { sample } from '../../support/breadth.ts';
 import { exported } from '../../support/exported.ts';
+import { libraryRun, played, runOf } from '../../support/scenarios.ts';
 import { SLOW } from '../../support/tiers.ts';
 
 const SECOND = 1_000_000;
@@ -70,6 +71,35 @@ it('a handout needs no other file', async () => {
   const { text } = await exported(short, { format: 'handout' });
   expect(text).toContain("default-src 'none'");
   expect(text.replaceAll('http://www.w3.org/2000/svg', '')).not.toMatch(/https?:|@import|url\(/);
+});
+
+async function handoutLines(run) {
+  const cluster = played(run);
+  const [saved, end] = [cluster.run(), { at: cluster.now, seq: cluster.scheduler.log.seq }];
+  const source = { run: saved, end, tree: singleBranchTree(saved, end, cluster.digest) };
+  return reelsIn((await exported(source, { format: 'handout' })).text)[0].lines.map(({ text }) => text);
+}
+
+it('a handout tells a step’s violations in the step’s line alone', SLOW, async () => {
+  const lines = await handoutLines(libraryRun('trace-erased-disk'));
+  expect(lines.slice(1).map((text) => text.split('That breaks').length - 1)).toEqual([0, 0, 0, 1, 1, 1]);
+});
+
+it('a handout tells the violations of one instant in one line, and names new settings', SLOW, async () => {
+  const commands = [
+    { at: '0 s', type: 'propose', node: 1, value: 'red' },
+    { at: '4 s', type: 'network', settings: { loss: '5 %' } },
+    { at: '5 s', type: 'crash', node: 2 },
+    { at: '6 s', type: 'restart', node: 2, disk: 'erased' },
+  ];
+  const run = runOf(
+    JSON.stringify({ synod: 1, title: 'Erased', protocol: 'paxos', nodes: 3, until: '6.1 s', commands }),
+  );
+  const lines = await handoutLines(run);
+  expect(lines).toContain('the network was changed: loss 5 %');
+  expect(lines.filter((text) => /rule/.test(text))).toEqual([
+    expect.stringMatching(/^n2 had promised 1\.1.* That breaks the rule/),
+  ]);
 });
 
 it('a film of a time range starts with the state and packets at the start of the range', async () => {

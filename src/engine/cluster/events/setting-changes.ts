@@ -8,6 +8,7 @@ import { latencyText } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import type { FaultSettings, LinkFault } from '../../network/faults/fault.ts';
 import { latency, latencyRange } from '../../network/faults/latency.ts';
+import { loss } from '../../network/faults/loss.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import { everyFault, type NetworkSettings } from '../../network/settings.ts';
 import { directionKey } from '../../network/topology.ts';
@@ -28,7 +29,7 @@ export interface SettingChange {
 
 type Values = { readonly [name: string]: unknown };
 
-export function isSettingsEvent(event: RunEvent): event is SettingsEvent {
+function isSettingsEvent(event: RunEvent): event is SettingsEvent {
   return event.type === 'network' || event.type === 'link' || event.type === 'configure';
 }
 
@@ -45,6 +46,17 @@ export function settingChanges(old: Settings, event: SettingsEvent): SettingChan
   }
   const own = event.type === 'link' ? old.links.get(directionKey(event.from, event.to)) : undefined;
   return faultChanges(own ?? old.network, event.settings ?? old.network);
+}
+
+/** Returns what follows an event's sentence to name its new values, as in `: loss 40 %`; empty for other events. */
+export function newValuesText(old: Settings, event: RunEvent): string {
+  const changes = isSettingsEvent(event) ? settingChanges(old, event) : [];
+  return changes.length === 0 ? '' : `: ${changes.map(({ text }) => text).join(', ')}`;
+}
+
+/** Lists the latency, the loss and every other fault that is set, for a reader who lacks the earlier settings. */
+export function settingTexts(settings: NetworkSettings): string[] {
+  return faultChanges({ [latency.name]: {}, [loss.name]: {} }, settings).map(({ text }) => text);
 }
 
 /** Returns the faults whose settings differ between two networks or links. */
