@@ -3,7 +3,6 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { FINDING_TITLE } from '#contract/index.ts';
 import { missingIndexIn } from '#check/incident/laggard.ts';
-import { RECOVERY } from '#explore/fuzz/checks.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
@@ -38,7 +37,7 @@ export const useColumn = defineStore('column', () => {
   const missingEntry = computed(() => {
     const slot = missingIndexIn(account.value[0] ?? '');
     return slot > 0 && (run.past === null || run.world?.chosen.has(slot))
-      ? { check: RECOVERY, slot, seq: 0 }
+      ? { slot, seq: 0, note: 'catching up stops here' }
       : undefined;
   });
   const card = computed(() => {

@@ -145,7 +145,7 @@ it.each([
 });
 
 it.each([
-  ['Recovery violated, seed 1', [{ slot: 2, text: 'Recovery fails here' }]],
+  ['Recovery violated, seed 1', [{ slot: 2, text: 'catching up stops here' }]],
   ['Retry of the Recovery finding', []],
 ])('the rows of “%s” mark %j', async (title, notes) => {
   const report = { commit: 2, log: [{ value: 'a' }, { value: 'b' }] };

@@ -52,7 +52,7 @@ export interface RowsRequest {
   /** By hand, the leader or candidate that the user has selected. */
   readonly picked?: PickedServer | null;
   /** The violation to mark, once it has happened. @default the first that concerns a slot */
-  readonly violation?: Pick<ViolationWorld, 'check' | 'slot' | 'seq'> | undefined;
+  readonly violation?: (Pick<ViolationWorld, 'slot' | 'seq'> & { readonly note?: string }) | undefined;
   /** The last slot in sight, if the user has scrolled back. */
   readonly last?: number | null;
   /** Scales the columns. At 0, they are as narrow as their numbers, and long logs fold term by term. @default 1 */
@@ -184,9 +184,11 @@ function notesOf(world: World, rows: readonly PlacedRow[], request: RowsRequest)
   // Outside a log, the heading names both values.
   if (conflict !== undefined)
     notes.push({ kind: 'violation', slot: conflict.slot, text: hasLog(world) ? 'conflict' : '' });
-  const violation = [request.violation, ...world.violations].find((one) => one && one.slot > 0 && one.seq < world.seq);
+  const violation: RowsRequest['violation'] = [request.violation, ...world.violations].find(
+    (one) => one && one.slot > 0 && one.seq < world.seq,
+  );
   if (violation !== undefined && violation.slot !== conflict?.slot)
-    notes.push({ kind: 'violation', slot: violation.slot, text: `${violation.check} fails here` });
+    notes.push({ kind: 'violation', slot: violation.slot, text: violation.note ?? 'a rule is broken here' });
   if (hasLog(world)) {
     const fork = divergence(world, rows);
     const away = rows.filter(({ up, isCutOff, memberStatus }) => (!up || isCutOff) && memberStatus === 'member');
