@@ -28,6 +28,7 @@ import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#engine/
 import { STOP_STANDS_ALONE } from '#engine/cluster/commands/stop.ts';
 import { FieldError } from '#util/field-error.ts';
 import { shownNames } from '#util/names.ts';
+import { plural } from '#util/plural.ts';
 
 const ANY_SERVER = `a node from n1 to n${NODES_MAX}, such as "n1" or 1`;
 
@@ -234,7 +235,8 @@ export function checkCommand(
       if (pattern === undefined) {
         refuse('pattern', `must be one of ${names(cutFaults)}, not ${quoted(command.pattern)}`);
       } else if (nodes.length < cluster) refuse('pattern', `needs a cluster of at least ${cluster} nodes`);
-      else if (count < min || count > max) refuse('nodes', `must name ${min === max ? min : `${min} to ${max}`} nodes`);
+      else if (count < min || count > max)
+        refuse('nodes', `must name ${min === max ? '' : `${min} to `}${plural(max, 'node')}`);
       return;
     }
     case 'fault': {
