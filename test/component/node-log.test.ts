@@ -122,6 +122,45 @@ describe('a node’s log', () => {
     expect(all('.pill')).toEqual([]);
   });
 
+  it('the log keeps following when its lines wrap anew, and stops when the user drags the scroll bar', () => {
+    const sizes = { clientHeight: 200, scrollHeight: 1000 };
+    const list = document.createElement('div');
+    for (const name in sizes) Object.defineProperty(list, name, { get: () => sizes[name] });
+    const scope = effectScope();
+    const view = scope.run(() =>
+      useLineWindow(
+        shallowRef(list),
+        shallowRef([{ seq: 0 }]),
+        () => Infinity,
+        () => false,
+      ),
+    );
+    sizes.scrollHeight = 2000;
+    view.onScroll();
+    expect([view.isFollowing.value, list.scrollTop]).toEqual([true, 2000]);
+    list.scrollTop = 1500;
+    view.onScroll();
+    expect(view.isFollowing.value).toBe(false);
+    scope.stop();
+  });
+
+  it('acts that share a period keep their own moments and values, and a crashed node has lost its memory', async () => {
+    const commands = [
+      { at: '1 s', type: 'network', settings: { loss: '5 %' } },
+      { at: '1.5 s', type: 'crash', node: 2 },
+      { at: '2 s', type: 'link', from: 1, to: 2, settings: { latency: '3 s', duplication: '10 %' } },
+    ];
+    await played(commands, 3, 2);
+    show(NodePanel);
+    await settled();
+    expect(lines().slice(1)).toEqual([
+      'The network now has loss 5 % and latency 200 ms',
+      'n2 crashed',
+      'The link n1 → n2 now has loss 5 %, latency 3 s and duplication 10 %',
+    ]);
+    expect(states().slice(0, 2)).toEqual(['Memory', 'lost; only its disk remains']);
+  });
+
   it('a fast run draws only the lines in sight, and the earlier ones return when it slows down', () => {
     const list = Object.defineProperty(document.createElement('div'), 'clientHeight', { value: 230 });
     const log = shallowRef(Array.from({ length: 200 }, (_, seq) => ({ seq })));

@@ -17,6 +17,8 @@ const AT_END = 6;
 /** The position of a past moment in the list, as a fraction of its height. */
 const MOMENT_AT = 0.7;
 
+const heightsOf = (list: HTMLElement): string => `${list.scrollHeight} ${list.clientHeight}`;
+
 /**
  * @param moment returns the number of events at the shown moment; `Infinity` when live
  * @param isFast whether each update replaces every line, so that those out of sight would be drawn for nothing
@@ -33,6 +35,8 @@ export function useLineWindow(
   const seen = ref(0);
   /** The scroll event of our own last scroll can arrive after the user has begun to scroll up. */
   let hasLeftEnd = false;
+  /** The heights at our own last scroll. When lines wrap anew, the browser scrolls before it reports the new size. */
+  let heights = '';
   /** The moment that a click in the list has asked for, where the list stays put. */
   let clicked: number | null = null;
   /** One more line than can be in sight, so that the list still scrolls. */
@@ -59,7 +63,10 @@ export function useLineWindow(
   }
 
   function toEnd(): void {
-    if (held.value === null && element.value !== null) element.value.scrollTop = element.value.scrollHeight;
+    const list = element.value;
+    if (held.value !== null || list === null) return;
+    list.scrollTop = list.scrollHeight;
+    heights = heightsOf(list);
   }
 
   function follow(): void {
@@ -69,6 +76,7 @@ export function useLineWindow(
 
   function onScroll(): void {
     const list = element.value!;
+    if (held.value === null && heightsOf(list) !== heights) return toEnd();
     const below = list.scrollHeight - list.scrollTop - list.clientHeight;
     if (below > AT_END) {
       hold();

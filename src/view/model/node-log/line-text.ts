@@ -1,8 +1,9 @@
 /** Words the lines of the log, for the window and the terminal alike. */
 import { lossIn, sentence, type LogRow } from '#contract/log.ts';
 import type { Period } from '#check/service/period.ts';
-import { diskTexts } from '#engine/cluster/events/fault-text.ts';
+import { directionText, diskTexts } from '#engine/cluster/events/fault-text.ts';
 import type { LossCause } from '#engine/cluster/events/events.ts';
+import { settingTexts } from '#engine/cluster/events/setting-changes.ts';
 import { tellViolations } from '#engine/cluster/violations/telling.ts';
 import { listText, nodeList } from '#kit/face/listing.ts';
 import { namedText } from '#kit/named-text.ts';
@@ -32,7 +33,7 @@ export interface LineContext {
   /** Every server that the run has had, so that *all* is never too much. */
   readonly servers: readonly NodeId[];
   /** An act is called what *Results* calls its period. */
-  readonly periods: readonly Pick<Period, 'seq' | 'act'>[];
+  readonly periods: readonly Pick<Period, 'seq' | 'act' | 'actEnd'>[];
 }
 
 /** More nodes are counted, not named. */
@@ -101,9 +102,19 @@ export class LineWriter {
   #act({ node, seq, end }: LogLine, rows: readonly LogRow[], { periods }: LineContext): string {
     const isWhole = node === null && rows.length === end - seq && rows[0]!.event.type !== 'byHand';
     const begun = isWhole ? periods.filter((period) => period.seq >= seq && period.seq < end && period.seq > 0) : [];
-    if (begun.length > 0) return begun.map(({ act }) => act).join('; ');
-    const text = [...new Set(rows.map((row) => sentence(this.#protocol, row)))].join('; ');
+    // A period's name can include acts of the next two seconds, which have lines of their own.
+    if (begun.length > 0 && begun.at(-1)!.actEnd <= end) return begun.map(({ act }) => act).join('; ');
+    const text = [...new Set(rows.map((row) => this.#actSentence(row)))].join('; ');
     return node === null ? capital(text) : text;
+  }
+
+  /** For an act that no period names alone, such as one of several, or any act in a comparison. */
+  #actSentence(row: LogRow): string {
+    const { event } = row;
+    if ((event.type !== 'network' && event.type !== 'link') || event.settings === null)
+      return sentence(this.#protocol, row);
+    const subject = event.type === 'link' ? `the link ${directionText(event)}` : 'the network';
+    return `${subject} now has ${listText(settingTexts(event.settings))}`;
   }
 
   #gossip(rows: readonly LogRow[]): string {

@@ -14,6 +14,7 @@ export function roleStates(world: World, protocol: AnyProtocol, node: NodeId): r
   const status = !up ? 'only its disk remains' : view.client ? clientText(view.client) : namedText(view.status);
   const own = isClient(node) ? undefined : kitNamed(protocol.name).narrator?.state?.(view, up);
   return [
+    ...(!up && own?.length ? [{ role: 'memory', text: 'lost; only its disk remains' }] : []),
     ...(own?.length ? own : [{ role: view.roles[0] ?? noun, text: status }]),
     ...(waitsForDisk(world.saves, node) ? [{ role: 'disk', text: 'the node waits for a save' }] : []),
   ];
