@@ -253,9 +253,7 @@ export class SynodApp {
     } else if (MORE_VIEWS.includes(name)) await this.pick('More views', name);
     else {
       if ((await page.locator(`[aria-label="${name} panel"]`).count()) > 0) return;
-      // A narrow window has no right column until the user asks for it.
-      if ((await page.locator('aside.right').count()) === 0) await this.pick('Window and help', 'panels on the right');
-      await this.leaveNode();
+      await this.showStory();
       await this.pick('More panels', name);
     }
     await waitForLazyParts(page);
@@ -264,8 +262,16 @@ export class SynodApp {
 
   /** Closes a node's panel, which takes the place of the story and its menu. */
   async leaveNode(): Promise<void> {
-    const back = this.page.locator('[data-back]');
-    if ((await back.count()) > 0) await back.click();
+    const panel = this.page.locator('[data-panel="node"]');
+    if ((await panel.count()) > 0) await panel.locator('[data-back]').click();
+  }
+
+  /** A narrow window has no right column until the user asks for it, and closes one that only a node has opened. */
+  async showStory(): Promise<void> {
+    await this.leaveNode();
+    if ((await this.page.locator('aside.right').count()) > 0) return;
+    await this.pick('Window and help', 'panels on the right');
+    await this.leaveNode();
   }
 
   /** Shows every event in place of the steps. */

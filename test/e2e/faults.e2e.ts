@@ -129,6 +129,7 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.crash(2);
   await damageDisk(person, 2);
+  await app.keepToasts();
   await person.restart(2);
   await person.expectLogged('n2 crashed with an error: ');
   await expect(app.node(2)).toHaveAccessibleName(/crashed, .*file already exists/);

@@ -57,8 +57,7 @@ export class Person {
   /** Opens each view of the lower part and each panel in turn. */
   async inEveryView(look: (name: string) => Promise<void>): Promise<void> {
     const { app, page } = this;
-    if ((await page.locator('aside.right').count()) === 0) await app.pick('Window and help', 'panels on the right');
-    await app.leaveNode();
+    await app.showStory();
     const names = await page.getByRole('tab').allInnerTexts();
     for (const name of ['More views', 'More panels']) {
       await page.getByRole('button', { name }).click();

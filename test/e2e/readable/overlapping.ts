@@ -3,6 +3,12 @@ import type { Person } from '../person.ts';
 /** Returns the overlapping pairs of texts, each as `one / other`. */
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {
+    // Text may scroll below an opaque heading that sticks, so such a heading is measured where it belongs.
+    const stuck = [...document.querySelectorAll<HTMLElement>(`${selector} .summary`)].filter((element) => {
+      const { position, backgroundColor } = getComputedStyle(element);
+      return position === 'sticky' && backgroundColor.startsWith('rgb(');
+    });
+    for (const { style } of stuck) style.position = 'static';
     const walker = document.createTreeWalker(document.querySelector(selector)!, NodeFilter.SHOW_TEXT);
     type Clip = { box: Element; edges: DOMRect; scrolls: boolean };
     type Line = { node: Node; text: string; rect: DOMRect; clips: Clip[] };
@@ -21,6 +27,7 @@ export function overlapping({ page }: Person, within = 'body'): Promise<string[]
       }
       for (const rect of range.getClientRects()) found.push({ node, text, rect, clips });
     }
+    for (const { style } of stuck) style.position = '';
 
     /** Returns the unclipped part of a line when both lines are scrolled into view. */
     function letters({ rect, clips }: Line, other: Line): DOMRect | null {
