@@ -251,6 +251,8 @@ export interface VoteReader<Config> {
   readonly log?: {
     /** The incarnation in which the server's disk was new, if this record says so; otherwise 0. */
     diskOf(record: Saved): number;
+    /** The last slot that a snapshot covers, if this record holds one; otherwise 0. */
+    snapshotEndOf(record: Saved): number;
     /**
      * Returns the voter groups that a membership command introduces, each of which needs a quorum; `null` for other
      * commands.

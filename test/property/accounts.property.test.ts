@@ -23,17 +23,11 @@ import { reported, reportedJson } from '../support/reported.ts';
 import { MODES, sampleRun } from '../support/sampled-run.ts';
 import { libraryRun, played, runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
-import {
-  campaignsIn,
-  discardsIn,
-  doubtsIn,
-  islandsAfter,
-  mostPromises,
-  requestsIn,
-  rowOf,
-} from './accounts/recount.ts';
+import { discardsIn } from './accounts/discards.ts';
+import { campaignsIn, doubtsIn, islandsAfter, mostPromises, requestsIn, rowOf } from './accounts/recount.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
+const LOGS = ['raft', 'zab', 'multipaxos'];
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 2);
 
 /** A scenario whose acts all change something, and are more than two seconds apart. */
@@ -84,11 +78,17 @@ function sampleScenario(protocol: string, seed: number) {
   };
 }
 
+function fuzzed(protocol: string, seed: number, mutant: string | null = null) {
+  const { run, end } = finish(executing(sampleFuzzRun({ protocol, mutant, plan: 'full' }, seed)));
+  return replay(run, end.at);
+}
+
 function expectRecount(cluster) {
   const { protocol, nodes: servers, mutant } = cluster.scheduler.header;
   const { events, summary } = reportedJson(cluster);
   const facts = { events, requests: requestsIn(protocol, events), campaigns: campaignsIn(protocol, events) };
   const { periods, service } = summary;
+  if (LOGS.includes(protocol)) expectDiscards(protocol, events, periods);
   // The crash that ends a request's period fails it within that period.
   for (const one of facts.requests)
     if (one.end !== undefined && one.end.seq === periods.find(({ seq }) => seq > one.ask.seq)?.seq)
@@ -133,7 +133,7 @@ function expectRecount(cluster) {
 
 /** Checks the quorums, and the figures that only sentences give. */
 function expectTrueStory(protocol, periods, events) {
-  const [discards, doubts] = [discardsIn(protocol.name, events), doubtsIn(events)];
+  const doubts = doubtsIn(events);
   for (const [index, period] of periods.entries()) {
     const own = events.slice(period.seq, periods[index + 1]?.seq);
     const before = events.slice(0, period.actEnd);
@@ -169,10 +169,6 @@ function expectTrueStory(protocol, periods, events) {
     }
     for (const row of period.islands) {
       const end = period.seq + own.length;
-      expectTrueDiscards(
-        row,
-        discards.filter(({ seq }) => seq >= period.seq && seq < end),
-      );
       const here = doubts.filter(({ node, seq }) => row.nodes.includes(node) && seq < end);
       const open = here.filter((one) => isUp(one.node) && !(one.end?.seq < end));
       const isAlone = !row.nodes.includes(1) || !isUp(1);
@@ -194,9 +190,22 @@ function expectTrueStory(protocol, periods, events) {
   }
 }
 
-function expectTrueDiscards({ nodes, discards }, expected) {
-  const counts = nodes.map((node) => ({ node, count: expected.filter((one) => one.node === node).length }));
-  expect(discards).toMatchObject(counts.filter(({ count }) => count > 0));
+function expectDiscards(protocol: string, events, periods) {
+  const discards = discardsIn(protocol, events);
+  for (const [index, { seq: first, islands }] of periods.entries()) {
+    const own = discards.filter(({ seq }) => seq >= first && seq < (periods[index + 1]?.seq ?? Infinity));
+    for (const { nodes, discarded } of islands) {
+      const counts = nodes.map((node) => ({ node, count: own.filter((one) => one.node === node).length }));
+      expect(discarded).toEqual(counts.filter(({ count }) => count > 0));
+    }
+  }
+  return discards;
+}
+
+/** Counts only the discards again, which needs no packets. */
+function recountedDiscards(cluster) {
+  const { events, summary } = reportedJson(cluster, ['disk', 'decisions', 'faults']);
+  return { events, discards: expectDiscards(cluster.scheduler.header.protocol, events, summary.periods) };
 }
 
 function expectBlocked({ nodes, transactions, most }, doubts, until) {
@@ -256,8 +265,7 @@ describe.each(protocols)('$name', (protocol) => {
 
   it.each(sample(seeds(40), 1, 11))('the rows hold under the faults of fuzz run %i', SLOW, (seed) => {
     const mutant = seed % 3 === 0 ? (nextItem(createRandom(seed), [null, ...mutantsOf(name)])?.name ?? null) : null;
-    const { run, end } = finish(executing(sampleFuzzRun({ protocol: name, mutant, plan: 'full' }, seed)));
-    expectRecount(replay(run, end.at));
+    expectRecount(fuzzed(name, seed, mutant));
   });
 
   it.each(MODES)('the rows hold in a run that is %s', SLOW, (mode) => {
@@ -265,7 +273,16 @@ describe.each(protocols)('$name', (protocol) => {
   });
 });
 
-describe.each(['raft', 'zab', 'multipaxos'])('%s: a leader that is cut off with a write', (name) => {
+it.each([
+  ['raft', [3, 90], ['replaced', 'truncated', 'under a snapshot']],
+  ['zab', [2, 33], ['replaced', 'truncated', 'under a snapshot']],
+  ['multipaxos', [14, 100], ['outvoted', 'replaced']],
+])('%s: the discards hold under the fuzzer’s faults, which cause every kind', SLOW, (name, some, kinds) => {
+  const all = breadth(some, seeds(100)).flatMap((seed) => recountedDiscards(fuzzed(name, seed)).discards);
+  expect(all.map(({ how }) => how)).toEqual(expect.arrayContaining(kinds));
+});
+
+describe.each(LOGS)('%s: a leader that is cut off with a write', (name) => {
   const protocol = protocols.find((one) => one.name === name)!;
   const [leader, other] = name === 'zab' ? [5, 4] : [1, 2];
   const rest = SERVERS.filter((node) => node !== leader && node !== other);
@@ -301,6 +318,67 @@ describe.each(['raft', 'zab', 'multipaxos'])('%s: a leader that is cut off with 
   it('is told to lose it after the heal', () => expectLoss({}));
 
   it('also loses it to a snapshot', SLOW, () => expectLoss({ snapshotEvery: 2, load: { pause: '200 ms' } }));
+
+  const [cutOff, write, heal] = commands.slice(-3);
+
+  function expectCounts(fields: object) {
+    const scenario = { synod: 1, title: 'T', protocol: name, nodes: 5, clients: 2, seed: 3, until: '60 s', ...fields };
+    return recountedDiscards(played(runOf(JSON.stringify(scenario))));
+  }
+
+  it.each(sample([0, 50], name === 'raft' ? 0 : 1))(
+    'loses its writes from far behind, with a snapshot every %i entries',
+    SLOW,
+    (snapshotEvery) => {
+      // Without this check, the leader goes on taking writes. One of ZAB always steps down.
+      const config = { snapshotEvery, ...(name !== 'zab' && { checkQuorum: false }) };
+      const load = { sessions: 8, pause: '170 ms', reads: 0, transactions: 0 };
+      const { events, discards } = expectCounts({
+        network: { latency: '5 ms' },
+        until: '52 s',
+        config: { ...config, load },
+        commands: [...commands.slice(0, -1), { ...write, at: '44 s' }, heal],
+      });
+      const highest = events.findLast(({ type, at }) => type === 'chosen' && at < 44e6).slot;
+      const own = discards.filter(({ node }) => node === leader);
+      expect(own.length).toBeGreaterThan(0);
+      // The world remembers 600 slots.
+      expect(highest - Math.max(...own.map(({ slot }) => slot))).toBeGreaterThan(600);
+    },
+  );
+
+  it.each([
+    ['kept', 'slow-disk', { sync: '20 s' }, false],
+    ['kept', 'lying-disk', { lies: 'yes' }, false],
+    ['erased', 'lying-disk', { lies: 'no' }, false],
+    ['last-lost', 'lying-disk', { lies: 'no' }, false],
+    ['kept', 'lying-disk', { lies: 'no' }, true],
+  ])(
+    'after a restart with its disk %s and %s %o, still has the write to give up: %s',
+    SLOW,
+    (disk, fault, settings, has) => {
+      const { discards } = expectCounts({
+        config: { load: { sessions: 0 } },
+        commands: [
+          ...commands.slice(0, -3),
+          cutOff,
+          { at: '15 s', type: 'fault', node: leader, fault, settings },
+          write,
+          { at: '16 s', type: 'crash', node: leader },
+          { at: '17 s', type: 'fault', node: leader, fault: 'slow-disk', settings: { sync: 0 } },
+          { at: '17 s', type: 'restart', node: leader, disk },
+          {
+            at: '35 s',
+            type: 'request',
+            node: 17,
+            request: { ...operate, operation: 'put y = blue', server: undefined },
+          },
+          heal,
+        ],
+      });
+      expect(discards.some(({ node }) => node === leader)).toBe(has);
+    },
+  );
 });
 
 it.each(sample(storyNames, 1, 30, 50))('the rows hold in the story %s', SLOW, (name) => {

@@ -110,7 +110,7 @@ export interface CatchUp {
 export interface Discards {
   readonly node: NodeId;
   readonly count: number;
-  /** Whether any of them had been chosen, which is a violation. */
+  /** Whether any of them had been chosen. */
   readonly wasChosen: boolean;
   /** The clients' operations among them. One that a save discards several times counts once. */
   readonly operations: Sample<ToldValue>;
@@ -120,7 +120,7 @@ export interface DiscardedEntry {
   readonly slot: number;
   /** As the protocol's `chosen` event would have it. */
   readonly value: string;
-  /** Only a faulty protocol discards a chosen entry. */
+  /** A correct protocol discards a chosen entry only on a server that has not heard of the latest leader. */
   readonly wasChosen: boolean;
 }
 

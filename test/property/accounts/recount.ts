@@ -1,4 +1,6 @@
 /** Counts a run's rows again from its exported events. It imports nothing of the product, and favours clarity over speed. */
+import { survivalQuantile } from '#test/support/survival.ts';
+
 const isServer = (node) => node < 16;
 
 /** Returns each request with the event that made it and, unless it waits, the one that ended it. */
@@ -45,17 +47,6 @@ export function campaignsIn(protocol, events) {
   });
 }
 
-/** The product-limit estimate, in exact fractions. */
-export function survivalMedian(times) {
-  const sorted = times.toSorted((a, b) => a.us - b.us || a.open - b.open);
-  let [left, all] = [1n, 1n];
-  const median = sorted.find(({ open }, i) => {
-    if (!open) [left, all] = [left * BigInt(sorted.length - i - 1), all * BigInt(sorted.length - i)];
-    return 2n * left <= all;
-  });
-  return sorted.length === 0 ? null : { median: median ?? sorted.at(-1), worst: sorted.at(-1) };
-}
-
 /** Returns the servers of each island after these events. */
 export function islandsAfter(servers, events) {
   const groups = events.findLast((one) => one.groups)?.groups ?? [servers];
@@ -93,15 +84,17 @@ export function rowOf({ requests, campaigns, events }, nodes, first, end, to) {
     us: (fateOf(one) === 'waiting' ? to : one.end.at) - one.ask.at,
     open: !['won', 'lost'].includes(fateOf(one)),
   });
+  const times = asked.filter((one) => !one.isRead && fateOf(one) !== 'refused').map(timeOf);
+  const late = earlier.map(timeOf).filter(({ open }) => !open);
   return {
     asked: asked.length,
     ...counts(asked),
-    latency: survivalMedian(asked.filter((one) => !one.isRead && fateOf(one) !== 'refused').map(timeOf)),
+    latency: times.length === 0 ? null : { median: survivalQuantile(times, 0.5), worst: survivalQuantile(times, 1) },
     ballots: campaigns.filter(isHere).length,
     won: events.filter((one) => one.type === 'lead' && one.on && isHere(one)).length,
     earlier: {
       ...counts(earlier),
-      longest: survivalMedian(earlier.map(timeOf).filter(({ open }) => !open))?.worst.us ?? null,
+      longest: late.length === 0 ? null : Math.max(...late.map(({ us }) => us)),
     },
   };
 }
@@ -117,26 +110,6 @@ export function mostPromises(events, nodes) {
   return Math.max(
     ...ballots.map((ballot) => new Set(promises.filter((one) => one[2] === ballot).map((one) => one[1])).size),
   );
-}
-
-/** Returns each entry that a server gave up without its having been chosen, with the event at which it did. */
-export function discardsIn(protocol, events) {
-  const [logs, winners] = [{}, new Map()];
-  const nameOf = ({ term, epoch, command }) =>
-    command?.operation
-      ? `${term ?? epoch ?? ''} c${command.client - 15}.${command.session}#${command.sequence}`
-      : `${term ?? epoch ?? ''} no-op`;
-  return events.flatMap(({ type, node, seq, records, slot, value, to }) => {
-    const log = (logs[node] ??= new Map());
-    if (type === 'chosen' && !winners.has(slot))
-      winners.set(slot, protocol === 'multipaxos' ? ` ${value.split(' ')[0]}` : log.get(slot));
-    const before = new Map(log);
-    for (const record of type === 'save' ? records.filter(({ key }) => key.startsWith('log.')) : [])
-      log[record.value === null ? 'delete' : 'set'](Number(record.key.slice(4)), record.value && nameOf(record.value));
-    if (type === 'apply' && protocol === 'multipaxos') for (const one of before.keys()) if (one <= to) log.delete(one);
-    const gone = [...before].filter(([one, name]) => log.get(one) !== name && winners.get(one) !== name);
-    return gone.map(([, name]) => ({ node, seq, name }));
-  });
 }
 
 /** Returns each yes of two-phase commit, with the first event at which its sender asked for the outcome or knew it. */

@@ -15,6 +15,11 @@ export function indexOf({ key }: Saved): number {
   return key.startsWith(LOG) ? Number(key.slice(LOG.length)) || 0 : 0;
 }
 
+/** Returns the last index that a snapshot covers, or 0 if the record holds none. */
+export function snapshotEndOf({ key, value }: Saved): number {
+  return key === SNAPSHOT && value !== null ? (value as { readonly upTo: number }).upTo : 0;
+}
+
 /** Returns the record that deletes the log entry at `index` from the disk. */
 export function deletionRecord(index: number): Saved {
   return { key: LOG + index, value: null };

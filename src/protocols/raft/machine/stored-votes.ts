@@ -2,7 +2,7 @@
 import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
 import { readMembers } from '#service/command-json.ts';
 import type { Member } from '#service/command.ts';
-import { majorityVotes } from '../../log-family/machine/records.ts';
+import { majorityVotes, snapshotEndOf } from '../../log-family/machine/records.ts';
 import type { RaftConfig } from './config.ts';
 import { diskIdOf, TERM } from './records.ts';
 
@@ -11,7 +11,7 @@ export const votes: VoteReader<RaftConfig> = {
   voteOf,
   promiseOf: ({ key, value }) => (key === TERM ? { round: (value as { term: number }).term, node: 0 } : null),
   candidateOf: ({ value }) => (value as { vote: readonly number[] | null }).vote?.[0] ?? null,
-  log: { diskOf: diskIdOf, votersFrom },
+  log: { diskOf: diskIdOf, snapshotEndOf, votersFrom },
 };
 
 /**

@@ -2,7 +2,7 @@
 import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
 import { readMembers } from '#service/command-json.ts';
 import type { Member } from '#service/command.ts';
-import { majorityVotes } from '../../log-family/machine/records.ts';
+import { majorityVotes, snapshotEndOf } from '../../log-family/machine/records.ts';
 import type { ZabConfig } from './config.ts';
 import { ACCEPTED, diskIdOf, historyIn } from './records.ts';
 
@@ -10,7 +10,13 @@ export const votes: VoteReader<ZabConfig> = {
   ...majorityVotes,
   voteOf,
   promiseOf: ({ key, value }) => (key === ACCEPTED ? { round: (value as { epoch: number }).epoch, node: 0 } : null),
-  log: { diskOf: diskIdOf, votersFrom, votersAfter: (command) => votersFrom(command)?.slice(0, 1) ?? null, historyOf },
+  log: {
+    diskOf: diskIdOf,
+    snapshotEndOf,
+    votersFrom,
+    votersAfter: (command) => votersFrom(command)?.slice(0, 1) ?? null,
+    historyOf,
+  },
 };
 
 /** A saved transaction is a vote only if received in its own epoch. Older ones commit with the initial history. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { estimateText, Latencies } from '#check/service/latencies.ts';
-import { survivalMedian } from '#test/property/accounts/recount.ts';
+import { survivalQuantile } from '#test/support/survival.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
@@ -150,7 +150,7 @@ it('the estimate equals the product-limit estimate, also with ties', () => {
     }));
     const latencies = new Latencies();
     for (const { us, open } of times) latencies[open ? 'addBound' : 'add'](us);
-    expect({ median: latencies.estimate(0.5), worst: latencies.estimate(1) }).toEqual(survivalMedian(times));
+    for (const share of [0.5, 1]) expect(latencies.estimate(share)).toEqual(survivalQuantile(times, share));
   }
 });
 
