@@ -31,7 +31,9 @@ const RUNS = ['typical', 'worst'] as const;
         <th scope="col">{{ worstWord(column) }}</th>
         <th scope="col">{{ middleWord(column) }}</th>
         <th v-if="report.beside" scope="col">{{ measureOf(report.beside).title }}</th>
-        <th scope="col" title="The mean number of operations that never finished">Unfinished<br />per run</th>
+        <th scope="col" title="The mean number of requests that were still waiting at the end, or had failed">
+          Unfinished<br />per run
+        </th>
       </tr>
     </thead>
     <tbody>

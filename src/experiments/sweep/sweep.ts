@@ -74,7 +74,7 @@ export interface SweepPoint extends GridPosition {
    */
   readonly named: RunTally;
   readonly hitLeader: RunTally;
-  /** Operations that never finished, over all runs. */
+  /** Requests that were still waiting or had failed, over all runs. */
   readonly unfinished: number;
   /** Runs in which a transaction was aborted. */
   readonly aborted: RunTally;
