@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { periodStory } from '#check/service/period-story.ts';
-import { periodColumns } from '#check/service/period-table.ts';
+import { periodColumns, periodsMarkdown } from '#check/service/period-table.ts';
 import { Replayer } from '#host/replayer/replayer.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { finish } from '#simulator/replay.ts';
-import { reportedJson } from '#test/support/reported.ts';
+import { programRun } from '#test/support/memory-programs.ts';
+import { reported, reportedJson } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 
 /** Plays a scenario, and tells its last period as the window does while that lasts. */
@@ -17,7 +18,8 @@ function told(name: string, fields: string) {
   finish(replayer.load(cluster.run(), end, 1, null));
   const periods = replayer.periods(end, 0);
   const story = periodStory(periods.at(-1)!, protocol, true).join(' ');
-  return { events, story, row: periods.at(-1)!.islands[0]!, columns: periodColumns(periods, protocol) };
+  const table = periodsMarkdown(periods, protocol);
+  return { events, story, table, row: periods.at(-1)!.islands[0]!, columns: periodColumns(periods, protocol) };
 }
 
 const ROLES = 'nodes: 6\nconfig: { roles: [[acceptor], [acceptor], [acceptor], [proposer], [proposer], [learner]] }';
@@ -80,4 +82,60 @@ it.each([
   const { story, columns } = told(name, 'nodes: 5\nuntil: 10 s');
   expect(story.includes('5 campaigns began, since every server that looks for a leader nominates itself')).toBe(isTold);
   expect(columns.at(-1)!.meaning.includes('nominates itself')).toBe(isTold);
+});
+
+describe('an answer that took long', () => {
+  const slowLink = (at: string, latency: string) =>
+    `{ at: ${at}, type: link, from: c2, to: n1, settings: { latency: ${latency} } }`;
+  const ask = (client: string, operation: string) =>
+    `{ at: 6 s, type: request, node: ${client}, request: { type: operate, operation: ${operation}, server: n1 } }`;
+  /** After a fault elsewhere, two quick writes, and a request over a link of this latency. */
+  const run = (operation: string, latency: string) =>
+    told(
+      'raft',
+      `nodes: 1
+clients: 3
+network: { latency: 10 ms }
+config: { load: { sessions: 0 } }
+commands: [${slowLink('5.5 s', latency)}, { at: 5.5 s, type: cut, links: [{ from: c3, to: n1 }] },
+  ${ask('c1', 'put x = 1')}, ${ask('c1', 'put y = 1')}, ${ask('c2', operation)}]
+until: 9 s`,
+    );
+
+  it.each([
+    ['put z = 1', '490 ms', 'One request had to wait for 500 ms.'],
+    ['get x', '490 ms', 'One request had to wait for 500 ms.'],
+    ['put z = 1', '40 ms', undefined],
+  ])('"%s" over a link of %s is told as: %s', (operation, latency, sentence) => {
+    expect(/One request had to wait.*?s\./.exec(run(operation, latency).story)?.[0]).toBe(sentence);
+  });
+
+  it.each([
+    ['490 ms', true],
+    ['20 ms', false],
+  ])('a read over a link of %s gets a note in the table: %s', (latency, isNoted) => {
+    expect(run('get x', latency).table.includes('a read took')).toBe(isNoted);
+  });
+});
+
+it.each([
+  ['refused', { type: 'error', code: 11 }],
+  ['given up', { type: 'error', code: 13 }],
+])('requests that were %s are told with that cause', (cause, reply) => {
+  const run = programRun('lock-step', (io) => (message) => io.reply(message, reply));
+  run.play(1);
+  const count = run.eventsOf('return').length + run.eventsOf('abandon').length;
+  expect(reported(run.cluster).match(/\d+ requests were [a-z ]+\./g)).toEqual([`${count} requests were ${cause}.`]);
+});
+
+it('a request whose client crashed is told as lost in a crash', () => {
+  const { story } = told(
+    'raft',
+    `nodes: 1
+clients: 1
+config: { load: { pause: 10 ms } }
+commands: [{ at: 0 s, type: crash, node: n1 }, { at: 3 s, type: network, settings: { loss: 5 % } }, { at: 6 s, type: crash, node: c1 }]
+until: 7 s`,
+  );
+  expect(story).toContain('1 request was lost in a crash.');
 });
