@@ -77,6 +77,7 @@ function treatmentOf(type: EventType): number {
     case 'cancelTimer':
     case 'note':
     case 'abandon':
+    case 'discarded':
     case 'partition':
     case 'network':
     case 'client':

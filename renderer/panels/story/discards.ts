@@ -11,15 +11,19 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
   const steps = periods.flatMap(({ islands }) => islands.flatMap(({ latestDiscards }) => latestDiscards));
   return steps.map(({ seq, at, node, count, ends }) => {
     const slots = `${slotWord(protocol, count)} ${ends.map(({ slot }) => slot).join(count === 2 ? ' and ' : ' to ')}`;
-    const values = [...new Set(ends.map(({ value }) => readable(face, value)))].join(' or ');
+    const values = [...new Set(ends.map(({ value }) => readable(face, value)))];
+    // The leader may hold the same command elsewhere, from a client's retry. A mutant may cut what the leader has.
+    const lacks = isMutant
+      ? undefined
+      : `The leader does not have ${count <= 2 ? `that copy of ${values.join(' or ')}` : 'them'}.`;
+    const held = `It had reported ${values.map((value) => `“${value}”`).join(count > 2 ? ' to ' : ' and ')} there.`;
     return {
       seq,
       at,
       node,
       tone: 'node',
-      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
-      // The leader may hold the same command elsewhere, from a client's retry. A mutant may cut what the leader has.
-      detail: isMutant ? undefined : `The leader does not have ${count <= 2 ? `that copy of ${values}` : 'them'}.`,
+      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries || face.isOpaque ? '' : 'what it had accepted in '}${slots}`,
+      detail: face.isOpaque ? held : lacks,
     };
   });
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { withNames } from '#util/names.ts';
 import { actText } from './act-text.ts';
 import { PARTITION, undoes, type Change } from './changes.ts';
+import { GivenUpWrites } from './given-up.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
 import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
 import type { CatchUp, FailedCheck, IslandRow, Period } from './period.ts';
@@ -45,6 +46,7 @@ export class Account {
   /** Each participant's open doubt, with whether it has timed out. */
   readonly #doubts = new Map<Doubt, boolean>();
   readonly #leading = new Set<NodeId>();
+  readonly #givenUp = new GivenUpWrites();
 
   constructor({ names }: Pick<RunHeader, 'names'>) {
     this.#names = names;
@@ -65,6 +67,7 @@ export class Account {
         this.#waiting.set(record.request, this.#closed.length);
         this.#busyAt(record.request.node).counts.asked++;
         open.askedSinceAct++;
+        this.#givenUp.addAsked(record.request, this.#tallyAt(record.request.node).island);
         return;
       case 'answered':
       case 'abandoned':
@@ -142,6 +145,7 @@ export class Account {
     const isEarlier = period !== this.#closed.length;
     this.#countAt(record.request.node, (tally) => tally.addEnd(record, isEarlier));
     this.#waiting.delete(record.request);
+    this.#givenUp.addEnd(record);
   }
 
   /** Counts something that does not keep two acts apart. */
@@ -179,6 +183,7 @@ export class Account {
       if (period === this.#closed.length && request.node === act.crashed)
         this.#addEnd({ type: 'abandoned', seq: act.seq, at: act.at, request });
     if (this.#open !== undefined) this.#closed.push(this.#periodUntil(act.at));
+    for (const { island } of this.#open?.tallies ?? []) this.#givenUp.forgetTold(island);
     this.#open = {
       from: act.at,
       seq: Math.max(0, act.seq),
@@ -233,6 +238,7 @@ export class Account {
     );
     return {
       ...tally.row(own, earlier, doubts, now),
+      givenUp: this.#givenUp.toldOn(tally.island),
       promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
       catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),
       incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),

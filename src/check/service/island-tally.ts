@@ -1,13 +1,11 @@
 import type { NodeId } from '#kit/protocol.ts';
-import { operationIn } from '#service/command.ts';
-import { isUserSession } from '#service/operation.ts';
 import { Latencies } from './latencies.ts';
 import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
 import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
 
 /** A sentence names no more values than this. */
 const SAMPLE_MAX = 6;
-const NONE: Sample<never> = { count: 0, some: [] };
+export const NONE: Sample<never> = { count: 0, some: [] };
 const DISCARD_STEPS_MAX = 30;
 
 export type EndRecord = Exclude<Extract<ServiceRecord, { request: ServiceRequest }>, { type: 'asked' }>;
@@ -79,14 +77,9 @@ export class IslandTally {
     this.#chosen = { count: this.#chosen.count + count, some };
   }
 
-  addDiscarded({ seq, at, node, entries }: Extract<ServiceRecord, { type: 'discarded' }>): void {
+  addDiscarded({ seq, at, node, entries, operations: told }: Extract<ServiceRecord, { type: 'discarded' }>): void {
     const before = this.#discards.get(node);
-    let operations = before?.operations ?? NONE;
-    for (const command of new Set(entries.map(({ value }) => value))) {
-      const operation = operationIn(command);
-      const isOwn = isUserSession(Number(operation?.session.split('.').at(-1)));
-      if (operation !== null) operations = withItem(operations, { value: operation.text, isOwn });
-    }
+    const operations = told.reduce(withItem, before?.operations ?? NONE);
     const count = entries.length;
     const wasChosen = before?.wasChosen === true || entries.some((entry) => entry.wasChosen);
     this.#discards.set(node, { node, count: (before?.count ?? 0) + count, wasChosen, operations });
@@ -129,7 +122,7 @@ export class IslandTally {
     earlier: readonly ServiceRequest[],
     doubts: readonly Doubt[],
     now: number,
-  ): Omit<IslandRow, 'catchUps' | 'incumbents' | 'promises'> {
+  ): Omit<IslandRow, 'catchUps' | 'incumbents' | 'promises' | 'givenUp'> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
     const median = this.#latencies.estimate(0.5, waits);
     let pending: IslandRow['pending'] = NONE;
@@ -179,7 +172,7 @@ function fateOf(record: EndRecord): Fate {
   return record.type === 'rejected' ? 'aborted' : record.type;
 }
 
-function withItem<Item extends ToldValue>({ count, some }: Sample<Item>, item: Item): Sample<Item> {
+export function withItem<Item extends ToldValue>({ count, some }: Sample<Item>, item: Item): Sample<Item> {
   if (some.length < SAMPLE_MAX) return { count: count + 1, some: [...some, item] };
   const routine = item.isOwn ? some.findLastIndex(({ isOwn }) => !isOwn) : -1;
   return { count: count + 1, some: routine < 0 ? some : [...some.toSpliced(routine, 1), item] };

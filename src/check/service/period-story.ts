@@ -13,6 +13,8 @@ import type { IslandRow, Period, Sample, ToldValue } from './period.ts';
 
 /** Up to this many values are named. Of more, only the user's are. */
 const NAMED_MAX = 4;
+/** Of a program's many lost values, this many are named in any case. */
+const EXAMPLES_NAMED = 2;
 const STALL_FACTOR = 3;
 /** A request that has waited this long is no longer just under way, µs. */
 const LONG_WAIT_US = 10_000_000;
@@ -88,10 +90,24 @@ export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol)
     const alike = discards.filter((one) => sameJson({ ...one, node: 0 }, { ...first, node: 0 }));
     if (alike[0] !== first) return [];
     const { count, wasChosen, operations } = first;
-    const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries ? slotWord(face, protocol) : 'value'}`;
-    const isNamed = operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
-    const held = operations.count > 0 && isNamed ? `, which held ${valuesText(operations, 'command', quoted)}` : '';
+    const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries || face.isOpaque ? slotWord(face, protocol) : 'value'}`;
+    const isNamed = face.isOpaque || operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
+    const values = face.isOpaque
+      ? valuesText(operations, 'value', quoted, EXAMPLES_NAMED)
+      : valuesText(operations, 'command', quoted);
+    const held = operations.count > 0 && isNamed ? `, which held ${values}` : '';
     return `${nodeList(alike.map(({ node }) => node))} ${discardVerb(protocol)} ${plural(count, noun)}${held}.`;
+  });
+}
+
+/** `“put 1 = 7” was given up without a majority, and no client has read its value.` */
+export function givenUpSentences({ givenUp }: IslandRow, isCurrent: boolean): string[] {
+  return (['unread', 'read'] as const).flatMap((fate) => {
+    const { count } = givenUp[fate];
+    if (count === 0) return [];
+    const writes = valuesText(givenUp[fate], 'write', quoted, EXAMPLES_NAMED);
+    const reader = `${fate === 'read' ? 'but a' : 'and no'} client ${isCurrent ? 'has ' : ''}read`;
+    return `${writes} ${was(count)} given up without a majority, ${reader} ${count === 1 ? 'its value' : 'their values'}.`;
   });
 }
 
@@ -140,6 +156,7 @@ class IslandStory {
       ...(this.#protocol.leaders ? attempts : []),
       ...discardSentences(row, this.#protocol),
       ...catchUpSentences(row, this.#protocol, { isByHand: this.#period.isByHand, isCurrent: this.#isCurrent }),
+      ...givenUpSentences(row, this.#isCurrent),
       ...this.#blocked(),
       this.#decisions(),
       this.#earlier(),
@@ -320,9 +337,10 @@ class IslandStory {
   }
 }
 
-/** `red and blue`, `9 values`, or `red and 8 other values`. */
-function valuesText({ count, some }: Sample<ToldValue>, noun: string, textOf = valueText): string {
-  const named = count === some.length && count <= NAMED_MAX ? some : some.filter(({ isOwn }) => isOwn);
+/** `red and blue`, `9 values`, or `red and 8 other values`. @param examples how many to name if none is the user's */
+function valuesText({ count, some }: Sample<ToldValue>, noun: string, textOf = valueText, examples = 0): string {
+  const own = some.filter(({ isOwn }) => isOwn);
+  const named = count === some.length && count <= NAMED_MAX ? some : own.length > 0 ? own : some.slice(0, examples);
   const rest = count > named.length ? [plural(count - named.length, named.length > 0 ? `other ${noun}` : noun)] : [];
   return listText([...named.map(({ value }) => textOf(value)), ...rest]);
 }

@@ -62,6 +62,7 @@ export interface IslandRow extends Island {
   readonly discards: readonly Discards[];
   /** The latest saves in which they did so. */
   readonly latestDiscards: readonly DiscardStep[];
+  readonly givenUp: GivenUp;
   /** The participants that are blocked at the end, and those that were until they learned the outcome here. */
   readonly blocked: Blocked;
   readonly unblocked: Blocked;
@@ -112,8 +113,15 @@ export interface Discards {
   readonly count: number;
   /** Whether any of them had been chosen. */
   readonly wasChosen: boolean;
-  /** The clients' operations among them. One that a save discards several times counts once. */
+  /** The clients' operations among them. One that a save discards several times counts once. For a program, every entry. */
   readonly operations: Sample<ToldValue>;
+}
+
+/** The writes that a program's clients sent without a majority and gave up. They are told once there is one again. */
+export interface GivenUp {
+  /** Those whose value an answer to some client has shown, and the others. */
+  readonly read: Sample<ToldValue>;
+  readonly unread: Sample<ToldValue>;
 }
 
 export interface DiscardedEntry {

@@ -1,8 +1,9 @@
 /** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
 import type { Topology } from '#engine/network/bridges.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import type { Operation } from '#service/operation.ts';
 import type { Change } from './changes.ts';
-import type { DiscardedEntry, FailedCheck, Island } from './period.ts';
+import type { DiscardedEntry, FailedCheck, Island, ToldValue } from './period.ts';
 
 export interface ServiceRequest {
   /** The client or, in a protocol without clients, the server that was asked. */
@@ -15,11 +16,13 @@ export interface ServiceRequest {
   readonly slot?: number;
   /** Whether the user or the scenario made it, and not a built-in client. */
   readonly isOwn?: boolean;
+  /** Only for a program, whose clients never send an operation again. */
+  readonly operation?: Operation;
 }
 
 export type RequestEnd =
-  /** `winner` is the value that was chosen instead of the proposed one. */
-  | { readonly type: 'answered'; readonly timedOut: boolean; readonly winner?: string }
+  /** `winner` is the value that was chosen instead of the proposed one, and `found` what a program had under the key. */
+  | { readonly type: 'answered'; readonly timedOut: boolean; readonly winner?: string; readonly found?: string }
   /** The requesting node crashed or, if `hasFailed` is set, gave up. An answer would have taken longer. */
   | { readonly type: 'abandoned'; readonly hasFailed?: true }
   /** The server would not take the request, or a program replied with an error. */
@@ -66,7 +69,12 @@ export type RecordBody =
   | { readonly type: 'behind'; readonly node: NodeId; readonly count: number }
   /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
   | { readonly type: 'up to date'; readonly node: NodeId }
-  | { readonly type: 'discarded'; readonly node: NodeId; readonly entries: readonly DiscardedEntry[] }
+  | {
+      readonly type: 'discarded';
+      readonly node: NodeId;
+      readonly entries: readonly DiscardedEntry[];
+      readonly operations: readonly ToldValue[];
+    }
   /** `isOverdue` is set each time that the participant times out. */
   | { readonly type: 'doubt'; readonly doubt: Doubt; readonly isOverdue: boolean }
   /** The participant has learned the outcome, or lost its disk. */

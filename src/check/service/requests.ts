@@ -29,12 +29,16 @@ export class RequestWatch {
       case 'invoke': {
         const operation = JSON.parse(event.operation) as Operation;
         const own = isUserSession(event.session) && { value: describeOperation(operation), isOwn: true };
-        return this.#ask(keyOf(event), { node: event.node, at: event.at, isRead: operation.type === 'get', ...own });
+        const request = { node: event.node, at: event.at, isRead: operation.type === 'get', ...own };
+        return this.#ask(keyOf(event), faceOf(this.#protocol).isOpaque ? { operation, ...request } : request);
       }
       case 'return': {
         const key = keyOf(event);
-        const timedOut = event.at - (this.#waiting.get(key)?.at ?? 0) >= (world.config as ClientConfig).clientTimeout;
-        return this.#end(key, didNotHappen(event.result) ? { type: 'refused' } : { type: 'answered', timedOut });
+        const request = this.#waiting.get(key);
+        const timedOut = event.at - (request?.at ?? 0) >= (world.config as ClientConfig).clientTimeout;
+        const found = request?.operation && (JSON.parse(event.result) as { readonly value?: string | null }).value;
+        const answer = { type: 'answered', timedOut, ...(found && { found }) } as const;
+        return this.#end(key, didNotHappen(event.result) ? { type: 'refused' } : answer);
       }
       case 'abandon':
         return this.#end(keyOf(event), { type: 'abandoned', hasFailed: true });

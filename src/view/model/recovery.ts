@@ -1,5 +1,5 @@
 /** What the headline says after a fault has ended: who catches up, and which values lost or must be given up. */
-import { catchUpSentences, discardSentences, loserSentence } from '#check/service/period-story.ts';
+import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '#check/service/period-story.ts';
 import type { IslandRow, Period } from '#check/service/period.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { say, type Statement } from '#kit/face/claim.ts';
@@ -25,9 +25,10 @@ export interface Recovery {
 
 /** @param period the current period; `null` is returned if no island recovers in it */
 export function recoveryOf(world: World, period: Period): Recovery | null {
-  const isRecovering = ({ quorum, catchUps, earlier, discards }: IslandRow): boolean =>
+  const isRecovering = ({ quorum, catchUps, earlier, discards, givenUp: { read, unread } }: IslandRow): boolean =>
     quorum &&
-    (catchUps.length > 0 || (period.kind === 'repair' && earlier.lost + earlier.waiting + discards.length > 0));
+    (catchUps.length > 0 ||
+      (period.kind === 'repair' && earlier.lost + earlier.waiting + discards.length + read.count + unread.count > 0));
   const row = period.islands.find(isRecovering);
   if (row === undefined || period.isByHand || period.kind === 'setting') return null;
   const protocol = protocolNamed(world.protocol);
@@ -40,9 +41,12 @@ export function recoveryOf(world: World, period: Period): Recovery | null {
   const brief = `${shortList(nodes)} ${isBehind ? `${are} behind` : `${have} caught up`}.`;
   const lead = isBehind || sentences.length > 1 ? brief : (sentences[0] ?? '');
   const forced = row.earlier.waiting > 0 ? forcedOn(world, row) : [];
-  const details = [loserSentence(row), ...discardSentences(row, protocol), ...sentences].filter(
-    (one) => one !== '' && one !== lead,
-  );
+  const details = [
+    loserSentence(row),
+    ...discardSentences(row, protocol),
+    ...givenUpSentences(row, true),
+    ...sentences,
+  ].filter((one) => one !== '' && one !== lead);
   if (lead === '' && details.length + forced.length === 0) return null;
   return { lead, details, forced, isNews: forced.length > 0 || period.to < latestNews(world, period, row) + NEWS_US };
 }

@@ -381,6 +381,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'backendSynced':
     case 'note':
+    case 'discarded':
     case 'broken':
       break;
   }
