@@ -26,7 +26,7 @@ const QUORUMS = [
   ...at('headline', 'quorum', 'final', 'tally', 'campaigning'),
   ...at('panel', 'voters'),
   ...at('story', 'quorum', 'one island'),
-  'recovery: caught up',
+  ...at('recovery', 'caught up', 'behind'),
   ...at('summary', 'decision', 'voters'),
   ...at('tooltip', 'vote', 'holders'),
   ...at('why', 'quorum', 'decider', 'every follower', 'enough', 'reply answered', 'reply cut off'),

@@ -18,6 +18,17 @@ export function checkOneIsland(scene: AuditScene, period: Period): void {
   }
 }
 
+/** Whether some slot is decided that the server has not learned since it got its disk. */
+function lacksDecision({ ledger }: AuditScene, node: number): boolean {
+  const own = ledger.events.filter((event) => event.node === node);
+  const since = own.slice(own.findLastIndex(({ type, disk }) => type === 'start' && ['new', 'erased'].includes(disk)));
+  const knows = (slot: number): boolean =>
+    since.some((one) =>
+      one.type === 'apply' ? one.to >= slot : ['chosen', 'decided'].includes(one.type) && one.slot === slot,
+    );
+  return [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings].some(({ slot }) => !knows(slot));
+}
+
 /** Checks the headline after a heal against the events. */
 export function checkRecovery(scene: AuditScene, period: Period): void {
   const recovery = recoveryOf(scene.world, period);
@@ -30,6 +41,12 @@ export function checkRecovery(scene: AuditScene, period: Period): void {
       .some((event) => event.node === node && ['chosen', 'decided', 'apply'].includes(event.type));
   if (recovery.lead.includes('caught up'))
     scene.recordClaim('recovery: caught up', serversIn(recovery.lead).every(hasLearned), recovery);
+  if (recovery.lead.includes('behind'))
+    scene.recordClaim(
+      'recovery: behind',
+      serversIn(recovery.lead).every((node) => lacksDecision(scene, node)),
+      recovery,
+    );
   const proposals = events.filter(({ type }) => type === 'request').map(({ body }) => JSON.parse(body));
   for (const [, loser, winner] of recovery.details.join(' ').matchAll(/(\w+)”? lost to “?(?!others)(\w+)/g)) {
     const slots = proposals
