@@ -1,7 +1,7 @@
 /** A lesson in the whole window: what it shows while a question is open, after the answer, and when it is reopened. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { watch } from 'vue';
 import App from '#renderer/App.vue';
 import { useLesson } from '#renderer/stores/lesson.ts';
@@ -22,7 +22,10 @@ const VERDICT =
   /\b(?:is|are|be|not|stays) (?:not )?(?:chosen|committed)\b|\bcan(?:not)? (?:choose|commit|decide|elect|reach)|would do|\bneeded\b|\bmajority\b|no quorum|\bunsafe\b|\bviolat|rule is broken|\bblocked\b|\boutdated\b|\bdeposed\b|\bstale\b/i;
 /** What a node knows or says is a fact, and so is a definition. */
 const FACT =
-  /\b(?:knows|learned|learns|answered|says)\b|\bhas (?:a vote|votes) |→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later/;
+  /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later/;
+/** In its log, a node also says what it learns, and which votes it has counted. */
+const LOGGED_FACT = /\blearns (?:from|that) |\bhas (?:a vote|votes) /;
+const LOG_LINE = '.line > .summary';
 /** The lesson's own words, and the legend's definitions of the messages. */
 const EXEMPT = '.lesson-panel, #stage .legend';
 const MARKS =
@@ -33,12 +36,14 @@ afterEach(clearStage);
 
 function verdictsShown(): string[] {
   const elements = [...document.querySelectorAll('body *')].filter((element) => !element.closest(EXEMPT));
-  const texts = elements.flatMap((element) => [
-    [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent!.trim() !== '')
-      ? element.textContent.trim()
-      : '',
-    ...TEXT_ATTRIBUTES.map((name) => element.getAttribute(name) ?? ''),
-  ]);
+  const texts = elements.flatMap((element) =>
+    [
+      [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent!.trim() !== '')
+        ? element.textContent.trim()
+        : '',
+      ...TEXT_ATTRIBUTES.map((name) => element.getAttribute(name) ?? ''),
+    ].filter((text) => !(LOGGED_FACT.test(text) && element.closest(LOG_LINE))),
+  );
   const marks = [...document.querySelectorAll(MARKS)].map(
     (element) => `<${element.getAttribute('class') ?? element.getAttribute('data-state')}>`,
   );
@@ -88,6 +93,20 @@ it('after an answer, a Multi-Paxos cell shows the ballot of its server’s own v
   await answer(on, 0);
   const ballots = [1, 2, 3].map((node) => one(`[data-log-cell="${node}:1"]`).getAttribute('data-rank'));
   expect(ballots).toEqual(['1.1', expect.stringMatching(/\.3$/), expect.stringMatching(/\.3$/)]);
+});
+
+it('the search for verdicts excuses what a node learns only in a line of its log', async () => {
+  await scene();
+  await useLesson().open('lesson-1');
+  await settled();
+  const texts = ['n1 learns that "red" is chosen', 'has votes from n1 and n2: "red" is chosen'];
+  const holder = document.body.appendChild(document.createElement('div'));
+  onTestFinished(() => holder.remove());
+  holder.className = 'line';
+  holder.innerHTML = [...texts, '"red" is chosen'].map((text) => `<p class="summary">${text}</p>`).join('');
+  expect(verdictsShown()).toEqual(['"red" is chosen']);
+  holder.className = '';
+  expect(verdictsShown()).toEqual([...texts, '"red" is chosen']);
 });
 
 describe('while a question is open', () => {

@@ -26,6 +26,8 @@ import { replayed } from '../support/traced.ts';
 import { audit, type Audit } from './claims/audit.ts';
 import { requiredKinds } from './claims/kinds.ts';
 import { auditedRuns, type AuditedRun } from './claims/runs.ts';
+import { AuditScene } from './claims/scene.ts';
+import { tellsConflict } from './claims/summary.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const SEEDS = Array.from({ length: breadth(1, 10) }, (_, i) => i + 1);
@@ -229,6 +231,21 @@ it('the claims hold while the only learner is cut off, and then down', SLOW, () 
   const { checked, refuted } = audit({ ...run, name: 'learner', eventsMax: 300, strideMax: 5 });
   expect(refuted).toEqual([]);
   expect(checked).toContain('situation: untold');
+});
+
+it('a line about the harm stands for a conflict only with its slot and both of its values', () => {
+  const { header, until } = libraryRun('quorums-that-miss');
+  const scene = new AuditScene(header);
+  scene.advance(Infinity, until!);
+  const told = '  harm     00:02.000: Two values are chosen in instance 1: 1.1 = "left", and 1.3 = "right".';
+  const wrong = [
+    told.replace('instance 1', 'instance 2'),
+    told.replace(' in instance 1', ''),
+    told.replace('right', 'middle'),
+    told.replace('right', 'left'),
+    '  harm     none was found in this run',
+  ];
+  expect([told, ...wrong].filter((line) => tellsConflict(scene, line, 1))).toEqual([told]);
 });
 
 it('a corrupted packet in flight does not count as deliverable', () => {

@@ -24,6 +24,22 @@ function printed({ header, cluster }: AuditScene, json: boolean): string {
   return text;
 }
 
+/** Whether the line about the harm names this slot, and two values that were decided or learned in it. */
+export function tellsConflict({ ledger, header }: AuditScene, harm: string, slot: number): boolean {
+  const real = [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings]
+    .filter((one) => one.slot === slot)
+    .map(({ value }) => `"${value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ').replaceAll(/@\d+/g, ' (new disk)')}"`);
+  const values = [...harm.matchAll(/("[^"]*")( \(another request\))?/g)];
+  const slots = [...harm.replaceAll(/"[^"]*"/g, '').matchAll(/\b(?:instance|slot|index) (\d+)/g)];
+  return (
+    // The two outcomes of a transaction name it by its value.
+    (slots.length > 0 || header.protocol === 'twophase') &&
+    slots.every(([, named]) => Number(named) === slot) &&
+    new Set(values.map(([text]) => text)).size === 2 &&
+    values.every(([, value]) => real.includes(value!))
+  );
+}
+
 export function checkSummary(scene: AuditScene): void {
   const { ledger } = scene;
   const { chosen, packets } = JSON.parse(printed(scene, true)) as PrintedSummary;
@@ -34,6 +50,7 @@ export function checkSummary(scene: AuditScene): void {
       printed(scene, false).replace(/\n {13}/g, ' '),
     )
     .split('\n');
+  const harm = lines.find((line) => line.startsWith('  harm ')) ?? '';
   scene.equal(
     'summary: packets',
     [packets.sent, packets.delivered, packets.duplicated, Object.values(packets.lost).reduce((a, b) => a + b)],
@@ -50,9 +67,9 @@ export function checkSummary(scene: AuditScene): void {
     scene.equal('summary: knowers', knownTo, ledger.knowers(slot, value), slot);
     for (const line of summaryLines(scene.world, scene.world.chosen.get(slot)!)) {
       checkStatement(scene, 'summary', line);
-      // The line about the harm tells a conflict in its slot.
-      const isHarm = line.text.includes('AGREEMENT IS BROKEN') && lines.some((one) => /^ {2}(harm|cause) /.test(one));
-      scene.recordClaim('summary: printed', isHarm || lines.includes(`  ${line.text}`), line.text);
+      if (lines.includes(`  ${line.text}`) || !line.text.includes('AGREEMENT IS BROKEN'))
+        scene.recordClaim('summary: printed', lines.includes(`  ${line.text}`), line.text);
+      else scene.recordClaim('summary: harm', tellsConflict(scene, harm, slot), { harm, conflict: line.text });
     }
     if (quorum.length === 0) continue;
     const real = ledger.decision(slot);

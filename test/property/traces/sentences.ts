@@ -16,6 +16,10 @@ const share = (count: number, needed: number, noun: string): string =>
 const listed = (items: readonly string[]): string => items.join(', ').replace(/, (?!.*, )/, ' and ');
 const requestText = ({ value, ballot }: Reply): string => `${value ? 'accept' : 'prepare'} ${ballotText(ballot)}`;
 
+/** A mutant's learner can also know a value that no quorum has accepted. */
+const isDecided = (model: PaperTrace, slot: number, value: string, nodes: readonly number[]): boolean =>
+  model.chosen(slot).includes(value) || nodes.some((node) => model.at(node, slot).learned?.value === value);
+
 /** Splits a sentence about several learners or proposers into one for each. */
 function forEachNode(sentence: string): string[] {
   const [, place = '', names, verb, rest] =
@@ -59,6 +63,11 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
     const reach = (near: string, far: string, can: boolean): boolean =>
       nodesIn(near).every((from) => nodesIn(far).every((to) => model.reaches({ from, to }) === can));
     const rules: [RegExp, (...parts: string[]) => boolean][] = [
+      [
+        /^(?:As a result, two|Two) values are chosen in instance (\d+): \S+ = "(.*?)".* and \S+ = "(.*?)"/,
+        (instance, ...values) =>
+          values[0] !== values[1] && values.every((value) => isDecided(model, Number(instance), value, who)),
+      ],
       [/^(?:That breaks the|So|As a result,) /, () => model.setup.mutant !== undefined],
       [/ such a mistake too$/, () => who.every((node) => mistakes.some(({ reply }) => reply.node === node))],
       [
@@ -70,7 +79,7 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
         (request, names, deed) => isMistake(names, request, deed),
       ],
       // A later consequence of a mistake, in the words of the check that finds it.
-      [/^(?:n\d+ (?:had )?[a-z]+ed .*|Two values are chosen) in instance \d/, () => model.setup.mutant !== undefined],
+      [/^n\d+ (?:had )?[a-z]+ed .* in instance \d/, () => model.setup.mutant !== undefined],
       [/^True: no ballot/, () => model.chosen(slot).length === 0],
       [
         /^True: (.*)/,

@@ -272,6 +272,11 @@ export function checkText(text: string, summary: Summary, history: History, comp
   const proofs = { disaster: disasterOf(history.scene.header.protocol) };
   const harm = violations.find(({ check }) => isHarm(proofs, check));
   compare('harm', lineOf('harm')?.includes('none was found'), violations.length === 0 ? undefined : harm === undefined);
+  if (harm !== undefined) {
+    const [, step, minutes, seconds] = /^ {2}harm +(?:step (\d+)|(\d+):([\d.]+)): /.exec(lineOf('harm')!) ?? [];
+    const isOnTime = Math.abs(60 * Number(minutes) + Number(seconds) - harm.at / 1e6) < 0.001;
+    compare('place of the harm', step === undefined ? isOnTime : Number(step) === history.stepOf(harm.seq), true);
+  }
   // The line about the harm tells the conflict in its slot.
   const told = harm?.check === proofs.disaster ? harm.slot : null;
   compare(

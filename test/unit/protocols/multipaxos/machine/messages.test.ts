@@ -112,7 +112,9 @@ describe('messages', () => {
   });
 
   it('Multi-Paxos messages are described in one line', () => {
-    for (const message of messages) expect(multipaxos.describe(message)).toMatch(/^[^\n]{2,}$/);
+    // A response is only its result, such as `#7`.
+    for (const message of messages)
+      expect(multipaxos.describe(message)).toMatch(message.type === 'response' ? /^[^\n]{2,}$/ : /^[^\n]{5,}$/);
     expect(multipaxos.describe(messages.find(({ type }) => type === 'refuse')!)).toBe(
       'refused 3.1; it has promised 4.2',
     );
