@@ -1,6 +1,14 @@
 /** The clauses that the logs of all log protocols share: clients, membership and decisions. */
 import { nodeList } from '#kit/face/listing.ts';
-import { effectsOf, slotsText, type NodeStep, type Wording } from '#kit/face/narrator.ts';
+import {
+  alike,
+  effectsOf,
+  messageIn,
+  slotsText,
+  type NodeStep,
+  type Recall,
+  type Wording,
+} from '#kit/face/narrator.ts';
 import { plainText } from '#kit/plain-text.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { describeCommand, type LogCommand } from './command.ts';
@@ -56,24 +64,32 @@ export function serviceInput(step: NodeStep<Typed>, isLogged: boolean): string {
 
 const ANSWERS_NAMED_MAX = 2;
 
-export function serviceSends({ node, sent }: NodeStep<Typed>, { who }: Wording): string[] {
+/** A follower answers on a commit only if it took the request itself, in an earlier role. It forwards all others. */
+function answersLate(step: NodeStep<Typed>, { role }: Recall): boolean {
+  const isAsked = step.heard.some(({ message }) => message.type === 'request');
+  return (role === 'follower' || role === 'following') && !isAsked && effectsOf(step, 'apply').length > 0;
+}
+
+export function serviceSends(step: NodeStep<Typed>, { who, before }: Wording): string[] {
+  const { node, sent } = step;
+  const why = answersLate(step, before) ? ', which had asked it before it stepped down' : '';
   const answers = sent.filter(({ message }) => message.type === 'response');
   const isBatch = answers.length > ANSWERS_NAMED_MAX;
   const clients = [...new Set(answers.flatMap(({ to }) => to))].sort((a, b) => a - b);
   return [
     isBatch ? `sends ${answers.length} answers to ${nodeList(clients)}` : '',
     ...sent.map(({ to, message }) =>
-      isService(message) && !(isBatch && message.type === 'response') ? sendText(node, who(to), message) : '',
+      isService(message) && !(isBatch && message.type === 'response') ? sendText(node, who(to), message, why) : '',
     ),
   ];
 }
 
-function sendText(node: NodeId, to: string, message: ServiceMessage): string {
+function sendText(node: NodeId, to: string, message: ServiceMessage, whyAnswered: string): string {
   switch (message.type) {
     case 'request':
       return `forwards ${nameOf(message.client)}'s request to ${to}: ${describeOperation(message.operation)}`;
     case 'response':
-      return `answers ${to}: ${resultText(message.result)}`;
+      return `answers ${to}${whyAnswered}: ${resultText(message.result)}`;
     case 'redirect':
       return `turns ${to} away: ${whyText(message.why)}${message.leader === 0 ? '' : `, try ${nameOf(message.leader)}`}`;
     case 'join':
@@ -123,6 +139,15 @@ export function decisionClauses(
   ];
 }
 
+/** Words the heartbeats by which a leader confirms that it may answer a read. */
+export function readClauses(step: NodeStep<Typed>, heartbeat: string, { who }: Wording): string[] {
+  return alike(
+    messageIn(step)?.type === 'request' ? step.sent : [],
+    ({ type }) => (type === heartbeat ? type : ''),
+    (_, to) => `asks ${who(to)} to confirm that it leads`,
+  );
+}
+
 /** A prompt By hand and a change of settings are always answered, which is no news. */
 export function replyClauses({ input, replies }: NodeStep<unknown>): string[] {
   return replies.map(({ ok, text }) => (ok && input.type === 'request' ? '' : `answers: ${plainText(text)}`));
@@ -149,7 +174,7 @@ export function clientClauses(step: NodeStep<Typed>, { who, notes }: Wording): s
   return [
     input.type === 'timer' && invoked.length === 0 && sent.length > 0 ? 'still has no result' : '',
     redirect === null ? '' : `is turned away by ${from}: ${whyText(redirect.why)}`,
-    message !== null && redirect === null && results.length === 0 && step.effects.every(isTimer)
+    message !== null && redirect === null && results.length === 0 && step.effects.every(isCancelledTimer)
       ? `ignores a late answer from ${from}`
       : '',
     ...results.map(({ result }) => `is answered${from && ` by ${from}`}: ${resultText(JSON.parse(result))}`),
@@ -160,4 +185,4 @@ export function clientClauses(step: NodeStep<Typed>, { who, notes }: Wording): s
   ];
 }
 
-const isTimer = ({ type }: Typed): boolean => type === 'cancelTimer';
+const isCancelledTimer = ({ type }: Typed): boolean => type === 'cancelTimer';

@@ -21,7 +21,7 @@ import { primaryCopy, programRun } from '../support/memory-programs.ts';
 import { reportedJson } from '../support/reported.ts';
 import { MODES, sampleRun } from '../support/sampled-run.ts';
 import { played, runOf } from '../support/scenarios.ts';
-import { SLOW } from '../support/tiers.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 import { expectTrueLine } from './node-log/clauses.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -87,7 +87,7 @@ function linesAt(cluster, rows, moment: number, only = null) {
 }
 
 describe.each(protocols)('$name', ({ name }) => {
-  it('every event is in one line, which says only what its events say', () => {
+  it('every event is in one line, which says only what its events say', slowUnless(name === 'paxos'), () => {
     const { lines, checked } = expectLaw(played(scenario(name, 1)));
     expect(checked).toBeGreaterThan(0.9 * lines.filter(({ kind }) => kind === 'step').length);
   });
@@ -133,7 +133,7 @@ it.each(['raft', 'zab', 'multipaxos'])('a line of %s has the role that its serve
   }
 });
 
-it.each(['lock-step', 'wall-clock'] as const)('the law holds for a %s program', (mode) => {
+it.each(['lock-step', 'wall-clock'] as const)('the law holds for a %s program', SLOW, (mode) => {
   const run = programRun(mode, primaryCopy());
   run.play(4);
   const { lines, checked } = expectLaw(run.cluster);
@@ -141,8 +141,55 @@ it.each(['lock-step', 'wall-clock'] as const)('the law holds for a %s program', 
   expect(lines.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^gets write .* sends write_ok/));
 });
 
+/** Returns the lines of a scenario, which hold the law. */
+const linesOf = (fields: string) => expectLaw(played(runOf(`{ synod: 1, title: T, ${fields} }`))).lines;
+
+it('a step takes over the replies that led to it, which then have no line of their own', () => {
+  const lines = linesOf(`protocol: paxos, nodes: 3, seed: 1, network: { latency: 100 ms }, until: 2 s,
+    commands: [{ at: 1 s, type: propose, node: n1, value: red }]`);
+  expect(lines.filter(({ role }) => role === 'proposer').map(({ text }) => text)).toEqual([
+    'wants "red"; prepares 1.1',
+    'has promises for 1.1 from itself and n2; asks all to accept "red" in 1.1',
+  ]);
+});
+
+it.each([
+  ['0.9 s', 'Lost at the cut: to n3'],
+  ['1.02 s', 'Lost in flight, when the link was cut: to n3'],
+  ['1.08 s', 'Lost in flight, when the link was cut: to n3'],
+])('a prepare that leaves at 1 s meets a cut of %s: %s', (at, remark) => {
+  for (const cut of ['type: partition, groups: [[n1, n2], [n3]]', 'type: cut, links: [{ from: n1, to: n3 }]']) {
+    const lines = linesOf(`protocol: paxos, nodes: 3, seed: 1, network: { latency: 100 ms }, until: 1.2 s,
+      commands: [{ at: ${at}, ${cut} }, { at: 1 s, type: propose, node: n1, value: red }]`);
+    expect(lines.find(({ text }) => text.startsWith('wants')).remark).toBe(remark);
+  }
+});
+
+describe.each(['raft', 'zab'])('the leader of %s is cut off with a request', (protocol) => {
+  const [leader, rest] = protocol === 'zab' ? ['n3', 'n1, n2'] : ['n1', 'n2, n3'];
+  const campaign = protocol === 'zab' ? '' : '{ at: 0 s, type: request, node: n1, request: { type: campaign } },';
+  const fields = `protocol: ${protocol}, nodes: 3, clients: 1, seed: 7, until: 45 s, config: { load: { sessions: 0 } },
+    commands: [${campaign} { at: 8 s, type: partition, groups: [[${leader}, c1], [${rest}]] },
+    { at: 8 s, type: request, node: c1, request: { type: operate, operation: put x = 1, server: ${leader} } },
+    { at: 13 s, type: partition, groups: [[${leader}], [${rest}, c1]] },
+    { at: 30 s, type: partition, groups: [[n1, n2, n3, c1]] }]`;
+
+  it('as a follower, it says why it answers the client, and tells of each broken connection once', SLOW, () => {
+    const lines = linesOf(fields);
+    const answers = lines.filter(({ text }) => /\banswers c1/.test(text));
+    expect(answers.map(({ node, text }) => [node === leader, text.includes('before it stepped down')])).toEqual([
+      [false, false],
+      [true, true],
+    ]);
+    const breaks = lines.filter(({ at, text }) => at < 30e6 && text.includes('has broken'));
+    const told = breaks.flatMap(({ node, text }) => text.match(/connection to n\d/g).map((one) => `${node} ${one}`));
+    expect(told.length > 0).toBe(protocol === 'zab');
+    expect(told).toEqual([...new Set(told)]);
+  });
+});
+
 it('a line that names what its events lack fails the law', () => {
-  const printed = reportedJson(played(scenario('paxos', 1)), ['all', 'steps']).events;
+  const printed = reportedJson(played(scenario('paxos', 1, { until: '5 s', commands: [] })), ['all', 'steps']).events;
   const line = printed.find(({ type, text }) => type === 'line' && /^promises \S+ to n\d$/.test(text));
   const own = line.events.map((seq) => printed[seq]);
   const told = (text: string) => () => expectTrueLine({ ...line, text }, own, []);

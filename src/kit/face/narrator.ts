@@ -112,6 +112,24 @@ export function messageIn<Message>({ input }: NodeStep<Message>): Message | unde
   return input.type === 'message' ? input.message : undefined;
 }
 
+export function hasFired({ input }: NodeStep<unknown>, timer: string): boolean {
+  return input.type === 'timer' && input.name === timer;
+}
+
+export function hasCancelled(step: NodeStep<unknown>, timer: string): boolean {
+  return effectsOf(step, 'cancelTimer').some(({ name }) => name === timer);
+}
+
+/** Returns the role that a step's last telling message shows, or else the role before it. */
+export function roleShown<Message>(
+  { input, sent }: NodeStep<Message>,
+  before: string,
+  roleOf: (message: Message) => string | undefined,
+): string {
+  // A message that waited for a slow disk may be that of an earlier role.
+  return input.type === 'other' ? before : (sent.map(({ message }) => roleOf(message)).findLast(Boolean) ?? before);
+}
+
 /** Groups messages that read alike, and words each group once. An empty key drops a message. */
 export function alike<Item extends Heard<unknown> | Sent<unknown>>(
   items: readonly Item[],
@@ -137,6 +155,12 @@ export function alike<Item extends Heard<unknown> | Sent<unknown>>(
 /** Words replies that were counted: `has a vote for 1.2 from n3`, `has votes for 1.2 from n3 and n4`. */
 export function has(noun: string, about: string, from: readonly NodeId[], who: Wording['who']): string {
   return `has ${from.length === 1 ? `a ${noun}` : `${noun}s`}${about && ` ${about}`} from ${who(from)}`;
+}
+
+/** Returns `it` or `them` if the line has just named these slots; otherwise `null`. */
+export function pronounFor(slots: readonly number[], named: readonly { readonly slot: number }[]): string | null {
+  if (slots.join() !== named.map(({ slot }) => slot).join()) return null;
+  return slots.length === 1 ? 'it' : 'them';
 }
 
 const RUNS_NAMED_MAX = 3;

@@ -3,8 +3,11 @@ import {
   alike,
   effectsOf,
   has,
+  hasCancelled,
+  hasFired,
   heardOf,
-  messageIn,
+  pronounFor,
+  roleShown,
   sentOf,
   slotsText,
   type Narrator,
@@ -13,8 +16,16 @@ import {
 } from '#kit/face/narrator.ts';
 import { namedText } from '#kit/named-text.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { decisionClauses, entriesText, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+import {
+  decisionClauses,
+  entriesText,
+  readClauses,
+  replyClauses,
+  serviceInput,
+  serviceSends,
+} from '#service/narration.ts';
 import { formatBallot, type Ballot } from '../paxos-family/ballot.ts';
+import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosReplica } from '../paxos-family/view.ts';
 import type { Accept, MultiPaxosMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
@@ -37,17 +48,14 @@ const senders: Partial<Record<MultiPaxosMessage['type'], string>> = {
 const topic = (what: string, { round, node }: Ballot, slot = 0) => `${what} ${round} ${node} ${slot}`;
 const factsOf = ({ saved }: Step) => saved.flatMap((record) => readRecord(record) ?? []);
 
-const isTimeout = ({ input }: Step): boolean => input.type === 'timer' && input.name === ELECTION;
 /** A candidate or leader that steps down cancels its heartbeat. */
-const stepsDown = (step: Step): boolean => effectsOf(step, 'cancelTimer').some(({ name }) => name === HEARTBEAT);
+const stepsDown = (step: Step): boolean => hasCancelled(step, HEARTBEAT);
 
 function roleAfter(step: Step, before: string): string {
   if (effectsOf(step, 'lead').at(-1)?.on) return 'leader';
   if (factsOf(step).some(({ type }) => type === 'round')) return 'candidate';
   if (stepsDown(step) || step.input.type === 'start') return 'follower';
-  if (step.input.type === 'other') return before;
-  const shown = step.sent.map(({ message }) => senders[message.type]).findLast(Boolean);
-  return shown ?? before;
+  return roleShown(step, before, ({ type }) => senders[type]);
 }
 
 function received(step: Step, { who }: Wording): string[] {
@@ -57,24 +65,15 @@ function received(step: Step, { who }: Wording): string[] {
       ({ granted }) => String(granted),
       (_, from, { granted }) => (granted ? has('pre-vote', '', from, who) : `is refused a pre-vote by ${who(from)}`),
     ),
-    ...alike(
-      heardOf(step, 'promise'),
-      ({ ballot }) => `for ${formatBallot(ballot)}`,
-      (about, from) => has('promise', about, from, who),
-    ),
-    ...alike(
-      heardOf(step, 'refuse'),
-      ({ ballot, promised }) => `${formatBallot(ballot)} ${formatBallot(promised)}`,
-      (_, from, { ballot, promised }) =>
-        `is refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
-    ),
+    ...promisesHeard(heardOf(step, 'promise'), who),
+    ...refusalsHeard(heardOf(step, 'refuse'), who),
     // A decision names its own voters.
     ...alike(
       effectsOf(step, 'chosen').length > 0 ? [] : heardOf(step, 'accepted'),
       ({ ballot, slot }) => `for slot ${slot} in ${formatBallot(ballot)}`,
       (about, from) => has('vote', about, from, who),
     ),
-    isTimeout(step) && effectsOf(step, 'note').length === 0 ? 'times out' : '',
+    hasFired(step, ELECTION) && effectsOf(step, 'note').length === 0 ? 'times out' : '',
   ];
 }
 
@@ -97,7 +96,7 @@ function saves(step: Step): string[] {
 }
 
 function sendText(step: Step, to: string, message: MultiPaxosMessage, before: string): string {
-  const isRepeat = step.input.type === 'timer' && step.input.name === RETRY;
+  const isRepeat = hasFired(step, RETRY);
   switch (message.type) {
     case 'prevote':
       return `asks ${to} for pre-votes for ${formatBallot(message.ballot)}`;
@@ -133,17 +132,13 @@ function proposals(step: Step, { who }: Wording): string[] {
     if (!byReceivers.has(to.join())) byReceivers.set(to.join(), { to, accepts: [] });
     byReceivers.get(to.join())!.accepts.push(message);
   }
-  const own = factsOf(step).flatMap((fact) => (fact.type === 'vote' ? fact.slot : []));
-  const again = step.input.type === 'timer' && step.input.name === RETRY ? ' again' : '';
-  const isRead = messageIn(step)?.type === 'request';
-  return [
-    ...[...byReceivers.values()].map(({ to, accepts }) => {
-      const isOwn = accepts.map(({ slot }) => slot).join() === own.join();
-      const what = `${entriesText(accepts, SLOTS)} in ${formatBallot(accepts[0]!.ballot)}`;
-      return `asks ${who(to)}${again} to accept ${isOwn ? (own.length === 1 ? 'it' : 'them') : what}`;
-    }),
-    ...(isRead ? sentOf(step, 'heartbeat') : []).map(({ to }) => `asks ${who(to)} to confirm that it leads`),
-  ];
+  const own = factsOf(step).filter((fact) => fact.type === 'vote');
+  const again = hasFired(step, RETRY) ? ' again' : '';
+  return [...byReceivers.values()].map(({ to, accepts }) => {
+    const slots = accepts.map(({ slot }) => slot);
+    const what = pronounFor(slots, own) ?? `${entriesText(accepts, SLOTS)} in ${formatBallot(accepts[0]!.ballot)}`;
+    return `asks ${who(to)}${again} to accept ${what}`;
+  });
 }
 
 function tell(step: Step, wording: Wording): string[] {
@@ -156,15 +151,16 @@ function tell(step: Step, wording: Wording): string[] {
     ...received(step, wording),
     ...leads.map(({ on, rank }) =>
       on
-        ? `becomes leader with ${formatBallot(rank)}`
+        ? `becomes leader in ballot ${formatBallot(rank)}`
         : notes.length > 0
           ? ''
-          : `stops leading with ${formatBallot(rank)}`,
+          : `stops leading in ballot ${formatBallot(rank)}`,
     ),
     ...notes.filter((note) => !isLate(note)),
     ...saves(step),
     ...step.sent.map(({ to, message }) => sendText(step, who(to), message, before.role)),
     ...proposals(step, wording),
+    ...readClauses(step, 'heartbeat', wording),
     ...decisionClauses(step, SLOTS, 'chosen', (slots, quorum, isOne) => {
       return `${has('vote', `for ${slots}`, quorum, who)}: ${isOne ? 'it is' : 'they are'} chosen`;
     }),
@@ -193,7 +189,7 @@ export const multipaxosNarrator: Narrator<MultiPaxosMessage> = {
   ends: (step) =>
     factsOf(step).some(({ type }) => type === 'ballot') || stepsDown(step) ? ['pre-votes ', 'promises '] : [],
   settles: (step) => [
-    ...(isTimeout(step) ? ['pre-votes ', 'promises '] : []),
+    ...(hasFired(step, ELECTION) ? ['pre-votes ', 'promises '] : []),
     ...(step.saved.length > 0 ? heardOf(step, 'prevoted') : []).map(({ message }) =>
       topic('pre-votes', message.ballot),
     ),

@@ -15,6 +15,7 @@ import {
 import { namedText } from '#kit/named-text.ts';
 import type { NodeView } from '#kit/protocol.ts';
 import { formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
+import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';
 import { quote, type PaxosMessage } from './machine/messages.ts';
 import { RETRY } from './machine/proposer.ts';
@@ -90,17 +91,8 @@ function received(step: Step, { who }: Wording): string[] {
   const only = input.type === 'timer' ? 'only ' : '';
   return [
     request?.type === 'propose' ? `wants ${quote(request.value!)}` : '',
-    ...alike(
-      heardOf(step, 'promise'),
-      ({ ballot }) => `for ${formatBallot(ballot)}`,
-      (about, from) => has('promise', about, from, (nodes) => only + who(nodes)),
-    ),
-    ...alike(
-      heardOf(step, 'nack'),
-      ({ ballot, promised }) => `${formatBallot(ballot)} ${formatBallot(promised)}`,
-      (_, from, { ballot, promised }) =>
-        `is refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
-    ),
+    ...promisesHeard(heardOf(step, 'promise'), (nodes) => only + who(nodes)),
+    ...refusalsHeard(heardOf(step, 'nack'), who),
     // The decision names its own voters.
     ...(effectsOf(step, 'chosen').some(({ quorum }) => quorum.length > 0)
       ? []

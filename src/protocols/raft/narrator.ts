@@ -1,11 +1,13 @@
 /** The log of a Raft server, in the words of the paper's figure 2. */
-import { nodeList } from '#kit/face/listing.ts';
 import {
   alike,
   effectsOf,
   has,
+  hasFired,
   heardOf,
   messageIn,
+  pronounFor,
+  roleShown,
   sentOf,
   slotsText,
   type Narrator,
@@ -14,8 +16,8 @@ import {
   type Wording,
 } from '#kit/face/narrator.ts';
 import { nameOf, type NodeView } from '#kit/protocol.ts';
-import { decisionClauses, entriesText, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
-import { logState } from '../log-family/narration.ts';
+import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Append, PreVote, RaftMessage, Refuse } from './machine/messages.ts';
 import { readRecord, TERM } from './machine/records.ts';
 import { ELECTION, RETRY } from './machine/timers.ts';
@@ -50,8 +52,6 @@ const reasons: Readonly<Record<Exclude<Refuse['why'], 'term'>, string>> = {
 
 const factsOf = ({ saved }: Step) => saved.flatMap((record) => readRecord(record) ?? []);
 
-const isTimeout = ({ input }: Step): boolean => input.type === 'timer' && input.name === ELECTION;
-
 function entriesIn(step: Step) {
   return factsOf(step).flatMap((fact) => (fact.type === 'entry' ? { slot: fact.index, ...fact.entry } : []));
 }
@@ -62,9 +62,7 @@ function roleAfter(step: Step, before: string): string {
   if (led?.on) return 'leader';
   if (term !== undefined) return term.vote?.node === step.node ? 'candidate' : 'follower';
   if (led !== undefined || step.input.type === 'start') return 'follower';
-  // A message that waited for a slow disk may be that of an earlier role.
-  if (step.input.type === 'other') return before;
-  return step.sent.map(({ message }) => senders[message.type]).findLast(Boolean) ?? before;
+  return roleShown(step, before, ({ type }) => senders[type]);
 }
 
 function lastAfter(step: Step, { last }: Known): Known['last'] {
@@ -111,7 +109,7 @@ function received(step: Step, { who }: Wording): string[] {
       ({ from, message }) => `hears that the log of ${nameOf(from)} does not match at entry ${message.prevIndex}`,
     ),
     ...heardOf(step, 'timeout-now').map(({ from }) => `is told by ${nameOf(from)} to take over`),
-    isTimeout(step) ? 'times out' : '',
+    hasFired(step, ELECTION) ? 'times out' : '',
   ];
 }
 
@@ -194,50 +192,38 @@ function slotsOf({ prevIndex, entries }: Append): number[] {
 }
 
 function replication(step: Step, { who }: Wording): string[] {
-  const own = entriesIn(step).map(({ slot }) => slot);
-  const verb = step.input.type === 'timer' && step.input.name === RETRY ? 'resends' : 'sends';
-  const isRead = messageIn(step)?.type === 'request';
-  return [
-    ...alike(
-      sentOf(step, 'append-entries'),
-      (message) => `${message.prevIndex} ${message.entries.length}`,
-      (_, to, message) => {
-        const slots = slotsOf(message);
-        if (slots.length === 0) return `asks ${who(to)} whether it has entry ${message.prevIndex}`;
-        const what = slots.join() !== own.join() ? slotsText(slots, ENTRIES) : slots.length === 1 ? 'it' : 'them';
-        return `${verb} ${what} to ${who(to)}`;
-      },
-    ),
-    ...alike(
-      isRead ? sentOf(step, 'heartbeat') : [],
-      () => 'read',
-      (_, to) => `asks ${who(to)} to confirm that it leads`,
-    ),
-  ];
+  const verb = hasFired(step, RETRY) ? 'resends' : 'sends';
+  return alike(
+    sentOf(step, 'append-entries'),
+    (message) => `${message.prevIndex} ${message.entries.length}`,
+    (_, to, message) => {
+      const slots = slotsOf(message);
+      if (slots.length === 0) return `asks ${who(to)} whether it has entry ${message.prevIndex}`;
+      return `${verb} ${pronounFor(slots, entriesIn(step)) ?? slotsText(slots, ENTRIES)} to ${who(to)}`;
+    },
+  );
 }
 
 function tell(step: Step, wording: Wording<Known>): string[] {
   const { who, before, notes } = wording;
-  const [first, last] = [/^(gives up|steps down)/, /^takes a snapshot/];
+  const isLate = (note: string): boolean => note.startsWith('takes a snapshot');
+  const saysWhyItStops = notes.some((note) => /^(gives up|steps down)/.test(note));
   const leads = effectsOf(step, 'lead');
   const isLogged = entriesIn(step).length > 0;
   return [
     serviceInput(step, isLogged),
     ...received(step, wording),
-    ...notes.filter((note) => !last.test(note)),
-    ...leads.map(({ on, rank }) =>
-      on || notes.some((note) => first.test(note)) ? '' : `stops leading term ${rank.round}`,
-    ),
+    ...notes.filter((note) => !isLate(note)),
+    ...leads.map(({ on, rank }) => (on || saysWhyItStops ? '' : `stops leading term ${rank.round}`)),
     ...saves(step, wording),
     ...leads.map(({ on, rank }) => (on ? `becomes leader of term ${rank.round}` : '')),
     appends(step, wording),
     ...step.sent.map(({ to, message }) => sendText(step, who(to), message, before)),
     ...replication(step, wording),
-    ...decisionClauses(step, ENTRIES, 'committed', (slots, quorum) => {
-      return `commits ${slots}, which ${nodeList(quorum)} ${quorum.length === 1 ? 'has' : 'have'}`;
-    }),
+    ...readClauses(step, 'heartbeat', wording),
+    ...commitClauses(step, ENTRIES),
     ...serviceSends(step, wording),
-    ...notes.filter((note) => last.test(note)),
+    ...notes.filter(isLate),
     ...replyClauses(step),
   ];
 }
@@ -252,7 +238,7 @@ function state(view: NodeView, up: boolean) {
   }[mode];
   return [
     up ? { role: view.roles[0]!, text } : { role: 'disk', text: `term ${term}${voted}` },
-    logState(view.replica!, up, ENTRIES, 'committed'),
+    logState(view.replica!, up, ENTRIES),
   ];
 }
 
@@ -263,7 +249,7 @@ export const raftNarrator: Narrator<RaftMessage, Known> = {
     if (message.type === 'vote') return `votes ${message.term}`;
     if (message.type === 'pre-voted') return `pre-votes ${message.term}`;
     if (message.type === 'refuse') return `refusals ${message.term}`;
-    return message.type === 'appended' ? `copies ${message.term} ${message.upTo}` : null;
+    return message.type === 'appended' ? copiesTopic(message.term, message.upTo) : null;
   },
   opens: (message) =>
     message.type === 'pre-vote'
@@ -273,12 +259,10 @@ export const raftNarrator: Narrator<RaftMessage, Known> = {
         : null,
   ends: (step) => (step.saved.some(({ key }) => key === TERM) ? ['pre-votes ', 'votes '] : []),
   settles: (step) => [
-    ...(isTimeout(step) ? ['pre-votes ', 'votes '] : []),
+    ...(hasFired(step, ELECTION) ? ['pre-votes ', 'votes '] : []),
     ...(step.saved.length > 0 ? heardOf(step, 'pre-voted') : []).map(({ message }) => `pre-votes ${message.term}`),
     ...effectsOf(step, 'lead').flatMap(({ on, rank }) => (on ? `votes ${rank.round}` : [])),
-    ...effectsOf(step, 'chosen').flatMap(({ slot, rank, quorum }) =>
-      quorum.length > 0 ? `copies ${rank.round} ${slot}` : [],
-    ),
+    ...copiesCommitted(step),
     ...heardOf(step, 'refuse').map(({ message }) => `refusals ${message.term}`),
   ],
   state,

@@ -1,10 +1,13 @@
 /** The log of a ZAB server, in the words of the paper and of ZooKeeper's states. */
-import { nodeList } from '#kit/face/listing.ts';
 import {
   alike,
   effectsOf,
+  hasCancelled,
+  hasFired,
   heardOf,
   messageIn,
+  pronounFor,
+  roleShown,
   sentOf,
   slotsText,
   type Narrator,
@@ -13,8 +16,8 @@ import {
 } from '#kit/face/narrator.ts';
 import { namedText } from '#kit/named-text.ts';
 import { nameOf } from '#kit/protocol.ts';
-import { decisionClauses, entriesText, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
-import { logState } from '../log-family/narration.ts';
+import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Choice, Vote, ZabMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
 import { FINALIZE, VOTE } from './machine/timers.ts';
@@ -35,19 +38,17 @@ function entriesIn(step: Step) {
 
 /** A server stops repeating its vote when its election is over. */
 function endsElection(step: Step): boolean {
-  return effectsOf(step, 'cancelTimer').some(({ name }) => name === VOTE);
+  return hasCancelled(step, VOTE);
 }
 
 function roleAfter(step: Step, before: string): string {
   if (endsElection(step)) return sentOf(step, 'follower-info').length > 0 ? 'following' : 'leading';
   const looks = effectsOf(step, 'note').some(({ text }) => text.startsWith('looks for a leader'));
   if (looks || step.input.type === 'start') return 'looking';
-  if (step.input.type === 'other') return before;
-  const roles = step.sent.map(({ message }) => {
+  return roleShown(step, before, (message) => {
     if (message.type === 'vote') return message.mode;
     return OF_FOLLOWERS.includes(message.type) ? 'following' : OF_LEADERS.includes(message.type) ? 'leading' : '';
   });
-  return roles.findLast(Boolean) ?? before;
 }
 
 function credentials({ current, last }: Choice): string {
@@ -153,12 +154,7 @@ function sendText(step: Step, to: string, message: ZabMessage): string {
 function broadcasts(step: Step, { who }: Wording): string[] {
   const proposed = sentOf(step, 'propose');
   const slots = [...new Set(proposed.map(({ message }) => message.index))];
-  const isOwn =
-    slots.join() ===
-    entriesIn(step)
-      .map(({ slot }) => slot)
-      .join();
-  const what = isOwn ? (slots.length === 1 ? 'it' : 'them') : slotsText(slots, TRANSACTIONS);
+  const what = pronounFor(slots, entriesIn(step)) ?? slotsText(slots, TRANSACTIONS);
   const once = () => 'all';
   return [
     ...alike(
@@ -170,16 +166,13 @@ function broadcasts(step: Step, { who }: Wording): string[] {
     ...alike(proposed, once, (_, to) => `proposes ${what} to ${who(to)}`),
     ...alike(sentOf(step, 'up-to-date'), once, (_, to) => `tells ${who(to)} that the epoch is established`),
     ...alike(sentOf(step, 'close'), once, (_, to) => `closes its connection to ${who(to)}`),
-    ...alike(
-      messageIn(step)?.type === 'request' ? sentOf(step, 'ping') : [],
-      once,
-      (_, to) => `asks ${who(to)} to confirm that it leads`,
-    ),
   ];
 }
 
 function tell(step: Step, wording: Wording): string[] {
-  const { who, notes } = wording;
+  const { who } = wording;
+  // The line already begins with the broken connection.
+  const notes = wording.notes.map((note) => note.replace(/: its connection to .* has broken$/, ''));
   const isLate = (note: string): boolean => note.includes('a snapshot');
   const isElected = endsElection(step) && sentOf(step, 'follower-info').length === 0;
   const votes = step.sent.filter(({ message }) => message.type === 'vote');
@@ -192,15 +185,14 @@ function tell(step: Step, wording: Wording): string[] {
       on ? `becomes leader of epoch ${rank.round}` : `stops leading epoch ${rank.round}`,
     ),
     ...notes.filter((note) => !isLate(note)),
-    step.input.type === 'timer' && step.input.name === FINALIZE ? 'has waited in vain for a better candidate' : '',
+    hasFired(step, FINALIZE) ? 'has waited in vain for a better candidate' : '',
     ...clauses(votes),
     isElected ? 'is elected' : '',
     ...saves(step),
     ...clauses(others),
     ...broadcasts(step, wording),
-    ...decisionClauses(step, TRANSACTIONS, 'committed', (slots, quorum) => {
-      return `commits ${slots}, which ${nodeList(quorum)} ${quorum.length === 1 ? 'has' : 'have'}`;
-    }),
+    ...readClauses(step, 'ping', wording),
+    ...commitClauses(step, TRANSACTIONS),
     ...serviceSends(step, wording),
     ...notes.filter(isLate),
     ...replyClauses(step),
@@ -220,7 +212,7 @@ export const zabNarrator: Narrator<ZabMessage> = {
     if (message.type === 'vote') return 'votes';
     if (message.type === 'follower-info') return `followers ${message.round}`;
     if (message.type === 'ack-epoch') return `epoch ${message.epoch}`;
-    if (message.type === 'ack') return `copies ${message.epoch} ${message.upTo}`;
+    if (message.type === 'ack') return copiesTopic(message.epoch, message.upTo);
     return ['trunc', 'diff', 'snap'].includes(message.type) ? 'history' : null;
   },
   opens: ({ type }) => (type === 'vote' ? 'votes' : type === 'ack-epoch' ? 'history' : null),
@@ -230,17 +222,15 @@ export const zabNarrator: Narrator<ZabMessage> = {
       if (fact.type === 'accepted') return messageIn(step)?.type === 'new-epoch' ? [] : 'followers ';
       return fact.type !== 'current' ? [] : fact.leader === step.node ? `epoch ${fact.epoch}` : 'history';
     }),
-    ...effectsOf(step, 'lead').flatMap(({ on, rank }) => (on ? `copies ${rank.round} ` : [])),
-    ...effectsOf(step, 'chosen').flatMap(({ slot, rank, quorum }) =>
-      quorum.length > 0 ? `copies ${rank.round} ${slot}` : [],
-    ),
+    ...effectsOf(step, 'lead').flatMap(({ on, rank }) => (on ? copiesTopic(rank.round) : [])),
+    ...copiesCommitted(step),
   ],
   state(view, up) {
     const { accepted, current } = view.replica as ZabReplica;
     return [
       ...(up ? [{ role: view.roles[0]!, text: namedText(view.status) }] : []),
       { role: 'epoch', text: accepted === current ? String(current) : `${current}, and has accepted ${accepted}` },
-      logState(view.replica!, up, TRANSACTIONS, 'committed'),
+      logState(view.replica!, up, TRANSACTIONS),
     ];
   },
 };

@@ -7,8 +7,8 @@ export const events: RuleTable = {
       rule: 'a step takes over the replies that led to it',
       edit: ['if (countOf(topic) !== null) merge(countOf(topic)!, line);', ''],
       test: [
-        'component/node-log.test.ts',
-        'an uncontested decision takes three lines at an acceptor, and five at its proposer',
+        'property/node-log.property.test.ts',
+        'a step takes over the replies that led to it, which then have no line of their own',
       ],
     },
     {

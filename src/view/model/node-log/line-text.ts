@@ -13,7 +13,7 @@ import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
-import type { LogLine } from './line.ts';
+import type { LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';
 import { readStep, type ReadStep } from './read-step.ts';
 
@@ -65,11 +65,11 @@ const PAST = new RegExp(`^(?:${Object.keys(PRESENT).join('|')})\\b|(?<=\\d[,:] )
 const lossTexts: Readonly<Record<LossCause, string>> = {
   loss: 'Lost on the way',
   cut: 'Lost at the cut',
-  dead: 'Lost, the receiver was down',
+  dead: 'Lost, the receiver was down on arrival',
   corrupt: 'Corrupted on the way',
   queue: 'Lost in a full queue',
   dropped: 'Dropped by hand',
-  broken: 'Lost with the connection',
+  broken: 'Lost when the connection broke',
 };
 
 export class LineWriter {
@@ -175,7 +175,7 @@ export class LineWriter {
 
 /** The inputs that all protocols word alike. */
 function openingOf(rows: readonly LogRow[], { input }: ReadStep): string {
-  if (input.type === 'broken') return `loses its connection to ${nameOf(input.peer)}`;
+  if (input.type === 'broken') return `finds that its connection to ${nameOf(input.peer)} has broken`;
   const start = rows.find(({ event }) => event.type === 'start')?.event;
   if (start?.type !== 'start') return '';
   // That a disk is unsafe is a verdict, and no deed of the node.
@@ -196,14 +196,15 @@ function waitOf({ at }: LogLine, rows: readonly LogRow[]): string {
   return saved < at ? `Waited ${latencyText(at - saved)} for its disk` : '';
 }
 
-function lossesOf(sent: ReadStep['sent'], rows: readonly LogRow[]): string[] {
+function lossesOf(sent: ReadStep['sent'], rows: readonly LineRow[]): string[] {
   const receivers = new Map(sent.flatMap(({ to, packets }) => packets.map((packet, at) => [packet, to[at]!] as const)));
   const byText = new Map<string, Set<NodeId>>();
-  for (const { event } of rows) {
+  for (const { event, isCutInFlight } of rows) {
     const loss = lossIn(event);
     const to = 'packet' in event ? receivers.get(event.packet) : undefined;
     if (loss === null || to === undefined) continue;
-    const text = event.type === 'lost' ? lossTexts[loss.cause] : 'Held up until TCP resends';
+    const lost = isCutInFlight ? 'Lost in flight, when the link was cut' : lossTexts[loss.cause];
+    const text = event.type === 'lost' ? lost : 'Held up until TCP resends';
     byText.set(text, (byText.get(text) ?? new Set<NodeId>()).add(to));
   }
   return [...byText].map(([text, to]) => `${text}: to ${nodeList([...to].sort((a, b) => a - b))}`);

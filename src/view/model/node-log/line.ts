@@ -9,6 +9,11 @@ import type { NodeId } from '#kit/protocol.ts';
  */
 export type LineKind = 'step' | 'count' | 'gossip' | 'act' | 'violation';
 
+export interface LineRow extends LogRow {
+  /** Set on the loss of a packet whose link was still open when it left. */
+  readonly isCutInFlight?: true;
+}
+
 export interface LogLine {
   readonly kind: LineKind;
   /** `null` for an act on the whole cluster. */
@@ -24,7 +29,7 @@ export interface LogLine {
   /** The events that the line tells, in the order in which they are read. */
   readonly rows: LogRow[];
   /** Events that came too late to matter, and what became of the line's packets. */
-  readonly later: LogRow[];
+  readonly later: LineRow[];
   /** The later line that has taken this one over. In the past before that line, this one still stands. */
   mergedInto: LogLine | null;
   /** Set once the line is printed, after which it must not change. */

@@ -4,10 +4,12 @@
  */
 import type { LogRow } from '#contract/log.ts';
 import { isStep, type EventType } from '#engine/cluster/events/events.ts';
+import { topologyAfter, type Topology } from '#engine/network/bridges.ts';
+import { connected, directionKey } from '#engine/network/topology.ts';
 import { recordedEffects } from '#kit/effects.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { countBelow } from '#util/bisect.ts';
-import type { LineKind, LogLine } from './line.ts';
+import type { LineKind, LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';
 import { current, NodeLines, UNKNOWN } from './node-lines.ts';
 
@@ -33,6 +35,10 @@ export class LogLines {
   #next = -1;
   /** The latest step By hand. */
   #byHand: LogLine | null = null;
+  /** The partition and the cuts, as far as the events at hand show them. */
+  #topology: Topology = { groups: [], cuts: new Set() };
+  /** The latest event that partitioned the network or cut a link, and the topology before it. */
+  #closing: { readonly seq: number; readonly before: Topology } | null = null;
 
   /** @param only leaves out the steps of all other nodes, which saves decoding them */
   constructor(protocol: AnyProtocol, only: NodeId | null = null) {
@@ -104,12 +110,21 @@ export class LogLines {
     if (packet === null || !this.#lists(packet.from)) return;
     // The fate of an earlier packet can come between the effects of a step, and lines must stay in order.
     if (current(this.#senders.get(about)) === null && this.#step.length > 0) return void this.#step.push(row);
-    const line = this.#join(this.#senders.get(about), packet.from, row);
+    const sender = this.#senders.get(about);
+    const isCutInFlight = event.type === 'lost' && event.cause === 'cut' && this.#wasOpen(sender, packet);
+    const line = this.#join(sender, packet.from, isCutInFlight ? { isCutInFlight, ...row } : row);
     if (event.type === 'duplicate') this.#senders.set(event.packet, line);
     else if (event.type === 'lost') this.#senders.delete(about);
   }
 
-  #join(wanted: LogLine | null | undefined, node: NodeId, row: LogRow): LogLine {
+  /** Whether a packet left before the latest cut, on a link that was open until then. */
+  #wasOpen(sender: LogLine | undefined, { from, to }: NonNullable<LogRow['packet']>): boolean {
+    if (sender === undefined || this.#closing === null || sender.seq > this.#closing.seq) return false;
+    const { groups, cuts } = this.#closing.before;
+    return connected(groups, from, to) && !cuts.has(directionKey(from, to));
+  }
+
+  #join(wanted: LogLine | null | undefined, node: NodeId, row: LineRow): LogLine {
     const line = current(wanted);
     line?.later.push(row);
     return line ?? this.#linesOf(node).fold([row]);
@@ -120,6 +135,10 @@ export class LogLines {
     const last = this.lines.at(-1);
     const kind = event.type === 'violation' ? 'violation' : 'act';
     if (event.type === 'handDone' && current(this.#byHand) !== null) return void this.#byHand!.later.push(row);
+    if (event.type === 'partition' || event.type === 'cut' || event.type === 'mend') {
+      if (event.type !== 'mend') this.#closing = { seq: event.seq, before: this.#topology };
+      this.#topology = topologyAfter(this.#topology, event);
+    }
     if (event.type === 'crash') this.#nodes.get(event.node)?.forget();
     // One act can be several events, such as the two directions of a link.
     const continues = last?.kind === kind && last.end === event.seq && last.at === event.at && !last.isSealed;

@@ -34,6 +34,8 @@ export class NodeLines {
   /** The lines of the latest saves, and of those that a shared sync has yet to complete, oldest first. */
   readonly #saves: LogLine[] = [];
   #syncing: LogLine[] = [];
+  /** The peers whose connection broke, and from which nothing has arrived since. */
+  readonly #silent = new Set<NodeId>();
 
   constructor(protocol: AnyProtocol, narrator: FullNarrator, node: NodeId, add: AddLine) {
     this.#protocol = protocol;
@@ -58,6 +60,7 @@ export class NodeLines {
   forget(): void {
     this.#topics.clear();
     this.#ended.clear();
+    this.#silent.clear();
     this.#saves.length = 0;
     this.#syncing = [];
     this.#known = UNKNOWN;
@@ -78,12 +81,16 @@ export class NodeLines {
     const before = this.#known;
     const after = (this.#known = narrator.recall(step, before));
     const { input } = step;
+    // TCP keeps trying to connect, and each failure is another break.
+    const isBrokenAgain = input.type === 'broken' && this.#silent.has(input.peer);
+    if (input.type === 'broken') this.#silent.add(input.peer);
+    else if (input.type === 'message') this.#silent.delete(input.from);
     if (input.type === 'request' && RELAYED.includes(input.request.type) && !this.#acts({ ...step, replies: [] }))
       return this.fold(rows);
     const acts =
       this.#acts(step) || (narrator.slotOf === undefined && before.role !== '' && after.role !== before.role);
     if (!acts) {
-      if (input.type === 'timer' || input.type === 'other') return this.fold(rows);
+      if (input.type === 'timer' || input.type === 'other' || isBrokenAgain) return this.fold(rows);
       if (input.type === 'message' && narrator.isGossip(input.message, input)) return this.fold(rows);
       const topic = input.type === 'message' ? (narrator.topicOf?.(input.message) ?? null) : null;
       if (topic !== null) return this.#count(topic, rows, before);
