@@ -118,6 +118,22 @@ describe('branches', () => {
     expect(on.run.session!.branch).toBe(2);
   });
 
+  it('Redo waits for an Undo that has not finished, and Undo for a Redo', SLOW, async () => {
+    await on.run.command({ type: 'crash', node: 2 });
+    await settled();
+    on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
+    const { perform, bind } = useActions();
+    for (const action of ['undo', 'redo']) perform(action);
+    await settled();
+    expect([on.run.world!.nodes.get(2)!.up, on.ui.toasts.at(-1)!.title]).toEqual([false, 'Redone: crash of n2']);
+    expect(bind('redo').blocked).toBe('There is nothing to redo.');
+    perform('undo');
+    await settled();
+    for (const action of ['redo', 'undo']) perform(action);
+    await settled();
+    expect([on.run.world!.nodes.get(2)!.up, on.ui.toasts.at(-1)!.title]).toEqual([true, 'Undone: crash of n2']);
+  });
+
   it('Undo and Redo name their target, or the reason why they are blocked', async () => {
     on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
     await settled();

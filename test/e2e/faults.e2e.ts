@@ -188,8 +188,7 @@ test('a node that is dropped between two islands is a bridge, also while the run
 
   await page.keyboard.press('ControlOrMeta+z');
   await app.expectIslands([[1, 2], [3, 4, 5]]); // prettier-ignore
-  // The stage shows the undone run before the undo has finished, and only then can it be redone.
-  await page.locator('.toast').getByRole('button', { name: 'Redo' }).click();
+  await page.keyboard.press('ControlOrMeta+Shift+z');
   await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
   await heal.click();
   await app.expectIslands([[1, 2, 3, 4, 5]]);
