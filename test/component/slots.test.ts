@@ -115,7 +115,7 @@ describe('panel of slots', () => {
     const { skipped } = on.run.world!.nodes.get(node)!.view!.replica!;
     expect(skipped).toBeGreaterThan(100);
     expect(document.body.textContent).toContain(
-      `n${node} leads with ${rank.round}.${rank.node} · phase 1 once, for ${skipped} slots`,
+      `n${node} leads in ballot ${rank.round}.${rank.node} · phase 1 once, for ${skipped} slots`,
     );
   });
 

@@ -14,7 +14,7 @@ test(`the rows follow ${SLOTS} slots, and the keyboard reaches old ones @long`, 
   await person.show('Slot');
   await person.app.advanceUntil(async () => (await applied(person, 1)) > SLOTS, 60);
   await expect.poll(() => applied(person, 1)).toBeGreaterThan(SLOTS);
-  await expect(page.getByText(/leads with \d+\.\d · phase 1 once, for [\d,]+ slots/)).toBeVisible();
+  await expect(page.getByText(/leads in ballot \d+\.\d · phase 1 once, for [\d,]+ slots/)).toBeVisible();
 
   const grid = page.getByRole('grid');
   const spoken = page.locator('#slot-in-focus');

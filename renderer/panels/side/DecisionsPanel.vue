@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
+import { inRank } from '#kit/face/face.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
@@ -59,7 +60,7 @@ const leader = computed(() => {
   if (term === null || run.face.leader === undefined) return null;
   const skipped = run.world!.nodes.get(term.node)?.view?.replica?.skipped ?? 0;
   const count = skipped > 0 ? `, for ${countText(skipped)} ${slotWord(run.protocol, skipped)}` : '';
-  return `${nameOf(term.node)} leads ${rankPhrase(run.face.rank(term.rank), 'with')} · ${run.face.leader.saves}${count}`;
+  return `${nameOf(term.node)} leads ${inRank(run.face, term.rank)} · ${run.face.leader.saves}${count}`;
 });
 </script>
 

@@ -14,7 +14,7 @@ export interface TermSpan {
   readonly node: NodeId;
   readonly rank?: Rank;
   readonly text: string;
-  /** The tooltip's text, such as `n2 led with 7.2`. */
+  /** The tooltip's text, such as `n2 led in ballot 7.2`. */
   readonly summary: string;
   /** The number of the term's first event. */
   readonly seq: number;

@@ -1,4 +1,4 @@
-import { rankPhrase } from '#kit/face/face.ts';
+import { inRank } from '#kit/face/face.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { BranchDifference } from '../timeline.ts';
@@ -24,9 +24,7 @@ export function differencesOf(a: World, b: World): BranchDifference[] {
   add('Cut links', ({ cuts }) => (cuts.size === 0 ? 'none' : `${cuts.size} directions`));
   add('Leader', ({ protocol, terms }) => {
     const term = terms.findLast(({ until }) => until === null);
-    return term === undefined
-      ? 'nobody'
-      : `${nameOf(term.node)} ${rankPhrase(faceOf({ name: protocol }).rank(term.rank), 'with')}`;
+    return term === undefined ? 'nobody' : `${nameOf(term.node)} ${inRank(faceOf({ name: protocol }), term.rank)}`;
   });
   add('Members', ({ members, founders }) => (members?.members ?? founders).map(nameOf).join(' '));
   add('Violated checks', ({ violations }) => [...new Set(violations.map(({ check }) => check))].join(', ') || 'none');
