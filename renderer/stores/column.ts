@@ -6,7 +6,6 @@ import { missingIndexIn } from '#check/incident/laggard.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
-import { persistedRef } from './persisted-ref.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
@@ -67,19 +66,7 @@ export const useColumn = defineStore('column', () => {
     (isAboutMembers) => (ui.membersShown = isAboutMembers),
     { immediate: true },
   );
-  // Saved like the panel itself, which would otherwise stay open after a restart.
-  const hasOpenedChecks = persistedRef<boolean>('checks-opened', false, (given) => typeof given === 'boolean');
-  watch(
-    card,
-    (now) => {
-      ui.storyWanted = false;
-      if (hasOpenedChecks.value && ui.tab === 'checks') ui.tab = 'story';
-      // A program's account needs the whole column.
-      hasOpenedChecks.value = now === 'violation' && run.program === null && ui.tab === 'story' && !run.world?.byHand;
-      if (hasOpenedChecks.value) ui.tab = 'checks';
-    },
-    { immediate: true },
-  );
+  watch(card, () => (ui.storyWanted = false), { immediate: true });
   // An answer covers the panels, so it gives way to one that the user opens.
   watch(
     () => ui.tab,

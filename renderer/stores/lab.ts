@@ -87,8 +87,8 @@ export const useLab = defineStore('lab', () => {
     else if (foundBefore === 0 && job.found > 0) {
       ui.toast({
         tone: 'refused',
-        title: `${jobWords[job.kind].name}: ${job.findings[0]?.violation.check ?? 'a check'} is violated`,
-        detail: '',
+        title: `${jobWords[job.kind].name}: a rule is broken`,
+        detail: job.findings[0]?.headline ?? '',
         action,
       });
     }

@@ -71,6 +71,9 @@ export type LabRequest = TestRequest | FuzzRequest | (Omit<ExploreRequest, 'from
 export interface LabFinding {
   /** Unique until the app restarts. */
   readonly id: number;
+  /** What broke, in a short sentence. */
+  readonly headline: string;
+  /** Its text is in plain words, and includes the rule. */
   readonly violation: Pick<Violation, 'check' | 'slot' | 'text'>;
   readonly seed: number | null;
   readonly size: RunSize;

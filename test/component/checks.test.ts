@@ -189,6 +189,17 @@ describe('the violation card', () => {
     expect(card()!.textContent).toContain('instance 1');
   });
 
+  it.each(['story', 'node'] as const)('a violation is told once, and the panel %s stays open', SLOW, async (tab) => {
+    const on = await disagreement();
+    on.selection.selectNode(1);
+    on.ui.tab = tab;
+    show(SidePanel);
+    await play(on, 6 * SECOND);
+    const { textContent } = one('.side');
+    expect([on.ui.tab, textContent.match(/wo values are chosen in instance 1/g)]).toEqual([tab, [expect.any(String)]]);
+    expect(textContent).not.toContain('Agreement');
+  });
+
   it('the violation card has buttons to seek, list the events, open the panel and save the run', SLOW, async () => {
     const { on, violation } = await violated();
     on.ui.tab = 'chosen';

@@ -115,7 +115,9 @@ describe('the fuzzer', () => {
     await work(0);
     const { violation, seed, size, before } = found[0]!;
     const text = one('[data-finding="1"]').textContent;
-    expect(text).toContain(violationText(violation.text));
+    expect(text).toContain(`${violationText(violation.text)}. That breaks the rule that `);
+    expect(text).not.toContain(violation.check);
+    expect(one('.results').textContent).toContain(`that failed: ${violation.check}`);
     expect(text).toContain(`seed ${seed}`);
     expect(text).toContain(`${size.packets} packets`);
     expect(size.packets).toBeLessThan(before!.packets);
@@ -231,7 +233,7 @@ describe('a background job of the lab', () => {
     await work(0);
     await settled();
     const toast = on.ui.toasts.at(-1)!;
-    expect(toast.title).toMatch(/^Fuzzing: .* is violated$/);
+    expect(toast.title).toBe('Fuzzing: a rule is broken');
     toast.action!.perform();
     expect(on.ui.dialog).toEqual({ name: 'lab' });
   });

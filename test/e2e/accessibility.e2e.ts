@@ -150,7 +150,7 @@ for (const theme of THEMES) {
     await setAppearance(person, SIZES[0], theme);
     await person.app.advance(30);
     const alert = page.getByRole('alert', { name: 'A rule is broken' });
-    await page.locator('[data-check="Agreement"]').getByRole('button', { expanded: false }).click();
+    await page.getByRole('button', { name: 'Open Checks' }).click();
     await person.filterLog('violated');
     await expect(
       page.locator('[data-check="Agreement"]').getByRole('list', { name: 'Events that led to it' }),

@@ -35,11 +35,12 @@ test('a violation pauses the run; its card covers no node, and leads to the even
     expect(x > card.x && x < card.x + card.width && y > card.y && y < card.y + card.height).toBe(false);
   }
 
-  await expect(agreement(page)).toContainText('violated');
+  await expect(person.panel('checks')).toHaveCount(0);
   await expectAccessible(person, 'a violation');
   await alert(page).getByRole('button', { name: 'Close' }).click();
   await expect(alert(page)).toHaveCount(0);
   await person.show('Checks');
+  await expect(agreement(page)).toContainText('violated');
   await agreement(page).getByRole('button', { expanded: false }).click();
   const behind = agreement(page).getByRole('list', { name: 'Events that led to it' }).getByRole('button');
   await expect(behind).toHaveCount(4);

@@ -14,11 +14,12 @@ test('the fuzzer catches a mutant, and its finding opens paused at the violation
   await expect(lab.getByText('200 runs from seed 1')).toBeVisible();
   const finding = lab.locator('[data-finding]').first();
   await expect(finding).toContainText(/synod fuzz --protocol paxos --mutant promise-not-stored --plan full --seed \d+/);
-  const check = (await finding.locator('strong').textContent())!;
+  const check = /The checks? that failed: (\w+)/.exec((await lab.textContent())!)![1];
   await finding.getByRole('button', { name: /^Open/ }).click();
   await expect(lab).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
+  await page.getByRole('button', { name: 'Open Checks' }).click();
   await expect(page.locator(`[data-check="${check}"]`)).toContainText('violated');
   await expect(page.getByText('Broken on purpose').first()).toBeVisible();
 });
@@ -72,7 +73,7 @@ test('the open program is fuzzed, and its finding opens @long', async ({ launch 
   await lab.getByRole('button', { name: 'Start fuzzing' }).click();
   const finding = lab.locator('[data-finding]');
   await expect(finding).toContainText('--without partition,cut,loss,latency');
-  await finding.getByRole('button', { name: /^Open: Linearizability/ }).click();
+  await finding.getByRole('button', { name: /^Open: A client was given a wrong answer/ }).click();
   await expect(lab).toBeHidden();
   await expect(page.getByText(/n1 gave c\d a wrong reply/).first()).toBeVisible();
 });

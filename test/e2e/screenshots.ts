@@ -238,6 +238,7 @@ test('pictures: two leaders, and the database tables', async ({ person }) => {
 test('picture: a violation and the checks', async ({ person }) => {
   await person.app.openStory('amnesia');
   await person.app.request('playback:set', { playing: true, speed: 16 });
+  await person.page.getByRole('button', { name: 'Open Checks' }).click();
   await expect(person.panel('checks')).toBeVisible();
   await take(person, 'checks');
 });

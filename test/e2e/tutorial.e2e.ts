@@ -159,7 +159,8 @@ test("the tutorial's steps for two leaders, a stale entry, an unsafe story and t
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     await expect(page.getByRole('alert')).not.toContainText(/PromisedNeverFalls|Stutter|Agreement/);
   });
-  await tutorialStep('*Checks* shows which rules were broken', async () => {
+  await tutorialStep('*Open Checks* lists every check that failed', async () => {
+    await page.getByRole('button', { name: 'Open Checks' }).click();
     await expect(page.locator('[data-check="PromisedNeverFalls"]')).toContainText('violated');
   });
   await tutorialStep('Click *Learn…*', async () => {

@@ -25,9 +25,9 @@ const CASES: readonly (readonly [line: string, code: number, output: RegExp])[] 
   [
     'fuzz --runs 5 --plan basic --mutant quorum-of-one --no-shrink --threads 1',
     EXIT_VIOLATION,
-    /^seed 1: Agreement: two values are chosen/m,
+    /^seed 1: Two values are chosen.*^The checks? that failed: Agreement/ms,
   ],
-  ['explore --protocol paxos --nodes 2 --mutant quorum-of-one', EXIT_VIOLATION, /Agreement is broken: in instance 1/],
+  ['explore --protocol paxos --nodes 2 --mutant quorum-of-one', EXIT_VIOLATION, /^The check that failed: Agreement/m],
   ['why solution.synod --slot 1', EXIT_OK, /^Yes: red or whatever/m],
   ['atlas --protocols raft-basic --graphs d4 --seeds 1 --threads 1', EXIT_OK, /Raft, basic +deadlock 1/],
   ['schema', EXIT_OK, /"title": "Synod scenario"/],

@@ -3,9 +3,6 @@ import { ref } from 'vue';
 import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
 import { commandLineOf } from '#contract/fuzz-command.ts';
 import type { LabFinding } from '#contract/index.ts';
-import { protocolNamed } from '#protocols/kits.ts';
-import { disasterOf } from '#protocols/proofs.ts';
-import { disasterTitle } from '#view/model/disaster.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useLab, type LabJobState } from '../../stores/lab.ts';
 import { counted, sizeText } from './lab-text.ts';
@@ -23,8 +20,8 @@ async function open(finding: LabFinding): Promise<void> {
   if (done) emit('opened');
 }
 
-function name({ violation, seed }: LabFinding): string {
-  return `${violation.check}${seed === null ? '' : `, seed ${seed}`}`;
+function name({ headline, seed }: LabFinding): string {
+  return `${headline}${seed === null ? '' : `, seed ${seed}`}`;
 }
 const isWindows = navigator.platform.startsWith('Win');
 </script>
@@ -33,11 +30,7 @@ const isWindows = navigator.platform.startsWith('Win');
   <ol class="grid-gap-2" aria-label="Findings">
     <li v-for="finding in job.findings" :key="finding.id" :data-finding="finding.id">
       <p class="head">
-        <strong class="danger-text semibold">{{
-          finding.violation.check === disasterOf(job.request.protocol)
-            ? `${disasterTitle(protocolNamed(job.request.protocol))} (${finding.violation.check})`
-            : finding.violation.check
-        }}</strong>
+        <strong class="danger-text semibold">{{ finding.headline }}</strong>
         <span v-if="finding.seed !== null" class="seed mono selectable small-print no-shrink"
           >seed {{ finding.seed }}</span
         >

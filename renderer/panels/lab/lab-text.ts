@@ -1,3 +1,4 @@
+import { failedChecksText } from '#explore/finding-text.ts';
 import type { LabUpdate, LabRequest } from '#contract/index.ts';
 import { uncheckedInJob } from '#explore/fuzz/program/target.ts';
 import type { RunSize } from '#explore/job.ts';
@@ -45,7 +46,9 @@ export function verdictOf(job: LabJobState): LabVerdict {
     return {
       tone: 'danger',
       title: `${counted(job.found, 'check')} violated`,
-      text: `${violationsText(job)} ${job.state === 'running' ? '' : coverageText(job)}`.trim(),
+      text: [violationsText(job), job.state === 'running' ? '' : coverageText(job), checksText(job)]
+        .filter(Boolean)
+        .join(' '),
     };
   }
   if (job.state === 'running') return { tone: 'plain', title: 'No violation so far', text: '' };
@@ -105,6 +108,10 @@ function violationsText({ progress, request }: LabJobState): string {
   const runs = progress.counts.find(({ name }) => name === 'violations')?.value ?? 0;
   if (request.type === 'explore') return 'No shorter run reaches this violation.';
   return runs < 2 ? '' : `${countText(runs)} runs end in a violation; the first for each check is listed.`;
+}
+
+function checksText({ findings }: LabJobState): string {
+  return findings.length === 0 ? '' : failedChecksText(findings.map(({ violation }) => violation.check));
 }
 
 function coverageText(job: LabJobState): string {

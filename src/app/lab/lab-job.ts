@@ -1,8 +1,9 @@
 import type { LabFinding, LabKind, LabUpdate, LabRequest, LabState } from '#contract/lab.ts';
+import { findingText } from '#explore/finding-text.ts';
 import type { Finding, JobUpdate, JobProgress, JobResult } from '#explore/job.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
 import { withNames } from '#util/names.ts';
-import { violationText } from '#kit/proofs/violation-text.ts';
+import { namedText } from '#kit/named-text.ts';
 
 /** Further findings are only counted: a broken protocol fails in nearly every run. */
 export const FINDINGS_MAX = 100;
@@ -123,6 +124,8 @@ export class LabJob {
 function toLabFinding({ id, finding }: { readonly id: number; readonly finding: Finding }): LabFinding {
   const { violation, seed, size, before, scenario } = finding;
   const { check, slot } = violation;
-  const text = withNames(finding.run.header.names, () => violationText(violation.text));
-  return { id, violation: { check, slot, text }, seed, size, before, testable: scenario !== null };
+  const { names, protocol } = finding.run.header;
+  const { headline, deed, rule, details } = withNames(names, () => findingText(protocol, violation));
+  const text = [`${deed} ${rule}`.trim(), ...withNames(names, () => details.map((line) => namedText(line)))].join('\n');
+  return { id, headline, violation: { check, slot, text }, seed, size, before, testable: scenario !== null };
 }

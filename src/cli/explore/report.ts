@@ -1,4 +1,4 @@
-import { violationText } from '#kit/proofs/violation-text.ts';
+import { failedChecksText, findingText } from '#explore/finding-text.ts';
 import type { RetoldFinding } from '#explore/search/as-trace.ts';
 import type { Exploration } from '#explore/search/explore-job.ts';
 import { plural } from '#util/plural.ts';
@@ -60,16 +60,16 @@ export function exploreText(
   const lines = [`${describeProgress(exploration)} (${speed})`];
   if (counterexample !== null) {
     const { check, text, steps, finding } = counterexample;
-    const named = (said: string): string => withNames(finding.run.header.names, () => namedText(said));
-    lines.push(
-      `${check} is broken: ${named(text)}`,
-      ...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${named(step)}`),
-    );
+    const { names, protocol } = finding.run.header;
+    withNames(names, () => {
+      const { deed, rule } = findingText(protocol, { check, text, slot: finding.violation.slot });
+      lines.push(deed, ...(rule === '' ? [] : [rule]));
+      lines.push(...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${namedText(step)}`));
+    });
     if (trace !== null)
       lines.push('The same as a trace, for synod run or synod app:', trace.scenario.trimEnd().replace(/^/gm, '  '));
-    lines.push(
-      `In a run of the app the checks say: ${finding.violation.check}: ${withNames(finding.run.header.names, () => violationText(finding.violation.text))}`,
-    );
+    // A run of the app can fail another check than the search did.
+    lines.push(failedChecksText([check, finding.violation.check]));
     if (written !== null)
       lines.push(
         `The run is in ${written.run}${written.scenario === null ? '' : `, as a scenario in ${written.scenario}`}.`,

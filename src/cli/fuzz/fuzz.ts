@@ -70,7 +70,9 @@ async function runAll(
     lines.push(line);
     clearProgress();
     write(
-      json ? `${JSON.stringify({ type: 'finding', ...line })}\n` : describeFinding(line) + nextSteps(options, kept),
+      json
+        ? `${JSON.stringify({ type: 'finding', ...line })}\n`
+        : describeFinding(finding.run.header.protocol, line) + nextSteps(options, kept),
     );
     if (kept.problem !== null) warn(kept.problem);
   };

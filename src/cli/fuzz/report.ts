@@ -1,4 +1,3 @@
-import { violationText } from '#kit/proofs/violation-text.ts';
 import * as z from 'zod';
 import { eventLabel } from '#contract/event-label.ts';
 import {
@@ -15,6 +14,7 @@ import {
 } from '#explore/fuzz/tally.ts';
 import { TRAFFIC_READ, uncheckedInJob } from '#explore/fuzz/program/target.ts';
 import { commandLineOf } from '#contract/fuzz-command.ts';
+import { failedChecksText, findingText } from '#explore/finding-text.ts';
 import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#explore/job.ts';
 import { plural } from '#util/plural.ts';
 import { invocation } from '../invocation.ts';
@@ -135,23 +135,23 @@ export function operationsOf(invoked: number, answered: number): FuzzSummary['op
   return { invoked, answered, share: rounded(answered / (invoked || 1)) };
 }
 
-/** Formats a finding on one line: its seed, check, and size after and before shrinking. */
-export function describeFinding({
-  seed,
-  check,
-  text,
-  size: now,
-  before,
-  file,
-  scenario,
-  command,
-}: FuzzFinding): string {
+/** Tells a finding: what went wrong and the rule, then the run's size, and where to find it. */
+export function describeFinding(protocol: string, finding: FuzzFinding): string {
+  const { seed, size: now, before, file, scenario, command } = finding;
   const parts = (given: typeof now): string =>
     `${plural(given.nodes, 'node')}, ${plural(given.commands, 'command')}, ${plural(given.packets, 'packet')}, ${given.events} events`;
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
-  const [headline, ...details] = text.split('\n');
-  const files = [...details, file, scenario, command?.replace(/^synod/, invocation)].filter((one) => one != null);
-  return `seed ${seed}: ${check}: ${violationText(headline!)} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
+  const { deed, rule, details } = findingText(protocol, finding);
+  const lines = [
+    `seed ${seed}: ${deed}`,
+    rule,
+    ...details,
+    sizes,
+    file,
+    scenario,
+    command?.replace(/^synod/, invocation),
+  ];
+  return `${lines.filter(Boolean).join('\n  ')}\n`;
 }
 
 export function nextSteps({ program, out }: FuzzOptions, saved: SavedFinding): string {
@@ -180,6 +180,7 @@ export function describeSummary(summary: FuzzSummary): string {
         : `in ${seconds.toFixed(1)} s: ${perSecond.runs < 10 ? perSecond.runs.toFixed(1) : count(perSecond.runs)} runs and ${count(perSecond.events)} events a second`),
     ...(summary.only === undefined ? [] : [`Only these checks counted: ${summary.only.join(', ')}.`]),
     violations === 0 ? 'No check has failed.' : `A check has failed in ${count(violations)} of them.`,
+    ...(summary.findings.length === 0 ? [] : [failedChecksText(summary.findings.map(({ check }) => check))]),
     ...(program && operations
       ? [
           ...(violations > 0 ? ['Fuzzing stopped at the first finding.'] : []),

@@ -160,8 +160,10 @@ test('a counterexample is saved as a run and a scenario, and --from continues fr
 test('the text output shows the scope, the violation and its steps', async () => {
   const { text } = await runExplore('--mutant', 'quorum-of-one', '--crashes', '0');
   expect(text).toContain('paxos: 3 nodes, 2 proposers, 2 values, rounds 1 to 2, no crash, broken: quorum-of-one');
-  expect(text).toMatch(/Agreement is broken: .*\n {3}1 {2}n\d is asked for "/);
-  expect(text).toContain('In a run of the app the checks say: Agreement');
+  expect(text).toMatch(
+    /\nIn instance 1, .*\nThat breaks the rule that a chosen value never changes\.\n {3}1 {2}n\d is asked for "/,
+  );
+  expect(text.match(/^\S.*Agreement.*/gm)).toEqual(['The check that failed: Agreement.']);
 });
 
 test.each([

@@ -188,9 +188,11 @@ describe('shards', () => {
       size: { nodes: 2, commands: 1, packets: 7, events: 20 },
       before: null,
     };
-    expect(describeFinding({ ...finding, file: 'a.synod', scenario: null })).toBe(
-      'seed 5: P1a: n1 accepted (2 nodes, 1 command, 7 packets, 20 events)\n  a.synod\n',
+    expect(describeFinding('paxos', { ...finding, file: 'a.synod', scenario: null })).toBe(
+      `seed 5: n1 accepted.\n  That breaks the rule that an acceptor refuses any ballot below its promise.\n  2 nodes, 1 command, 7 packets, 20 events\n  a.synod\n`,
     );
+    const findings = ['P1a', 'Agreement'].map((check) => ({ ...finding, check, file: null, scenario: null }));
+    expect(describeSummary({ ...summary, findings })).toContain('\nThe checks that failed: P1a, Agreement.\n');
     expect(describeSummary({ ...summary, violations: 0 })).toContain('No check has failed.');
     expect(describeSummary({ ...summary, complete: false })).toContain(', of 70 asked for,');
     const program = { command: './node', firstName: 1, faults: [] };
