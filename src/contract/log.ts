@@ -19,7 +19,7 @@ import { nodesIn, stepText } from '#engine/cluster/hand/step-text.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
 import { faultSentence } from '#engine/cluster/events/fault-text.ts';
 import { namedMembers, namedText } from '#kit/named-text.ts';
-import { keepsBookkeeping, withBookkeeping } from '#util/bookkeeping.ts';
+import { usesReleasedWording, withReleasedWording } from '#util/released-wording.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -141,9 +141,9 @@ export function sentence(protocol: AnyProtocol, row: LogRow): string {
   return oneLine(sentenceOf(protocol, row));
 }
 
-/** The sentence for programs that read JSON or an export: it has the bookkeeping by which they match events. */
+/** The sentence for programs that read JSON or an export: they match events by its released wording. */
 export function recordedSentence(protocol: AnyProtocol, row: LogRow): string {
-  return withBookkeeping(() => sentence(protocol, row));
+  return withReleasedWording(() => sentence(protocol, row));
 }
 
 function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
@@ -153,9 +153,9 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const slot = slotWord(face, protocol);
   // What a program prints is the user's own text.
   const stored = face.isOpaque ? namedText : plainText;
-  const isKept = keepsBookkeeping();
-  const value = (text: string): string => (isKept ? namedMembers(text) : readable(face, text));
-  const id = isKept && 'sequence' in event ? ` (${event.session}#${event.sequence})` : '';
+  const isReleased = usesReleasedWording();
+  const value = (text: string): string => (isReleased ? namedMembers(text) : readable(face, text));
+  const id = isReleased && 'sequence' in event ? ` (${event.session}#${event.sequence})` : '';
   switch (event.type) {
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
@@ -200,7 +200,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
         ? `${nameOf(event.node)} installed a snapshot up to ${slot} ${event.to}`
         : `${nameOf(event.node)} applied ${event.from === event.to ? `${slot} ${event.to}` : `${slotWord(face, protocol, 2)} ${event.from} to ${event.to}`}`;
     case 'lead': {
-      const where = isKept ? rankPhrase(rank(event.rank), 'with') : inRank(face, event.rank);
+      const where = isReleased ? rankPhrase(rank(event.rank), 'with') : inRank(face, event.rank);
       return `${nameOf(event.node)} ${event.on ? 'leads' : 'no longer leads'} ${where}`;
     }
     case 'members':

@@ -6,8 +6,8 @@ import { logGroups, type LogRow } from '#contract/log.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { printableLine } from '#util/printable.ts';
 import { shownNames } from '#util/names.ts';
+import { withReleasedWording } from '#util/released-wording.ts';
 import { numberedSentence, type Exporter } from './format.ts';
-import { withBookkeeping } from '#util/bookkeeping.ts';
 
 type Clock = { readonly [host: string]: number };
 
@@ -41,7 +41,7 @@ export const shiviz: Exporter = {
       head: '\n\n',
       write(row) {
         const [host, clock] = clockAt(row, 1);
-        return `${printableLine(withBookkeeping(() => numberedSentence({ protocol, record }, row)))}\n${host} ${JSON.stringify(clock)}\n`;
+        return `${printableLine(withReleasedWording(() => numberedSentence({ protocol, record }, row)))}\n${host} ${JSON.stringify(clock)}\n`;
       },
       skip: (row) => void clockAt(row, 0),
     };

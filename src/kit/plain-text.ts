@@ -2,8 +2,8 @@
  * Words a text that a node or a check has recorded, for a person to read. Such a text is digested, and cannot change, so
  * the numbers of sessions and disks are taken out only here.
  */
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { namedText } from './named-text.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export type Rewordings = readonly (readonly [pattern: RegExp, words: string])[];
 
@@ -33,7 +33,7 @@ function plainValue(quoted: string): string {
  * @param more further rewordings of the text between the quotations
  */
 export function plainText(text: string, more: Rewordings = []): string {
-  if (keepsBookkeeping()) return namedText(text);
+  if (usesReleasedWording()) return namedText(text);
   const reworded = (part: string): string =>
     [...more, ...BOOKKEEPING].reduce((own, [pattern, words]) => own.replace(pattern, words), part);
   const parts = text.split(QUOTED).map((part, at) => (at % 2 === 0 ? reworded(part) : part));

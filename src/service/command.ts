@@ -2,8 +2,8 @@ import { nameOf } from '#kit/protocol.ts';
 import type { NodeId, ValueSort } from '#kit/protocol.ts';
 import { withoutNames } from '#util/names.ts';
 import { namedMembers } from '#kit/named-text.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
 import type { Operation } from './operation.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /**
  * A voting server and its disk ID: the incarnation in which its disk was created. A server that loses its disk becomes
@@ -65,13 +65,13 @@ export function commandOfClient(value: string): string {
 
 /** Like `textOf`, for a person to read. */
 export function describeCommand(command: LogCommand): string {
-  if (!keepsBookkeeping()) return commandOfClient(textOf(command));
+  if (!usesReleasedWording()) return commandOfClient(textOf(command));
   return command.type === 'members' ? namedMembers(textOf(command)) : textOf(command);
 }
 
 /** Like `textOfMember`, for a person to read. */
 export function describeMember(member: Member): string {
-  return keepsBookkeeping() || member.diskId === 1 ? textOfMember(member) : `${nameOf(member.node)} (new disk)`;
+  return usesReleasedWording() || member.diskId === 1 ? textOfMember(member) : `${nameOf(member.node)} (new disk)`;
 }
 
 /** Describes the first record of a disk, as the object of "saved". */

@@ -3,6 +3,7 @@
  * records invocations and returns for the client history. Unlike *Paxos Made Moderately Complex* (section 2.1), it asks
  * one server at a time, always with the same sequence number.
  */
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { describeOperation, describeResult, isUserSession } from '../operation.ts';
 import type { Operation, OperationResult, ReadMode } from '../operation.ts';
 import { nameOf } from '#kit/protocol.ts';
@@ -16,7 +17,6 @@ import { legacy } from './legacy.ts';
 import { sampleOperation, samplePause, samplePlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, ClientResponse } from '../messages/client-messages.ts';
 import { homeOf, leaveHome } from './nearest.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export { forkClient, initClient } from './state.ts';
 export type { LogClientState } from './state.ts';
@@ -49,9 +49,9 @@ export function clientTimers(sessions: number): string[] {
 
 export function describeClientTimer(name: string): string | null {
   if (name.startsWith(NEXT))
-    return `next operation${keepsBookkeeping() ? ` of session ${name.slice(NEXT.length)}` : ''}`;
+    return `next operation${usesReleasedWording() ? ` of session ${name.slice(NEXT.length)}` : ''}`;
   if (!name.startsWith(RETRY)) return null;
-  return `retry of ${keepsBookkeeping() ? `the request of session ${name.slice(RETRY.length)}` : 'a request'}`;
+  return `retry of ${usesReleasedWording() ? `the request of session ${name.slice(RETRY.length)}` : 'a request'}`;
 }
 
 /** Maximum number of consecutive redirects followed, because servers can name each other as the leader. */

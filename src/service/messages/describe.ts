@@ -1,13 +1,13 @@
 import { nameOf } from '#kit/protocol.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
 import type { ClientMessage } from './client-messages.ts';
 import { describeMember } from '../command.ts';
 import { describeChange } from '../log-request.ts';
 import type { MemberMessage } from '../members/messages.ts';
 import { describeOperation, describeResult } from '../operation.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export function describeServiceMessage(message: ClientMessage | MemberMessage): string {
-  const id = keepsBookkeeping() && 'sequence' in message ? `${message.session}#${message.sequence}` : '';
+  const id = usesReleasedWording() && 'sequence' in message ? `${message.session}#${message.sequence}` : '';
   switch (message.type) {
     case 'request':
       return `${nameOf(message.client)}${id && `.${id}`} wants ${describeOperation(message.operation)}`;

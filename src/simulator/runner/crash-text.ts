@@ -1,5 +1,5 @@
 import { messageOf, type AnyProtocol, type NodeSetup, type Saved } from '#kit/protocol.ts';
-import { withBookkeeping } from '#util/bookkeeping.ts';
+import { withReleasedWording } from '#util/released-wording.ts';
 
 export function errorText(error: unknown, { engine }: NodeSetup<unknown>): string {
   const text = messageOf(error, engine);
@@ -7,5 +7,5 @@ export function errorText(error: unknown, { engine }: NodeSetup<unknown>): strin
 }
 
 export function unsavedText(protocol: AnyProtocol, records: readonly Saved[]): string {
-  return `${records.map((record) => withBookkeeping(() => protocol.describeSaved(record))).join('; ')} could not be saved`;
+  return `${records.map((record) => withReleasedWording(() => protocol.describeSaved(record))).join('; ')} could not be saved`;
 }

@@ -3,11 +3,11 @@ import { plainText } from '#kit/plain-text.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { serversAmong, type Bridge } from '../../network/bridges.ts';
 import { nodeFaultNamed } from '../../network/faults/conditions.ts';
 import type { Direction } from '../../network/topology.ts';
 import type { DiskAtStart, RunEvent } from './events.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 type EventOf<Type> = Extract<RunEvent, { type: Type }>;
 type Fault = EventOf<'start' | 'crash' | 'partition' | 'cut' | 'mend' | 'fault' | 'hold' | 'network' | 'link'>;
@@ -56,7 +56,7 @@ export function faultSentence(event: Intervention): string {
         : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
     case 'partition':
       return event.groups.length === 1
-        ? keepsBookkeeping()
+        ? usesReleasedWording()
           ? 'the network is whole again'
           : 'the partition ended'
         : `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
@@ -69,7 +69,7 @@ export function faultSentence(event: Intervention): string {
     case 'cut':
       return `cut: ${linkList(event.links)}`;
     case 'mend':
-      return `${keepsBookkeeping() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
+      return `${usesReleasedWording() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
     case 'fault':
       return `${nameOf(event.node)} ${nodeFaultNamed(event.fault)?.describe(event.settings) ?? `has the fault ${event.fault}`}`;
     case 'hold':

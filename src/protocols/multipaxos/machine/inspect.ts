@@ -1,4 +1,5 @@
 /** Presents a server's memory and disk as trees for the inspector, and describes its disk records. */
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import { loadDatabase, viewDatabase } from '#service/database/database.ts';
 import type { Database } from '#service/database/database.ts';
@@ -10,7 +11,6 @@ import type { MemberConfig } from './messages.ts';
 import { readRecord, slotOfRecord } from './records.ts';
 import { waitingCount } from './queue.ts';
 import type { SavedSnapshot, ServerState, Term, Vote } from './state.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /** Maximum number of slots in the inspector's memory and disk trees. */
 const TREE_SLOTS_MAX = 100;
@@ -123,7 +123,7 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
-      if (!keepsBookkeeping()) return describeNewDisk(fact.member);
+      if (!usesReleasedWording()) return describeNewDisk(fact.member);
       return `a disk of incarnation ${fact.diskId}${fact.member ? ', a member’s' : ''}`;
     case 'ballot':
       return `promised ${formatBallot(fact.ballot)}`;

@@ -7,6 +7,7 @@ import { setPaged } from '#util/paged.ts';
 import type { Input, NodeId, Protocol, Saved } from '#kit/protocol.ts';
 import { describeQuorums } from '#kit/votes/quorum.ts';
 import { replyWith } from '#kit/reply.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { acceptIn, byHand, prepareIn, proposeIn, resume, touch } from './by-hand.ts';
 import { paxosSettings, checkRequest } from './config.ts';
@@ -19,7 +20,6 @@ import { fork, init, readRecord, useConfig } from './state.ts';
 import type { Out, PaxosState } from './state.ts';
 import { describeSaved, describeTimer, disk, memory, view } from './view.ts';
 import { votes } from './stored-votes.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 export type { PaxosConfig, PaxosRequest } from './config.ts';
 export type { PaxosMessage } from './messages.ts';
@@ -130,7 +130,7 @@ function configure(state: PaxosState, id: number, config: PaxosConfig, out: Out)
 function describeRequest(request: PaxosRequest): string {
   if (request.type === 'propose') return `propose ${quote(request.value)} in instance ${request.instance}`;
   if (request.type === 'resume')
-    return keepsBookkeeping() ? 'begin its phases unprompted again' : 'run by itself again';
+    return usesReleasedWording() ? 'begin its phases unprompted again' : 'run by itself again';
   if (request.type !== 'configure')
     return `send the ${request.type} of round ${request.round} in instance ${request.instance}`;
   const { roles, quorum, backoff, nacks } = request.config;

@@ -2,13 +2,13 @@
 import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
 import { describeMember, describeNewDisk, describeCommand, textOfMember, type Member } from '#service/command.ts';
 import { loadDatabase } from '#service/database/database.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
 import { memberStatusOf } from './members.ts';
 import type { Config, Entry } from './messages.ts';
 import { readRecord } from './records.ts';
 import type { LeaderState, SavedSnapshot, ServerState } from './state.ts';
-import { keepsBookkeeping } from '#util/bookkeeping.ts';
 
 /** Returns a server's memory as a tree. Durable fields have the same keys as in the disk's tree, for comparison. */
 export function memoryOfServer(state: ServerState): Json {
@@ -94,7 +94,7 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
-      if (!keepsBookkeeping()) return describeNewDisk(fact.member);
+      if (!usesReleasedWording()) return describeNewDisk(fact.member);
       return `a disk from start ${fact.diskId}${fact.member ? ', of a member' : ''}`;
     case 'term':
       return `term ${fact.term}, ${fact.vote === null ? 'no vote yet' : `voted for ${describeMember(fact.vote)}`}`;
