@@ -1,30 +1,23 @@
 <script setup lang="ts">
-/** The stage: draws the cluster, and handles the gestures that inject faults. */
+/** The stage: draws the cluster, and what a gesture would do to it. */
 import { Hand } from '@lucide/vue';
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
-import { computed, nextTick, provide, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { shownIslands } from '#engine/network/bridges.ts';
+import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import type { NodeId } from '#kit/protocol.ts';
 import { heldCount } from '../actions/packet-actions.ts';
-import { allowsBridge, plannedTopology, rearrange, withCompanions } from '../actions/partition.ts';
 import { stableList } from '../lib/stable.ts';
 import { useByHand } from '../stores/by-hand.ts';
 import { useLecture } from '../stores/lecture.ts';
 import { useWhatIf } from '../stores/what-if.ts';
 import { useRun } from '../stores/run.ts';
-import { persistedRef } from '../stores/persisted-ref.ts';
 import { useMembers } from '../stores/members.ts';
 import { useSelection } from '../stores/selection.ts';
-import { useStage, type WindowPoint } from '../stores/stage.ts';
+import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
-import type { DragOutcome } from './gestures/drag.ts';
-import type { Point } from '#view/stage/layout/geometry.ts';
 import { presented } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
 import IslandCaption from './islands/IslandCaption.vue';
-import { islandKey, roomOf, slideRoom } from '#view/stage/layout/layout.ts';
-import { editorPlaceIn } from './links/editor-place.ts';
-import { neighbour } from './layout/neighbour.ts';
+import { roomOf, slideRoom } from '#view/stage/layout/layout.ts';
 import StageDock from './gestures/StageDock.vue';
 import StageFooter from './StageFooter.vue';
 import StageGhost from './gestures/StageGhost.vue';
@@ -39,17 +32,15 @@ import StageTip from './StageTip.vue';
 import { isSameThread, threadsOf } from '#view/stage/paint/paint-threads.ts';
 import { useArrangement } from './layout/use-arrangement.ts';
 import { useCards } from './nodes/use-cards.ts';
-import { DOCK_WIDTH, useDock } from './gestures/use-dock.ts';
-import { useDrag } from './gestures/use-drag.ts';
+import { DOCK_WIDTH } from './gestures/use-dock.ts';
+import { useGestures } from './gestures/use-gestures.ts';
 import { useIslands } from './islands/use-islands.ts';
-import { useKnife } from './gestures/use-knife.ts';
 import { usePreview } from './gestures/use-preview.ts';
 import { useQuorumsOnStage } from './islands/use-quorums.ts';
 import { sceneOf } from '#view/stage/scene.ts';
 import { SHOWN_SCENE } from './scene.ts';
 import { useScene } from './use-scene.ts';
 import { useSize } from '../lib/use-size.ts';
-import { focusedNode, subjectAt, type StageSubject } from './gestures/subject.ts';
 import { regionStatuses } from '#view/model/regions.ts';
 import { aboveRegionBar } from '#view/stage/regions.ts';
 import { onDemand } from '../lib/on-demand.ts';
@@ -79,12 +70,8 @@ const whatIf = useWhatIf();
 
 const root = useTemplateRef<HTMLElement>('root');
 const size = useSize(root);
-/** The multi-selection: nodes that are dragged together. */
-const together = shallowRef<ReadonlySet<NodeId>>(new Set());
-const subject = shallowRef<StageSubject>({ type: 'sea' });
 const last = ref<NodeId>(1);
 const hovered = ref<NodeId | null>(null);
-const hasDragged = persistedRef<boolean>('hint-drag', false, (given) => typeof given === 'boolean');
 
 const regions = stableList(
   () => (run.world === null ? [] : regionStatuses(run.world)),
@@ -111,18 +98,8 @@ const scene = useScene({
   about: () => hovered.value,
   knife: () => stage.knife !== 'away',
 });
-const drag = useDrag({
-  root,
-  size,
-  groups: shown,
-  layout,
-  motion: scene.motion,
-  together,
-  along: (nodes) => withCompanions(run, nodes),
-  allowsBridge: () => allowsBridge(run),
-  finish: finishDrag,
-});
-const knife = useKnife({ root, groups: shown, motion: scene.motion, pointOf: drag.pointOf, show: scene.showStroke });
+const gestures = useGestures({ root, size, arrangement, scene, hovered });
+const { drag, knife, dock, together, subject, hasDragged } = gestures;
 const { quorums, marks } = useQuorumsOnStage(scene.showQuorums);
 const { cards, slot, focus } = useCards(
   () => members.leaving,
@@ -131,7 +108,6 @@ const { cards, slot, focus } = useCards(
 const threads = stableList(() => threadsOf(cards.value), isSameThread);
 const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
-const dock = useDock(drag.drag, arrangement);
 const { islands, memberChange } = useIslands({ shown, layout, preview, held: drag.held, regroup: scene.regroup });
 const roving = computed(() => (run.actors.includes(last.value) ? last.value : run.actors[0]));
 const isInspected = computed(() => ui.tab === 'node' && selection.node === hovered.value);
@@ -164,6 +140,14 @@ const cast = computed(() => {
   const roles = (place ? unequalRolesLine : rolesLine)(run.world, hasRoomForRoles(layout.value.look));
   return memberChange.value || [place, roles].filter(Boolean).join(' · ');
 });
+/** The hint is for a first drag, on a stage where nothing else is going on. */
+const showsHint = computed(() => {
+  const mayDrag = run.locked === null && (run.session?.header.challenge?.moves.includes('partition') ?? true);
+  const isPlain = regions.value.length === 0 && !isParted.value && !hasCuts.value && !hasOwnLinks.value;
+  const isBusy =
+    previewText.value !== '' || knife.isOut.value || ui.presenting || byHand.active || stage.cards.size > 0;
+  return !hasDragged.value && isReady.value && mayDrag && isPlain && !isBusy;
+});
 const look = computed(() => layout.value && (ui.isPresentation ? presented(layout.value.look) : layout.value.look));
 const lengths = computed(() => {
   const { fontSize = 0, lineHeight = 0, plateGap = 0 } = look.value ?? {};
@@ -175,17 +159,9 @@ const lengths = computed(() => {
   };
 });
 
-watch(shown, () => drag.follow());
 watch([cuts, heals], () => scene.showChanges(cuts.value, heals.value));
 watch(threads, scene.showThreads);
 watch(cards, scene.rewritten);
-watch(
-  () => run.session?.run,
-  () => {
-    together.value = new Set();
-    drag.cancel();
-  },
-);
 watch(
   () => selection.node,
   (node) => {
@@ -193,132 +169,7 @@ watch(
   },
 );
 
-scene.beforeFrame(drag.step);
 provide(SHOWN_SCENE, () => sceneOf(run.world!, layout.value!, focus()));
-
-function finishDrag(outcome: DragOutcome, at: Point): void {
-  switch (outcome.type) {
-    case 'click':
-      return click(outcome);
-    case 'partition':
-      hasDragged.value = true;
-      together.value = new Set();
-      void arrangement.drop(shownIslands(plannedTopology(run, outcome.groups)), outcome.nodes, at, () =>
-        rearrange(run, outcome.groups, 'Partition the network'),
-      );
-      return;
-    case 'add':
-      return void dock.add(outcome);
-    case 'bin':
-      together.value = new Set();
-      members.remove(outcome.nodes);
-      return scene.aim();
-    case 'move': {
-      const island = layout.value?.islands.find(({ group }) => islandKey(group) === islandKey(outcome.nodes));
-      if (island === undefined) return scene.aim();
-      const { centre } = island;
-      arrangement.put(outcome.nodes, {
-        x: centre.x + outcome.at.x - outcome.from.x,
-        y: centre.y + outcome.at.y - outcome.from.y,
-      });
-      return;
-    }
-    case 'frame': {
-      const { left, right, top, bottom } = outcome.rect;
-      const inside = [...(layout.value?.nodes ?? [])].filter(
-        ([, { x, y }]) => x >= left && x <= right && y >= top && y <= bottom,
-      );
-      const chosen = inside.map(([node]) => node);
-      together.value = new Set(outcome.adding ? [...together.value, ...chosen] : chosen);
-      return;
-    }
-    case 'nothing':
-      return scene.aim();
-  }
-}
-
-function click({ grip, adding }: Extract<DragOutcome, { type: 'click' }>): void {
-  if (grip.type === 'spare') return void members.add();
-  if (grip.type !== 'nodes') {
-    if (!openPressed() && grip.type === 'sea') together.value = new Set();
-    return;
-  }
-  // Pressing one node of a multi-selection grips them all, but a click applies to that node only.
-  const node = pressed ?? grip.nodes[0]!;
-  if (!adding) {
-    together.value = new Set();
-    open(node);
-    return;
-  }
-  const next = new Set(together.value);
-  if (!next.delete(node)) next.add(node);
-  together.value = next;
-}
-
-let pressed: NodeId | null = null;
-let pressedThing: { readonly subject: StageSubject; readonly place: WindowPoint } | null = null;
-
-function pointerDown(event: PointerEvent): void {
-  const at = subjectUnder(event);
-  pressed = at.type === 'node' ? at.node : null;
-  pressedThing = { subject: at, place: { x: event.clientX, y: event.clientY } };
-  scene.lookAt(null);
-  if (!knife.down(event)) drag.down(event);
-}
-
-function openPressed(): boolean {
-  if (pressedThing === null) return false;
-  const { subject: at, place } = pressedThing;
-  if (at.type === 'packet') stage.openPacket(at.packet, place);
-  else if (at.type === 'link')
-    stage.openLink({ from: at.link[0], to: at.link[1] }, editorPlaceIn(root.value!, at.link, place));
-  else return false;
-  return true;
-}
-
-/** Hit-tests the stage. Nodes and controls come first, then packets, links, and islands or the background. */
-function subjectUnder(event: MouseEvent): StageSubject {
-  const at = subjectAt(event.target);
-  const covered =
-    at.type === 'node' ||
-    at.type === 'control' ||
-    at.type === 'link' ||
-    (event.target as Element).closest?.('button') != null;
-  if (covered) return at;
-  const { packet, link } = scene.find(drag.pointOf(event));
-  if (packet !== null) return { type: 'packet', packet: packet.packet.packet };
-  return link === null ? at : { type: 'link', link };
-}
-
-function pointerUp(event: PointerEvent): void {
-  knife.up(event);
-  drag.up(event);
-}
-
-function pointerCancel(event: PointerEvent): void {
-  knife.cancel(event);
-  drag.cancel(event);
-}
-
-function pointerMove(event: PointerEvent): void {
-  knife.moved(event);
-  drag.moved(event);
-  const at = subjectAt(event.target);
-  const free = drag.drag.value.phase === 'idle' && !knife.isOut.value;
-  scene.lookAt(free && at.type !== 'node' && at.type !== 'control' ? drag.pointOf(event) : null);
-  hover(free && at.type === 'node' ? at.node : null);
-}
-
-function pointerLeave(): void {
-  scene.lookAt(null);
-  hover(null);
-}
-
-function hover(node: NodeId | null): void {
-  if (node === hovered.value) return;
-  hovered.value = node;
-  selection.hoverNode(node);
-}
 
 /**
  * Returns the side on which a node's text label goes. For a dragged node it is always below, since the node can be
@@ -326,39 +177,6 @@ function hover(node: NodeId | null): void {
  */
 function sideOf(node: NodeId): Side {
   return (drag.carried.value?.includes(node) ? undefined : layout.value?.nodes.get(node)?.side) ?? 'below';
-}
-
-function open(node: NodeId): void {
-  selection.selectNode(node);
-  ui.tab = 'node';
-}
-
-/** Handles Enter or Space on a node. The drag handles pointer clicks. */
-function keyClick(event: MouseEvent): void {
-  const at = subjectAt(event.target);
-  if (event.detail === 0 && at.type === 'node') open(at.node);
-}
-
-function keyDown(event: KeyboardEvent): void {
-  if (event.key === 'Escape') together.value = new Set();
-  const at = subjectAt(event.target);
-  const places = layout.value?.nodes;
-  if (at.type !== 'node' || places === undefined) return;
-  const next = neighbour(places, at.node, event.key);
-  if (next === null) return;
-  event.preventDefault();
-  selection.selectNode(next);
-  void nextTick(() => root.value?.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus());
-}
-
-function showMenuFor(event: MouseEvent): void {
-  drag.cancel();
-  pointerLeave();
-  const at = subjectUnder(event);
-  subject.value = at;
-  stage.link = stage.packet = null;
-  pressedThing = { subject: at, place: { x: event.clientX, y: event.clientY } };
-  if (at.type === 'node') selection.selectNode(at.node);
 }
 </script>
 
@@ -387,16 +205,8 @@ function showMenuFor(event: MouseEvent): void {
         :style="lengths"
         aria-label="Stage"
         data-controls
-        @pointerdown="pointerDown"
-        @pointermove="pointerMove"
-        @pointerup="pointerUp"
-        @pointercancel="pointerCancel"
-        @pointerleave="pointerLeave"
-        @focusin="hover(focusedNode($event.target))"
-        @focusout="hover(null)"
-        @click="keyClick"
-        @keydown="keyDown"
-        @contextmenu.capture="showMenuFor"
+        v-on="gestures.listeners"
+        @contextmenu.capture="gestures.showMenuFor"
       >
         <svg class="ground" aria-hidden="true">
           <path
@@ -537,26 +347,7 @@ function showMenuFor(event: MouseEvent): void {
           :held="held"
         />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :size="size" :top="room.top" />
-        <p
-          v-else-if="
-            !hasDragged &&
-            (run.session?.header.challenge?.moves.includes('partition') ?? true) &&
-            regions.length === 0 &&
-            previewText === '' &&
-            !ui.presenting &&
-            !byHand.active &&
-            run.locked === null &&
-            !isParted &&
-            !hasCuts &&
-            !hasOwnLinks &&
-            isReady &&
-            !knife.isOut.value &&
-            stage.cards.size === 0
-          "
-          class="hint"
-        >
-          <Hand aria-hidden="true" />Drag a node off its island to cut its links
-        </p>
+        <p v-else-if="showsHint" class="hint"><Hand aria-hidden="true" />Drag a node off its island to cut its links</p>
         <div v-if="ui.isPresentation && whatIf.departure !== null" class="script" data-no-drag>
           <ActionButton name="back-to-script" look="past" />
         </div>
@@ -566,10 +357,10 @@ function showMenuFor(event: MouseEvent): void {
     <StageMenu
       :subject="subject"
       :together="together"
-      @inspect="open"
+      @inspect="gestures.inspect"
       @arrange="arrangement.reset"
-      @settings="openPressed"
-      @packet="(id) => stage.openPacket(id, pressedThing!.place)"
+      @settings="gestures.openPressed"
+      @packet="gestures.openPacket"
     />
   </ContextMenuRoot>
   <StagePopovers />

@@ -1,0 +1,240 @@
+/** Turns the pointer and the keys on the stage into drags, cuts, clicks and menus, and carries out what they ask for. */
+import { nextTick, shallowRef, watch, type Ref } from 'vue';
+import { shownIslands } from '#engine/network/bridges.ts';
+import type { NodeId } from '#kit/protocol.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
+import { islandKey } from '#view/stage/layout/layout.ts';
+import { allowsBridge, plannedTopology, rearrange, withCompanions } from '../../actions/partition.ts';
+import type { ElementSize } from '../../lib/use-size.ts';
+import { useMembers } from '../../stores/members.ts';
+import { persistedRef } from '../../stores/persisted-ref.ts';
+import { useRun } from '../../stores/run.ts';
+import { useSelection } from '../../stores/selection.ts';
+import { useStage, type WindowPoint } from '../../stores/stage.ts';
+import { useUi } from '../../stores/ui.ts';
+import { neighbour } from '../layout/neighbour.ts';
+import type { useArrangement } from '../layout/use-arrangement.ts';
+import { editorPlaceIn } from '../links/editor-place.ts';
+import type { useScene } from '../use-scene.ts';
+import type { DragOutcome } from './drag.ts';
+import { focusedNode, subjectAt, type StageSubject } from './subject.ts';
+import { useDock } from './use-dock.ts';
+import { useDrag } from './use-drag.ts';
+import { useKnife } from './use-knife.ts';
+
+interface GestureOptions {
+  readonly root: Readonly<Ref<HTMLElement | null>>;
+  readonly size: Ref<ElementSize>;
+  readonly arrangement: ReturnType<typeof useArrangement>;
+  readonly scene: ReturnType<typeof useScene>;
+  /** Receives the node that is under the pointer, or has the focus. */
+  readonly hovered: Ref<NodeId | null>;
+}
+
+export function useGestures({ root, size, arrangement, scene, hovered }: GestureOptions) {
+  const run = useRun();
+  const selection = useSelection();
+  const ui = useUi();
+  const stage = useStage();
+  const members = useMembers();
+  const { layout, shown } = arrangement;
+
+  /** The multi-selection: nodes that are dragged together. */
+  const together = shallowRef<ReadonlySet<NodeId>>(new Set());
+  const subject = shallowRef<StageSubject>({ type: 'sea' });
+  const hasDragged = persistedRef<boolean>('hint-drag', false, (given) => typeof given === 'boolean');
+  /** What the latest press or menu was about, and where. */
+  let pressed: { readonly subject: StageSubject; readonly place: WindowPoint } | null = null;
+
+  const drag = useDrag({
+    root,
+    size,
+    groups: shown,
+    layout,
+    motion: scene.motion,
+    together,
+    along: (nodes) => withCompanions(run, nodes),
+    allowsBridge: () => allowsBridge(run),
+    finish: finishDrag,
+  });
+  const knife = useKnife({ root, groups: shown, motion: scene.motion, pointOf: drag.pointOf, show: scene.showStroke });
+  const dock = useDock(drag.drag, arrangement);
+
+  watch(shown, () => drag.follow());
+  watch(
+    () => run.session?.run,
+    () => {
+      together.value = new Set();
+      drag.cancel();
+    },
+  );
+  scene.beforeFrame(drag.step);
+
+  function finishDrag(outcome: DragOutcome, at: Point): void {
+    switch (outcome.type) {
+      case 'click':
+        return click(outcome);
+      case 'partition':
+        hasDragged.value = true;
+        together.value = new Set();
+        void arrangement.drop(shownIslands(plannedTopology(run, outcome.groups)), outcome.nodes, at, () =>
+          rearrange(run, outcome.groups, 'Partition the network'),
+        );
+        return;
+      case 'add':
+        return void dock.add(outcome);
+      case 'bin':
+        together.value = new Set();
+        members.remove(outcome.nodes);
+        return scene.aim();
+      case 'move': {
+        const island = layout.value?.islands.find(({ group }) => islandKey(group) === islandKey(outcome.nodes));
+        if (island === undefined) return scene.aim();
+        const { centre } = island;
+        arrangement.put(outcome.nodes, {
+          x: centre.x + outcome.at.x - outcome.from.x,
+          y: centre.y + outcome.at.y - outcome.from.y,
+        });
+        return;
+      }
+      case 'frame': {
+        const { left, right, top, bottom } = outcome.rect;
+        const inside = [...(layout.value?.nodes ?? [])].filter(
+          ([, { x, y }]) => x >= left && x <= right && y >= top && y <= bottom,
+        );
+        const chosen = inside.map(([node]) => node);
+        together.value = new Set(outcome.adding ? [...together.value, ...chosen] : chosen);
+        return;
+      }
+      case 'nothing':
+        return scene.aim();
+    }
+  }
+
+  function click({ grip, adding }: Extract<DragOutcome, { type: 'click' }>): void {
+    if (grip.type === 'spare') return void members.add();
+    if (grip.type !== 'nodes') {
+      if (!openPressed() && grip.type === 'sea') together.value = new Set();
+      return;
+    }
+    // Pressing one node of a multi-selection grips them all, but a click applies to that node only.
+    const node = pressed?.subject.type === 'node' ? pressed.subject.node : grip.nodes[0]!;
+    if (!adding) {
+      together.value = new Set();
+      inspect(node);
+      return;
+    }
+    const next = new Set(together.value);
+    if (!next.delete(node)) next.add(node);
+    together.value = next;
+  }
+
+  function pointerDown(event: PointerEvent): void {
+    const at = subjectUnder(event);
+    pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
+    scene.lookAt(null);
+    if (!knife.down(event)) drag.down(event);
+  }
+
+  function openPressed(): boolean {
+    if (pressed === null) return false;
+    const { subject: at, place } = pressed;
+    if (at.type === 'packet') stage.openPacket(at.packet, place);
+    else if (at.type === 'link')
+      stage.openLink({ from: at.link[0], to: at.link[1] }, editorPlaceIn(root.value!, at.link, place));
+    else return false;
+    return true;
+  }
+
+  /** Hit-tests the stage. Nodes and controls come first, then packets, links, and islands or the background. */
+  function subjectUnder(event: MouseEvent): StageSubject {
+    const at = subjectAt(event.target);
+    const covered =
+      at.type === 'node' ||
+      at.type === 'control' ||
+      at.type === 'link' ||
+      (event.target as Element).closest?.('button') != null;
+    if (covered) return at;
+    const { packet, link } = scene.find(drag.pointOf(event));
+    if (packet !== null) return { type: 'packet', packet: packet.packet.packet };
+    return link === null ? at : { type: 'link', link };
+  }
+
+  function pointerUp(event: PointerEvent): void {
+    knife.up(event);
+    drag.up(event);
+  }
+
+  function pointerCancel(event: PointerEvent): void {
+    knife.cancel(event);
+    drag.cancel(event);
+  }
+
+  function pointerMove(event: PointerEvent): void {
+    knife.moved(event);
+    drag.moved(event);
+    const at = subjectAt(event.target);
+    const free = drag.drag.value.phase === 'idle' && !knife.isOut.value;
+    scene.lookAt(free && at.type !== 'node' && at.type !== 'control' ? drag.pointOf(event) : null);
+    hover(free && at.type === 'node' ? at.node : null);
+  }
+
+  function pointerLeave(): void {
+    scene.lookAt(null);
+    hover(null);
+  }
+
+  function hover(node: NodeId | null): void {
+    if (node === hovered.value) return;
+    hovered.value = node;
+    selection.hoverNode(node);
+  }
+
+  function inspect(node: NodeId): void {
+    selection.selectNode(node);
+    ui.tab = 'node';
+  }
+
+  /** Handles Enter or Space on a node. The drag handles pointer clicks. */
+  function keyClick(event: MouseEvent): void {
+    const at = subjectAt(event.target);
+    if (event.detail === 0 && at.type === 'node') inspect(at.node);
+  }
+
+  function keyDown(event: KeyboardEvent): void {
+    if (event.key === 'Escape') together.value = new Set();
+    const at = subjectAt(event.target);
+    const places = layout.value?.nodes;
+    if (at.type !== 'node' || places === undefined) return;
+    const next = neighbour(places, at.node, event.key);
+    if (next === null) return;
+    event.preventDefault();
+    selection.selectNode(next);
+    void nextTick(() => root.value?.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus());
+  }
+
+  function showMenuFor(event: MouseEvent): void {
+    drag.cancel();
+    pointerLeave();
+    const at = subjectUnder(event);
+    subject.value = at;
+    stage.link = stage.packet = null;
+    pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
+    if (at.type === 'node') selection.selectNode(at.node);
+  }
+
+  const listeners = {
+    pointerdown: pointerDown,
+    pointermove: pointerMove,
+    pointerup: pointerUp,
+    pointercancel: pointerCancel,
+    pointerleave: pointerLeave,
+    focusin: (event: FocusEvent) => hover(focusedNode(event.target)),
+    focusout: () => hover(null),
+    click: keyClick,
+    keydown: keyDown,
+  };
+  const openPacket = (packet: number): void => stage.openPacket(packet, pressed!.place);
+
+  return { drag, knife, dock, together, subject, hasDragged, listeners, showMenuFor, inspect, openPressed, openPacket };
+}
