@@ -12,7 +12,11 @@ import { window } from './architecture/window.ts';
 import { safety } from './judging/safety.ts';
 import { service } from './judging/service.ts';
 import { verdicts } from './judging/verdicts.ts';
-import { multipaxos } from './multipaxos.ts';
+import { agreement } from './multipaxos/agreement.ts';
+import { elections } from './multipaxos/elections.ts';
+import { members } from './multipaxos/members.ts';
+import { reads } from './multipaxos/reads.ts';
+import { sessions } from './multipaxos/sessions.ts';
 import { paxos } from './paxos.ts';
 import { raft } from './raft.ts';
 import type { Removal } from './table.ts';
@@ -29,7 +33,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const rules: readonly Rule[] = Object.entries({
   architecture: { ...nodes, ...scheduler, ...events, ...exactness, ...threads, ...programs, ...window },
   paxos,
-  multipaxos,
+  multipaxos: { ...agreement, ...elections, ...reads, ...members, ...sessions },
   raft,
   zab,
   twophase,
