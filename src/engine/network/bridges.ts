@@ -83,6 +83,10 @@ export function groupsBehind(islands: Groups): Groups {
   return tidyIslands(islands.map((nodes) => [...new Set([...nodes, ...(partnerOf(islands, nodes) ?? [])])]));
 }
 
+export function isShared(islands: Groups, node: NodeId): boolean {
+  return islands.filter((nodes) => nodes.includes(node)).length > 1;
+}
+
 export function shareIsland(islands: Groups, a: NodeId, b: NodeId): boolean {
   return islands.some((nodes) => nodes.includes(a) && nodes.includes(b));
 }

@@ -19,7 +19,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
   const mark = (kind: MarkKind, node: NodeId | null, text: string, label?: string): TimelineMark => {
     return { seq: event.seq, at: event.at, kind, node, text, ...(label !== undefined && { label }) };
   };
-  const { words } = faceOf(protocol);
+  const face = faceOf(protocol);
   switch (event.type) {
     case 'chosen': {
       const known = world.chosen.get(event.slot);
@@ -28,7 +28,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
         return mark(
           'learned',
           event.node,
-          `${nameOf(event.node)} believes that "${readable(faceOf(protocol), event.value)}" is ${words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${event.slot}`,
+          `${nameOf(event.node)} believes that "${readable(face, event.value)}" is ${face.words.chosen} in ${slotWord(face, protocol)} ${event.slot}`,
         );
       }
       if (known.value !== event.value)
@@ -51,9 +51,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
         : null;
     }
     case 'lead':
-      return event.on
-        ? mark('leader', event.node, `${nameOf(event.node)} leads ${inRank(faceOf(protocol), event.rank)}`)
-        : null;
+      return event.on ? mark('leader', event.node, `${nameOf(event.node)} leads ${inRank(face, event.rank)}`) : null;
     case 'members': {
       // Only the first node to learn the change gets a mark.
       if (world.members !== null && event.slot <= world.members.slot) return null;
@@ -61,7 +59,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
       return mark(
         'members',
         event.node,
-        `from ${slotWord(faceOf(protocol), protocol)} ${event.slot} on the ${pluralOf(words.voter)} are ${members}`,
+        `from ${slotWord(face, protocol)} ${event.slot} on the ${pluralOf(face.words.voter)} are ${members}`,
       );
     }
     case 'violation':
@@ -119,14 +117,15 @@ export function markOfChoice(
 }
 
 function chosenText(protocol: AnyProtocol, { slot, value }: Pick<ChosenWorld, 'slot' | 'value'>): string {
-  return `"${readable(faceOf(protocol), value)}" is ${faceOf(protocol).words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${slot}`;
+  const face = faceOf(protocol);
+  return `"${readable(face, value)}" is ${face.words.chosen} in ${slotWord(face, protocol)} ${slot}`;
 }
 
 function bothText(protocol: AnyProtocol, chosen: ChosenWorld, other: string): string {
   const face = faceOf(protocol);
   const areBothChosen = chosen.rank === null || chosenValues(chosen).length > 1;
   const what = areBothChosen ? `two values are ${face.words.chosen}` : 'nodes disagree';
-  return `${what} in ${slotWord(face, protocol)} ${chosen.slot}: "${readable(faceOf(protocol), chosen.value)}" and "${readable(faceOf(protocol), other)}"`;
+  return `${what} in ${slotWord(face, protocol)} ${chosen.slot}: "${readable(face, chosen.value)}" and "${readable(face, other)}"`;
 }
 
 /** A log has thousands of slots, so only a term's first slot and non-command entries are marked. */

@@ -380,7 +380,7 @@ export function slotWord(
 }
 
 /** Formats a rank to follow a verb: `with 3.1`, `in term 3`. */
-export function rankPhrase({ name, text }: ShownRank, before: 'with' | 'at' | 'in'): string {
+export function rankPhrase({ name, text }: ShownRank, before: 'with' | 'in'): string {
   return name === undefined ? `${before} ${text}` : `in ${name}`;
 }
 

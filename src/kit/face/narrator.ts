@@ -81,11 +81,7 @@ export interface Narrator<Message = unknown, Known extends Recall = Recall> {
 
 type Typed = { readonly type: string };
 /** The members of a union that can have this type. */
-export type OfType<Union, Type> = Union extends { readonly type: infer Own }
-  ? Type extends Own
-    ? Union
-    : never
-  : never;
+type OfType<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never;
 
 export function heardOf<Message extends Typed, Type extends Message['type']>(
   { heard }: NodeStep<Message>,

@@ -5,6 +5,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import {
   directionsAcross,
   groupsBehind,
+  isShared,
   partnerOf,
   serversAmong,
   shownIslands,
@@ -64,7 +65,6 @@ function withoutClientBridges(islands: Groups): Groups {
  */
 export function topologyWith(before: Topology, islands: Groups, isSparing = false): Pick<World, 'groups' | 'cuts'> {
   const [old, groups] = [shownIslands(before), groupsBehind(islands)];
-  const isShared = (some: Groups, node: NodeId): boolean => some.filter((nodes) => nodes.includes(node)).length > 1;
   const isNewlyShared = (node: NodeId): boolean => isShared(islands, node) && !isShared(old, node);
   const keysAcross = (some: Groups): number[] => directionsAcross(some).map(({ from, to }) => directionKey(from, to));
   const former = new Set(keysAcross(old));

@@ -1,5 +1,5 @@
 import type { World } from '#engine/cluster/world/world.ts';
-import { partnerOf, serversAmong, shareIsland, shownIslands } from '#engine/network/bridges.ts';
+import { isShared, partnerOf, serversAmong, shareIsland, shownIslands } from '#engine/network/bridges.ts';
 import { directionsWhere, type Groups } from '#engine/network/topology.ts';
 import { phrase, say, type Statement } from '#kit/face/claim.ts';
 import { inRank, type Face, type IslandStatus } from '#kit/face/face.ts';
@@ -139,7 +139,6 @@ export function dropText(world: World, before: Groups, after: Groups, withholds 
   const [cuts, heals] = [partedLinks(before, after).length, partedLinks(after, before).length];
   if (cuts === 0 && heals === 0) return 'changes no link';
   const changes = [...(cuts > 0 ? [`cuts ${links(cuts)}`] : []), ...(heals > 0 ? [`heals ${links(heals)}`] : [])];
-  const isShared = (islands: Groups, node: NodeId): boolean => islands.filter((one) => one.includes(node)).length > 1;
   const fresh = [...new Set(after.flat())].filter((node) => isShared(after, node) && !isShared(before, node));
   if (fresh.length > 0)
     return [

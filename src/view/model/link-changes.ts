@@ -12,7 +12,7 @@ import { capital, latencyText } from '#util/format.ts';
 import { isLinked } from './links.ts';
 
 /** `other` also stands for a link that is better than the rest. */
-export type LinkLook = 'lossy' | 'slow' | 'other';
+type LinkLook = 'lossy' | 'slow' | 'other';
 
 /** One fault whose settings are not the network's. */
 export interface LinkChange {

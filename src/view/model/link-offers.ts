@@ -7,8 +7,8 @@ import { latencyText } from '#util/format.ts';
 
 const SLOWER = [2, 5, 20];
 const LOSS_PERCENTS = [10, 30, 80];
-/** The latency to start from on a network that has none, µs. */
-const LATENCY_LEAST = 500;
+/** The latency to start from on a network that has none. */
+const LATENCY_MIN_US = 500;
 
 /** Returns ways to make a node's links worse than the network's. A LAN's slow link is a classroom's fast one. */
 export function linkOffersOf(
@@ -17,7 +17,7 @@ export function linkOffersOf(
 ): { readonly label: string; readonly settings: LinkOverride }[] {
   const distance = Math.max(...[...nodes.keys()].map((other) => regionDelay(regions, node, other)));
   const median = latencyQuantile(network.latency!, 0.5);
-  const usual = Math.max(LATENCY_LEAST, median + distance);
+  const usual = Math.max(LATENCY_MIN_US, median + distance);
   const latencies = new Set(SLOWER.map((factor) => Math.min(LATENCY_MAX_US, Number((usual * factor).toPrecision(1)))));
   return [
     ...[...latencies]

@@ -105,7 +105,7 @@ export function linkNotesOf(world: World): LinkNote[] {
 }
 
 /** What else is on the stage. */
-export interface Surroundings {
+interface Surroundings {
   readonly regions: readonly RegionStatus[];
   readonly step: StepPicture | null;
   /** The nodes that have words on their plates now. */

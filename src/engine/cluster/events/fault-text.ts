@@ -55,11 +55,9 @@ export function faultSentence(event: Intervention): string {
         ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
         : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
     case 'partition':
-      return event.groups.length === 1
-        ? usesReleasedWording()
-          ? 'the network is whole again'
-          : 'the partition ended'
-        : `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
+      if (event.groups.length === 1)
+        return usesReleasedWording() ? 'the network is whole again' : 'the partition ended';
+      return `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
     case 'network':
       return 'the network was changed';
     case 'link':

@@ -16,7 +16,7 @@ const RELAYED: readonly string[] = ['configure', 'resume', 'prompt'];
 
 export const UNKNOWN: Recall = { role: '' };
 
-export type AddLine = (kind: LineKind, rows: LogRow[], before?: Recall, after?: Recall) => LogLine;
+type AddLine = (kind: LineKind, rows: LogRow[], before?: Recall, after?: Recall) => LogLine;
 
 export class NodeLines {
   /** The line that has the node's latest step. */
