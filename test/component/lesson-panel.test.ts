@@ -95,7 +95,7 @@ it('after an answer, a Multi-Paxos cell shows the ballot of its server’s own v
   expect(ballots).toEqual(['1.1', expect.stringMatching(/\.3$/), expect.stringMatching(/\.3$/)]);
 });
 
-it('the search for verdicts excuses what a node learns only in a line of its log', async () => {
+it('the search for verdicts excuses what a node learns only in a line of its log', SLOW, async () => {
   await scene();
   await useLesson().open('lesson-1');
   await settled();

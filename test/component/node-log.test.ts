@@ -59,7 +59,7 @@ describe('a node’s log', () => {
     ]);
   });
 
-  it('a proposer in a minority says whose promises it had, and where its messages were lost', async () => {
+  it('a proposer in a minority says whose promises it had, and where its messages were lost', SLOW, async () => {
     const split = { at: '1 s', type: 'partition', groups: [[1, 2], [3, 4, 5]] }; // prettier-ignore
     const on = await played([split, propose('2 s', 1, 'red')], 3, 1);
     show(NodePanel);
@@ -87,24 +87,28 @@ describe('a node’s log', () => {
     ]);
   });
 
-  it('a click on a line goes to its moment and unfolds its events, and a question hides the later lines', async () => {
-    const on = await played([propose('1 s', 1, 'red')], 5, 4);
-    show(NodePanel);
-    await settled();
-    all('.summary')[1]!.click();
-    await settled();
-    expect(on.run.past?.at).toBe(1_200_000);
-    expect(all('.events .sentence').map(({ textContent }) => textContent.split(':')[0])).toEqual([
-      "n4 got n1's prepare",
-      'n4 saved promised 1.1, accepted nothing (instance 1)',
-      'n4 → n1 promise',
-    ]);
-    expect([lines('.edge'), lines('.ahead').length]).toEqual([['acceptor promises 1.1 to n1'], 2]);
-    expect(states()[3]).toBe('promised 1.1, accepted nothing (instance 1)');
-    useFuture().askWhile(() => true);
-    await settled();
-    expect(lines('.ahead')).toEqual([]);
-  });
+  it(
+    'a click on a line goes to its moment and unfolds its events, and a question hides the later lines',
+    SLOW,
+    async () => {
+      const on = await played([propose('1 s', 1, 'red')], 5, 4);
+      show(NodePanel);
+      await settled();
+      all('.summary')[1]!.click();
+      await settled();
+      expect(on.run.past?.at).toBe(1_200_000);
+      expect(all('.events .sentence').map(({ textContent }) => textContent.split(':')[0])).toEqual([
+        "n4 got n1's prepare",
+        'n4 saved promised 1.1, accepted nothing (instance 1)',
+        'n4 → n1 promise',
+      ]);
+      expect([lines('.edge'), lines('.ahead').length]).toEqual([['acceptor promises 1.1 to n1'], 2]);
+      expect(states()[3]).toBe('promised 1.1, accepted nothing (instance 1)');
+      useFuture().askWhile(() => true);
+      await settled();
+      expect(lines('.ahead')).toEqual([]);
+    },
+  );
 
   it('the log stops following when the user scrolls up, and follows again on a click', SLOW, async () => {
     const on = await scene({ us: 150 * SECOND });

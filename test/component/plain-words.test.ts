@@ -60,7 +60,7 @@ describe('the terminal', () => {
     ),
   ];
   for (const [at, [name, run]] of runs.entries())
-    it(`tells ${name} in plain words, as a story and as events`, slowUnless(at < 2), async () => {
+    it(`tells ${name} in plain words, as a story and as events`, slowUnless(at === 0), async () => {
       for (const only of ['story', 'all'] as const) {
         const lines = (await printed(run(), only))
           .split('\n')

@@ -3,6 +3,7 @@ import { useActions } from '#renderer/actions/actions.ts';
 import { useBranches } from '#renderer/stores/branches.ts';
 import { advanceClock, one, play, settled, type TestScene } from '../mounting.ts';
 import { clearStage, drag, node, placeOf, pointer, stage, stubStageLayout } from './stage-scene.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -51,7 +52,7 @@ it('a node that is dropped between two islands reaches both, and one undo takes 
   expect([islands(), run.world!.cuts.size]).toEqual([['1,2', '3,4,5'], 0]);
 });
 
-it('a bridge that is dragged onto one side leaves a partition, and no cut', async () => {
+it('a bridge that is dragged onto one side leaves a partition, and no cut', SLOW, async () => {
   const { run } = await bridged();
   const at = placeOf(4);
   await drag(3, at);
@@ -59,7 +60,7 @@ it('a bridge that is dragged onto one side leaves a partition, and no cut', asyn
   expect([islands(), run.world!.cuts.size]).toEqual([['1,2', '3,4,5'], 0]);
 });
 
-it('a bridge that is only nudged stays', async () => {
+it('a bridge that is only nudged stays', SLOW, async () => {
   const { run } = await bridged();
   const at = { x: placeOf(3).x + 20, y: placeOf(3).y };
   await drag(3, at);
@@ -67,7 +68,7 @@ it('a bridge that is only nudged stays', async () => {
   expect([islands(), run.changes]).toEqual([['1,2,3', '3,4,5'], 1]);
 });
 
-it('the captions of a bridge allow for what its shared node reaches', async () => {
+it('the captions of a bridge allow for what its shared node reaches', SLOW, async () => {
   const made = await bridged();
   const crash = async (id: number) => {
     await made.run.command({ type: 'crash', node: id });
@@ -80,7 +81,7 @@ it('the captions of a bridge allow for what its shared node reaches', async () =
   expect(one('.headline').textContent).not.toContain('reaches both');
 });
 
-it('Heal ends a partition and cuts in one act', async () => {
+it('Heal ends a partition and cuts in one act', SLOW, async () => {
   const { run } = await split();
   await run.command({ type: 'cut', links: [{ from: 3, to: 4 }] });
   await settled();
@@ -94,7 +95,7 @@ it('Heal ends a partition and cuts in one act', async () => {
   expect([islands(), run.world!.cuts.size]).toEqual([['1,2', '3,4,5'], 1]);
 });
 
-it('By hand, the drop and Heal are written as steps, also with a client on each side', async () => {
+it('By hand, the drop and Heal are written as steps, also with a client on each side', SLOW, async () => {
   const { run } = await stage(100_000, { protocol: 'raft' });
   await run.command({ type: 'partition', groups: [[1, 2, 16], [3, 4, 5, 17]] }); // prettier-ignore
   await run.command({ type: 'by-hand', on: true });
@@ -108,7 +109,7 @@ it('By hand, the drop and Heal are written as steps, also with a client on each 
   expect(run.world!.steps.map(({ step }) => step.type)).toEqual(['cut', 'cut', 'heal', 'mend']);
 });
 
-it('the menu of a node makes a bridge without a pointer', async () => {
+it('the menu of a node makes a bridge without a pointer', SLOW, async () => {
   await split();
   node(3).dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }));
   await settled();
@@ -117,7 +118,7 @@ it('the menu of a node makes a bridge without a pointer', async () => {
   expect(islands()).toEqual(['1,2,3', '3,4,5']);
 });
 
-it('where a lesson asks for a partition, a drop between islands and Heal give nothing else', async () => {
+it('where a lesson asks for a partition, a drop between islands and Heal give nothing else', SLOW, async () => {
   const { run } = await split();
   await run.command({ type: 'cut', links: [{ from: 4, to: 5 }] });
   run.askedTypes = ['partition'];

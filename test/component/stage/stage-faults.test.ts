@@ -130,7 +130,7 @@ describe('links', () => {
     expect(made.run.world!.cuts.size).toBe(0);
   });
 
-  it('an edit of both directions is labelled, and is one step to undo', async () => {
+  it('an edit of both directions is labelled, and is one step to undo', SLOW, async () => {
     const made = await stage();
     pointer('pointerdown', one('.stage'), between(1, 2));
     pointer('pointerup', one('.stage'), between(1, 2));
