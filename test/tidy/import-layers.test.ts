@@ -28,6 +28,7 @@ const SHARED = [
   'src/check',
   'src/scenario/sweep.ts',
   'src/explore/job.ts',
+  'src/explore/finding-text.ts',
   'src/explore/fuzz/checks.ts',
   'src/explore/fuzz/program/target.ts',
   ...['coverage', 'report', 'stages'].map((name) => `src/explore/test/${name}.ts`),
