@@ -14,7 +14,7 @@ import { sweepIn } from '#experiments/sweep/read.ts';
 import { SweepResults } from '#experiments/sweep/results.ts';
 import { protocols } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { slowUnless } from '#test/support/tiers.ts';
+import { SLOW } from '#test/support/tiers.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 
 const ASKED_MS = 10_000;
@@ -116,29 +116,34 @@ function statementsOf(text: string, seed: number) {
   });
 }
 
-for (const protocol of protocols)
-  test(
-    `longer runs of ${protocol.name} contradict no time to answer, and move no star`,
-    slowUnless(protocol.name === 'paxos'),
-    () => {
-      const seen = new Set<string>();
-      for (let seed = 1; seed <= SCENARIOS; seed++) {
-        const text = scenarioOf(protocol, seed);
-        const all = statementsOf(text, seed);
-        const contradictions = all.slice(1).flatMap(({ wait, times }, i) =>
-          [...all[i].times].flatMap(([name, before]) => {
-            const after = times.get(name);
-            seen.add(`${name.split(' ')[0]} ${before.open ? 'bound' : 'figure'}`);
-            const holds = after && (before.open ? after.us >= before.us : !after.open && after.us === before.us);
-            return holds ? [] : { name, wait, before, after };
-          }),
-        );
-        expect(contradictions, text).toEqual([]);
-        const stars = all.map(({ star }) => star).filter((star) => star >= 0);
-        expect(new Set(stars).size, text).toBeLessThan(2);
-        if (stars.length > 1) seen.add('star');
-      }
-      const kinds = ['run', 'row', 'comparison', 'sweep'].flatMap((kind) => [`${kind} bound`, `${kind} figure`]);
-      expect(seen).toEqual(new Set([...kinds, 'star']));
-    },
+/** @param seen receives the kinds of statement that were compared */
+function expectConsistent(protocol, seed: number, seen: Set<string>): void {
+  const text = scenarioOf(protocol, seed);
+  const all = statementsOf(text, seed);
+  const contradictions = all.slice(1).flatMap(({ wait, times }, i) =>
+    [...all[i].times].flatMap(([name, before]) => {
+      const after = times.get(name);
+      seen.add(`${name.split(' ')[0]} ${before.open ? 'bound' : 'figure'}`);
+      const holds = after && (before.open ? after.us >= before.us : !after.open && after.us === before.us);
+      return holds ? [] : { name, wait, before, after };
+    }),
   );
+  expect(contradictions, text).toEqual([]);
+  const stars = all.map(({ star }) => star).filter((star) => star >= 0);
+  expect(new Set(stars).size, text).toBeLessThan(2);
+  if (stars.length > 1) seen.add('star');
+}
+
+test('a longer run of one scenario contradicts no time to answer', () => {
+  const seen = new Set<string>();
+  expectConsistent(protocols[0], 1, seen);
+  expect(seen.size).toBeGreaterThan(0);
+});
+
+for (const protocol of protocols)
+  test(`longer runs of ${protocol.name} contradict no time to answer, and move no star`, SLOW, () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= SCENARIOS; seed++) expectConsistent(protocol, seed, seen);
+    const kinds = ['run', 'row', 'comparison', 'sweep'].flatMap((kind) => [`${kind} bound`, `${kind} figure`]);
+    expect(seen).toEqual(new Set([...kinds, 'star']));
+  });

@@ -11,6 +11,7 @@ import { plateRect, reachOf } from '#view/stage/layout/plate.ts';
 import { linkNotesOf, placeLinkLabels } from '#view/stage/link-labels.ts';
 import { sceneOf } from '#view/stage/scene.ts';
 import { drawStill } from '#view/stage/svg/draw-scene.ts';
+import { slowUnless } from '#test/support/tiers.ts';
 
 const [SLOW, LOSSY] = [{ latency: '3 s' }, { loss: '30 %' }];
 const pair = (from: unknown, to: unknown, settings: object) => ({ from, to, both: true, settings });
@@ -77,27 +78,35 @@ describe('the label of a changed link', () => {
     expect(textsOf(played.world)).toEqual([]);
   });
 
-  it.each([3, 5, 9, 15])('covers no node, caption or other label among %i nodes', (nodes) => {
-    const links = [pair(1, 2, SLOW), { from: 2, to: 3, settings: { duplication: '20 %' } }, pair(nodes, 'all', LOSSY)];
-    const played = play(links, { nodes, protocol: 'raft' });
-    for (const away of [[], [1, 2]]) {
-      const rest = [...played.world.nodes.keys()].filter((node) => !away.includes(node));
-      const { world } = played.command({ type: 'partition', groups: [away, rest].filter(({ length }) => length > 0) });
-      const [layout, notes] = [layoutOf(world), linkNotesOf(world)];
-      const boxes = placeLinkLabels(notes, layout, { regions: [], step: null, worded: [...world.nodes.keys()] }).map(
-        ({ box }) => box,
-      );
-      const others = [...layout.nodes]
-        .flatMap(([node, place]) => [
-          squareAround(place, reachOf(node, layout.look.radius) * Math.SQRT1_2),
-          plateRect(layout.look, { node, ...place }) ?? [],
-        ])
-        .flat();
-      const all = [...boxes, ...others, ...layout.islands.map(({ caption }) => caption)];
-      expect(boxes).toHaveLength(notes.length);
-      expect(boxes.filter((box) => all.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
-    }
-  });
+  for (const nodes of [3, 5, 9, 15])
+    it(`covers no node, caption or other label among ${nodes} nodes`, slowUnless(nodes === 5), () => {
+      const links = [
+        pair(1, 2, SLOW),
+        { from: 2, to: 3, settings: { duplication: '20 %' } },
+        pair(nodes, 'all', LOSSY),
+      ];
+      const played = play(links, { nodes, protocol: 'raft' });
+      for (const away of [[], [1, 2]]) {
+        const rest = [...played.world.nodes.keys()].filter((node) => !away.includes(node));
+        const { world } = played.command({
+          type: 'partition',
+          groups: [away, rest].filter(({ length }) => length > 0),
+        });
+        const [layout, notes] = [layoutOf(world), linkNotesOf(world)];
+        const boxes = placeLinkLabels(notes, layout, { regions: [], step: null, worded: [...world.nodes.keys()] }).map(
+          ({ box }) => box,
+        );
+        const others = [...layout.nodes]
+          .flatMap(([node, place]) => [
+            squareAround(place, reachOf(node, layout.look.radius) * Math.SQRT1_2),
+            plateRect(layout.look, { node, ...place }) ?? [],
+          ])
+          .flat();
+        const all = [...boxes, ...others, ...layout.islands.map(({ caption }) => caption)];
+        expect(boxes).toHaveLength(notes.length);
+        expect(boxes.filter((box) => all.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
+      }
+    });
 });
 
 it.each<[string, object, boolean[]]>([
