@@ -4,10 +4,11 @@ import type { NodeId } from '#kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { isLinked, type LinkPair } from '#view/model/links.ts';
 
-/** The centres of the nodes, indexed by node id. */
+/** The centres of the nodes, indexed by node id, and their radii. */
 export interface NodeCentres {
   readonly x: ArrayLike<number>;
   readonly y: ArrayLike<number>;
+  reach(node: NodeId): number;
 }
 
 /** A link that a stroke crossed, and its node on the left of the stroke. */
@@ -32,16 +33,17 @@ export function extend(stroke: Point[], at: Point): boolean {
   return true;
 }
 
-/** Returns the links within islands that the stroke crosses. Only a link's first crossing counts. */
+/** Returns the links within islands that the stroke crosses where they can be seen. Only a link's first crossing counts. */
 export function crossings(stroke: readonly Point[], groups: Groups, places: NodeCentres): Crossing[] {
   const found: Crossing[] = [];
+  const nodes = groups.flat();
   for (const group of groups) {
     for (let i = 0; i < group.length; i++) {
       for (let j = i + 1; j < group.length; j++) {
         if (!isLinked(group[i]!, group[j]!)) continue;
         // The two islands of a bridge both have the links between its shared nodes.
         if (found.some(({ link }) => link[0] === group[i] && link[1] === group[j])) continue;
-        const crossing = crossedBy(stroke, group[i]!, group[j]!, places);
+        const crossing = crossedBy(stroke, group[i]!, group[j]!, places, nodes);
         if (crossing !== null) found.push(crossing);
       }
     }
@@ -57,7 +59,14 @@ export function directionsCut(crossed: readonly Crossing[], oneWay: boolean): Di
   });
 }
 
-function crossedBy(stroke: readonly Point[], a: NodeId, b: NodeId, { x, y }: NodeCentres): Crossing | null {
+function crossedBy(
+  stroke: readonly Point[],
+  a: NodeId,
+  b: NodeId,
+  places: NodeCentres,
+  nodes: readonly NodeId[],
+): Crossing | null {
+  const { x, y } = places;
   const from = { x: x[a]!, y: y[a]! };
   const to = { x: x[b]!, y: y[b]! };
   for (let i = 1; i < stroke.length; i++) {
@@ -68,6 +77,9 @@ function crossedBy(stroke: readonly Point[], a: NodeId, b: NodeId, { x, y }: Nod
     if (sideOfA * sideOfB > 0 || side(from, to, p) * side(from, to, q) > 0) continue;
     // `side` is proportional to the distance from the stroke. Both are 0 if the stroke runs along the link.
     const share = sideOfA === sideOfB ? 0.5 : sideOfA / (sideOfA - sideOfB);
+    const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+    const covers = (node: NodeId): boolean => Math.hypot(x[node]! - at.x, y[node]! - at.y) < places.reach(node);
+    if (nodes.some((node) => node !== a && node !== b && covers(node))) continue;
     // The y axis points down, so negative means left of the stroke.
     return { link: [a, b], left: sideOfA < 0 ? a : b, share };
   }

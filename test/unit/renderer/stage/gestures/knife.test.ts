@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { crossings, directionsCut, extend, STROKE_MAX } from '#renderer/stage/gestures/knife.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 
-const places = { x: [0, 100, 300, 300, 100], y: [0, 100, 100, 300, 300] };
+const places = { x: [0, 100, 300, 300, 100], y: [0, 100, 100, 300, 300], reach: () => 0 };
 const whole = [[1, 2, 3, 4]];
 
 describe('a stroke of the knife', () => {
@@ -33,6 +33,21 @@ describe('a stroke of the knife', () => {
         places,
       ),
     ).toEqual([]);
+  });
+
+  it.each([
+    [185, [[1, 2]]],
+    [
+      150,
+      [
+        [1, 2],
+        [1, 3],
+      ],
+    ],
+  ])('a knife stroke at x = %i spares a link only where it passes under another node', (x, links) => {
+    const inLine = { x: [0, 100, 200, 300], y: [0, 100, 100, 100], reach: () => 20 };
+    const down = [50, 150].map((y) => ({ x, y }));
+    expect(crossings(down, [[1, 2, 3]], inLine).map(({ link }) => link)).toEqual(links);
   });
 
   it('a knife stroke ignores links between islands', () => {
