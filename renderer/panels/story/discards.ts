@@ -16,7 +16,11 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
     const lacks = isMutant
       ? undefined
       : `The leader does not have ${count <= 2 ? `that copy of ${values.join(' or ')}` : 'them'}.`;
-    const held = `It had reported ${values.map((value) => `“${value}”`).join(count > 2 ? ' to ' : ' and ')} there.`;
+    const quoted = values.map((value) => `“${value}”`);
+    const held =
+      count > 2
+        ? `The first held ${quoted[0]}, and the last ${quoted.at(-1)}.`
+        : `It had reported ${quoted.join(' and ')} there.`;
     return {
       seq,
       at,
