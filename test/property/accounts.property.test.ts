@@ -326,12 +326,16 @@ describe.each(LOGS)('%s: a leader that is cut off with a write', (name) => {
     return recountedDiscards(played(runOf(JSON.stringify(scenario))));
   }
 
-  it.each(sample([0, 50], name === 'raft' ? 0 : 1))(
+  it.each(sample([0, 50], 1))(
     'loses its writes from far behind, with a snapshot every %i entries',
     SLOW,
     (snapshotEvery) => {
       // Without this check, the leader goes on taking writes. One of ZAB always steps down.
-      const config = { snapshotEvery, ...(name !== 'zab' && { checkQuorum: false }) };
+      const config = {
+        snapshotEvery,
+        ...(name === 'multipaxos' && { window: 16 }),
+        ...(name !== 'zab' && { checkQuorum: false }),
+      };
       const load = { sessions: 8, pause: '170 ms', reads: 0, transactions: 0 };
       const { events, discards } = expectCounts({
         network: { latency: '5 ms' },

@@ -169,6 +169,13 @@ export const service: RuleTable = {
       test: ['unit/check/service/account.test.ts', 'acts: %s'],
     },
   ],
+  'src/check/service/discards.ts': [
+    {
+      rule: 'an entry that a save replaces or deletes is discarded',
+      edit: ['if (before && !this.#isSame(before, vote))', 'if (false)'],
+      test: ['property/accounts.property.test.ts', 'is told to lose it after the heal'],
+    },
+  ],
   'src/check/service/island-tally.ts': [
     {
       rule: 'a waiting request counts towards the time to answer',
