@@ -77,7 +77,6 @@ function treatmentOf(type: EventType): number {
     case 'cancelTimer':
     case 'note':
     case 'abandon':
-    case 'discarded':
     case 'partition':
     case 'network':
     case 'client':

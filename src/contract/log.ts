@@ -7,7 +7,7 @@ import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protoco
 import { describeOperation, describeResult } from '#service/operation.ts';
 import { Reader } from '#util/codec.ts';
 import { oneLine } from '#util/one-line.ts';
-import { plural, pluralOf } from '#util/plural.ts';
+import { pluralOf } from '#util/plural.ts';
 import { isTransmissionLoss, type WaitCause } from '#engine/network/tcp/events.ts';
 import { inRank, rankPhrase, readable, slotWord, type ShownRank } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
@@ -73,7 +73,6 @@ export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
     case 'apply':
     case 'lead':
     case 'members':
-    case 'discarded':
       return { event, group: 'decisions', nodes: [event.node], packet: null };
     case 'invoke':
     case 'return':
@@ -190,11 +189,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       );
     case 'decided':
       return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${value(event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
-    case 'discarded': {
-      const entries = event.entries.map((entry) => `"${value(entry.value)}" in ${slot} ${entry.slot}`);
-      const more = entries.length > 1 ? ` and ${plural(entries.length - 1, 'later one')}` : '';
-      return `${nameOf(event.node)} reported a log without the uncommitted ${entries[0]}${more}`;
-    }
     case 'apply':
       return event.by === 'snapshot'
         ? `${nameOf(event.node)} installed a snapshot up to ${slot} ${event.to}`

@@ -87,29 +87,6 @@ const nodes = <Name extends string>(name: Name): EffectField<Name, readonly Node
   skip: skipText,
 });
 
-interface SlotValue {
-  readonly slot: number;
-  readonly value: string;
-}
-
-const slotValues = <Name extends string>(name: Name): EffectField<Name, readonly SlotValue[]> => ({
-  name,
-  write(writer, entries) {
-    writer.uint(entries.length);
-    for (const { slot, value } of entries) {
-      writer.uint(slot);
-      writer.text(value);
-    }
-  },
-  read: (reader) => Array.from({ length: reader.uint() }, () => ({ slot: reader.uint(), value: reader.text() })),
-  skip(reader) {
-    for (let count = reader.uint(); count > 0; count--) {
-      reader.uint();
-      skipText(reader);
-    }
-  },
-});
-
 /** The wire number and fields of each recorded effect. Never reuse a number. */
 export const recordedEffects = {
   cancelTimer: { number: 19, fields: [text('name')] },
@@ -140,8 +117,6 @@ export const recordedEffects = {
   decided: { number: 28, fields: [uint('slot'), text('value')] },
   /** A client stops waiting for an operation, whose outcome stays unknown. */
   abandon: { number: 29, fields: [uint('session'), uint('sequence'), text('why')] },
-  /** A node whose saves cannot be read has given up these uncommitted entries of its log, ascending by slot. */
-  discarded: { number: 30, fields: [slotValues('entries')] },
 } as const;
 
 type Table = typeof recordedEffects;

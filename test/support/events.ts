@@ -165,15 +165,6 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 2 ** 40 + 4, type: 'start', node: 23, incarnation: 1, disk: 'new' },
   { at: 2 ** 40 + 4, type: 'crash', node: 23, point: 'now', error: '' },
   { at: 2 ** 40 + 4, type: 'decided', node: 15, slot: 70_000, value: 'commit grün' },
-  {
-    at: 2 ** 40 + 4,
-    type: 'discarded',
-    node: 15,
-    entries: [
-      { slot: 3, value: 'grün' },
-      { slot: 70_000, value: '' },
-    ],
-  },
 ];
 
 export function writeEvent(log: EventLog, event: UnnumberedEvent): void {
@@ -248,13 +239,6 @@ export function writeEvent(log: EventLog, event: UnnumberedEvent): void {
     case 'decided':
       fields.uint(event.slot);
       fields.text(event.value);
-      break;
-    case 'discarded':
-      fields.uint(event.entries.length);
-      for (const { slot, value } of event.entries) {
-        fields.uint(slot);
-        fields.text(value);
-      }
       break;
     case 'note':
       fields.text(event.text);

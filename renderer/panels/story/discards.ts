@@ -16,18 +16,13 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
     const lacks = isMutant
       ? undefined
       : `The leader does not have ${count <= 2 ? `that copy of ${values.join(' or ')}` : 'them'}.`;
-    const quoted = values.map((value) => `“${value}”`);
-    const held =
-      count > 2
-        ? `The first held ${quoted[0]}, and the last ${quoted.at(-1)}.`
-        : `It had reported ${quoted.join(' and ')} there.`;
     return {
       seq,
       at,
       node,
       tone: 'node',
-      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries || face.isOpaque ? '' : 'what it had accepted in '}${slots}`,
-      detail: face.isOpaque ? held : lacks,
+      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
+      detail: lacks,
     };
   });
 }

@@ -2,7 +2,6 @@ import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { createSaves, forkSaves, savedBy, type PendingSaves } from '#engine/cluster/scheduler/saves.ts';
 import { durableRecordAt, readableRecordsOf } from '#engine/cluster/world/node-disk.ts';
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { readable, type Face } from '#kit/face/face.ts';
 import type { AnyProtocol, NodeId, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
 import { rankKey, sameRank } from '#kit/votes/rank.ts';
 import { operationIn } from '#service/command.ts';
@@ -11,7 +10,7 @@ import { sameJson } from '#util/json.ts';
 import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { hashText } from '#util/random.ts';
 import type { DiscardedEntry } from './period.ts';
-import type { AddRecord, RecordBody } from './records.ts';
+import type { AddRecord } from './records.ts';
 
 type EventOf<Type> = Extract<RunEvent, { type: Type }>;
 
@@ -174,16 +173,6 @@ export class DiscardWatch {
     if (winner === this.#markOf(vote)) return true;
     return world.chosen.get(slot)?.alsoChosen?.includes(this.#reader.valueOf(vote.command)) ?? false;
   }
-}
-
-/** A program's entries are its own text, so it is unknown which of them hold a request, and whose. */
-export function reportedDiscards({ node, entries }: EventOf<'discarded'>, face: Face): RecordBody {
-  return {
-    type: 'discarded',
-    node,
-    entries: entries.map((entry) => ({ wasChosen: false, ...entry })),
-    operations: entries.map(({ value }) => ({ value: readable(face, value), isOwn: false })),
-  };
 }
 
 function markOfValue(value: string): number {

@@ -90,12 +90,9 @@ export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol)
     const alike = discards.filter((one) => sameJson({ ...one, node: 0 }, { ...first, node: 0 }));
     if (alike[0] !== first) return [];
     const { count, wasChosen, operations } = first;
-    const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries || face.isOpaque ? slotWord(face, protocol) : 'value'}`;
-    const isNamed = face.isOpaque || operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
-    const values = face.isOpaque
-      ? valuesText(operations, 'value', quoted, EXAMPLES_NAMED)
-      : valuesText(operations, 'command', quoted);
-    const held = operations.count > 0 && isNamed ? `, which held ${values}` : '';
+    const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries ? slotWord(face, protocol) : 'value'}`;
+    const isNamed = operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
+    const held = operations.count > 0 && isNamed ? `, which held ${valuesText(operations, 'command', quoted)}` : '';
     return `${nodeList(alike.map(({ node }) => node))} ${discardVerb(protocol)} ${plural(count, noun)}${held}.`;
   });
 }

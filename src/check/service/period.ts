@@ -113,7 +113,7 @@ export interface Discards {
   readonly count: number;
   /** Whether any of them had been chosen. */
   readonly wasChosen: boolean;
-  /** The clients' operations among them. One that a save discards several times counts once. For a program, every entry. */
+  /** The clients' operations among them. One that a save discards several times counts once. */
   readonly operations: Sample<ToldValue>;
 }
 

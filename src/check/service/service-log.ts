@@ -9,7 +9,7 @@ import { withNames } from '#util/names.ts';
 import { CampaignWatch } from './campaigns.ts';
 import { CatchUpWatch } from './catch-up.ts';
 import { changesOf, conditionsIn, mayBeAct, type Change, type Conditions } from './changes.ts';
-import { DiscardWatch, reportedDiscards } from './discards.ts';
+import { DiscardWatch } from './discards.ts';
 import { DoubtWatch } from './doubts.ts';
 import { struckBy } from './faults.ts';
 import { islandsIn, promisesNeeded } from './islands.ts';
@@ -118,7 +118,6 @@ export class ServiceLog {
       this.record({ type: 'violation', found: { check: event.check, slot: event.slot, text: event.text } });
     else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
       this.record({ type: 'dropped' });
-    else if (event.type === 'discarded') this.record(reportedDiscards(event, faceOf(this.protocol)));
     this.requests.take(event, world);
     this.campaigns.take(event);
     this.discards?.take(event, world, chosen);

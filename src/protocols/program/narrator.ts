@@ -39,7 +39,6 @@ function tell(step: NodeStep<ProgramMessage>, { who, notes }: Wording): string[]
   const isOwnTimer = input.type === 'timer' && input.name !== OUTPUT_TIMER && !input.name.startsWith(OWN_TIMER);
   const keys = step.saved.map(({ key }) => excerpt(key, VALUE_SHOWN_MAX));
   const slots = effectsOf(step, 'decided').map(({ slot }) => slot);
-  const dropped = effectsOf(step, 'discarded').flatMap(({ entries }) => entries.map(({ slot }) => slot));
   return [
     isOwnTimer ? `its timer ${JSON.stringify(input.name)} fires` : '',
     ...alike(step.heard, messageText, (text, from) => `gets ${text} from ${who(from)}`),
@@ -48,7 +47,6 @@ function tell(step: NodeStep<ProgramMessage>, { who, notes }: Wording): string[]
     ...effectsOf(step, 'lead').map(
       ({ on, rank }) => `reports that it ${on ? 'leads' : 'no longer leads'} term ${rank.round}`,
     ),
-    dropped.length === 0 ? '' : `drops uncommitted ${slotsText(dropped, ['entry', 'entries'])}`,
     slots.length === 0 ? '' : `reports ${slotsText(slots, ['entry', 'entries'])} as committed`,
     ...alike(step.sent, messageText, (text, to) => `sends ${text} to ${who(to)}`),
   ];

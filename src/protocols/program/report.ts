@@ -2,7 +2,7 @@
 import { ENGINE_REPORT_CHECKS, ENGINE_REPORTED_SNAPSHOTS } from '#kit/engine.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '#kit/protocol.ts';
 import type { Rank } from '#kit/votes/rank.ts';
-import { createPaged, deletePaged, getPaged, pagedEntries, setPaged, type Paged } from '#util/paged.ts';
+import { clearPaged, createPaged, deletePaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import type { ReportedState, ReportFacts } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, partsOf, valueText, type JsonFields } from './json-text.ts';
 import type { ProgramEffects } from './messages.ts';
@@ -12,7 +12,7 @@ import type { SharedProgramState } from './port.ts';
 /** Number of log entries that a view shows on each side of the commit index. */
 const SHOWN_MAX = 64;
 
-export interface ReportedEntry {
+interface ReportedEntry {
   /** `null` if the entry has no term. */
   readonly rank: Rank | null;
   readonly value: string;
@@ -42,8 +42,6 @@ export interface ProgramReport {
   base: number;
   /** The lowest index at which this step has contradicted a committed entry; 0 if none. */
   disputed: number;
-  /** The entries that have left the log in this step before they were committed, by index. discards.ts judges them. */
-  readonly removed: Map<number, ReportedEntry>;
   /** What the checks have not seen yet: the lowest changed index, and whether the last report had `commit`. */
   changes: { readonly from: number; readonly endsWithCommit: boolean } | null;
   /** How far the log has been checked for LeaderCompleteness, and in which term. */
@@ -77,7 +75,6 @@ export function createReport(): ProgramReport {
     roleTerm: 0,
     base: 0,
     disputed: 0,
-    removed: new Map(),
     changes: null,
     complete: { term: 0, index: 0 },
     checked: [],
@@ -170,19 +167,9 @@ export function settleReport(report: ProgramReport, facts: ReportFacts, out: Pro
 /** Removes the entries that a snapshot up to `index` covers. */
 export function dropThrough(report: ProgramReport, index: number): void {
   if (index < report.first) return;
-  if (index >= report.last) removeAll(report);
-  else for (let slot = report.first; slot <= index; slot++) remove(report, slot);
+  if (index >= report.last) clearPaged(report.log);
+  else for (let slot = report.first; slot <= index; slot++) deletePaged(report.log, slot);
   [report.first, report.last] = [index + 1, Math.max(report.last, index)];
-}
-
-function remove({ log, removed }: ProgramReport, slot: number): void {
-  const entry = getPaged(log, slot);
-  if (entry?.isAnnounced === false && !removed.has(slot)) removed.set(slot, entry);
-  deletePaged(log, slot);
-}
-
-function removeAll(report: ProgramReport): void {
-  for (const [slot] of [...pagedEntries(report.log)]) remove(report, slot);
 }
 
 /** Whether an entry under the commit index may be a stale one, which the rest of the step replaces. */
@@ -229,16 +216,18 @@ function replaceEntries(
   const { log } = report;
   let changed = from + entries.length;
   if (from > report.last + 1 || from < report.first) {
-    removeAll(report);
+    clearPaged(log);
     report.first = from;
-  } else for (let slot = from + entries.length; slot <= report.last; slot++) remove(report, slot);
+  } else for (let slot = from + entries.length; slot <= report.last; slot++) deletePaged(log, slot);
   report.last = from + entries.length - 1;
   for (const [offset, json] of entries.entries()) {
     const before = getPaged(log, from + offset);
     if (before?.json === json) continue;
     changed = Math.min(changed, from + offset);
-    remove(report, from + offset);
-    if (json === 'null') continue;
+    if (json === 'null') {
+      deletePaged(log, from + offset);
+      continue;
+    }
     const members = membersOf(json);
     const round = Number(members.get('term')) || 0;
     // Without `value`, all of the entry is compared. Otherwise entries such as {term, op} would always agree.

@@ -51,7 +51,7 @@ export function forkServer(state: ProgramServerState): ProgramServerState {
     ...state,
     inbox: [...inbox],
     calls: new Map(calls),
-    report: report && { ...report, log: forkPaged(report.log), removed: new Map(report.removed) },
+    report: report && { ...report, log: forkPaged(report.log) },
   };
 }
 

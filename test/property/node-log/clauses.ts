@@ -60,7 +60,6 @@ const DEEDS = [
   [/^(?:saves|appends|logs|adopts|begins epoch|starts term|enters term|follows \S+ in|accepts slot)/, 'save'],
   [/(?:is|are) (?:chosen|committed)(?: in instance.*)?$|^commits (?:entr|transaction)/, 'chosen'],
   [/^(?:commits|aborts) "|^reports .* as committed/, 'decided'],
-  [/^drops uncommitted/, 'discarded'],
   [/^(?:becomes leader|stops leading|reports that it)/, 'lead'],
   [/^times out|^still has no result|^has waited|^its timer/, 'timer|broken'],
   [/^finds that its connection/, 'broken'],

@@ -194,7 +194,6 @@ export const eventTypes = [
   'handRefused',
   'standing',
   'handStuck',
-  'discarded',
 ] as const satisfies readonly EventType[];
 
 export function isStep(type: EventType): boolean {

@@ -16,7 +16,6 @@ const EFFECTS: ReadonlySet<EventType> = new Set<EventType>([
   'invoke',
   'return',
   'abandon',
-  'discarded',
   'duplicate',
   'held',
   'violation',

@@ -112,7 +112,6 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
     case 'invoke':
     case 'return':
     case 'abandon':
-    case 'discarded':
     case 'decided':
       return readRecorded(r, { seq, at, type, node: r.byte() });
     case 'duplicate':

@@ -381,7 +381,6 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'backendSynced':
     case 'note':
-    case 'discarded':
     case 'broken':
       break;
   }
