@@ -191,6 +191,8 @@ interface IslandResult {
     readonly left: number;
     readonly us: number;
   }[];
+  /** The other servers that lag at the end, as behind a bridge or a slow link, and how many decisions they lack. */
+  readonly behind: readonly { readonly node: number; readonly count: number }[];
   /** The servers that gave up entries of their logs for those of another leader, and how many. */
   readonly discarded: readonly { readonly node: number; readonly count: number }[];
   /** The participants of a transaction that have said yes and are blocked at the end. */

@@ -208,7 +208,9 @@ describe('the periods of the story', () => {
     );
     show(StoryPanel);
     await flushThrottled();
-    expect(one('.current .sentences').textContent).toContain('The cluster has no coordinator in reach of all servers.');
+    expect(one('.current .sentences').textContent).toContain(
+      'The cluster has no coordinator that reaches every server.',
+    );
   });
 
   it('a split without any quorum is summed up once it is over, and told by island when unfolded', async () => {

@@ -45,6 +45,7 @@ export class Account {
   readonly #waiting = new Map<ServiceRequest, number>();
   /** Each participant's open doubt, with whether it has timed out. */
   readonly #doubts = new Map<Doubt, boolean>();
+  readonly #lags = new Map<NodeId, number>();
   readonly #leading = new Set<NodeId>();
   readonly #givenUp = new GivenUpWrites();
 
@@ -117,6 +118,8 @@ export class Account {
       }
       case 'behind':
         return void open.catchUps.set(record.node, { ...open.catchUps.get(record.node)!, left: record.count });
+      case 'lags':
+        return void this.#lags.set(record.node, record.count);
       case 'up to date': {
         const catchUp = open.catchUps.get(record.node)!;
         if (catchUp.learned === 0) open.catchUps.delete(record.node);
@@ -241,6 +244,10 @@ export class Account {
       givenUp: this.#givenUp.toldOn(tally.island),
       promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
       catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),
+      behind: [...this.#lags]
+        .filter(([node, count]) => count > 0 && tally.island.quorum && isRunning(node) && !catchUps.get(node)?.left)
+        .map(([node, count]) => ({ node, count }))
+        .sort((a, b) => a.node - b.node),
       incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),
     };
   }

@@ -1,6 +1,7 @@
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { leaderOf } from '#engine/cluster/world/leader.ts';
 import type { World } from '#engine/cluster/world/world.ts';
+import { connected } from '#engine/network/topology.ts';
 import { learns } from '#kit/face/face.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
@@ -11,6 +12,10 @@ import type { AddRecord, Situation } from './records.ts';
 /** Slots as ranges with both ends, so that a long absence takes no more room than a short one. Immutable. */
 type Slots = readonly (readonly [first: number, last: number])[];
 
+/** A server lags once it has lacked a decision for this long, µs, and lacks several or is out of the leader's reach. */
+const LAG_US = 5_000_000;
+const LAG_SLOTS = 3;
+
 interface Learner {
   /** The decided slots that it has never learned. */
   missing: Slots;
@@ -18,6 +23,8 @@ interface Learner {
   owed: Slots;
   /** Whether it lacks a slot because it was down or out of reach, and not just because messages take time. */
   wasAway: boolean;
+  /** How many it lacks, as last reported; 0 unless it lags. */
+  lag: number;
 }
 
 /** Follows which decisions each server has missed, and reports when it learns them. */
@@ -47,24 +54,36 @@ export class CatchUpWatch {
     for (const { node, up, incarnation } of world.nodes.values()) {
       if (isClient(node)) continue;
       let learner = this.#learners.get(node);
-      if (learner === undefined) this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false }));
+      if (learner === undefined)
+        this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false, lag: 0 }));
       learner.missing = withSlot(learner.missing, slot);
       learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, source, node));
       if (learner.owed.length > 0) this.#add({ type: 'behind', node, count: sizeOf(learner.missing) });
+      const isPresent = up && connected(world.groups, source, node) && this.#isMeantToLearn(node, world);
+      this.#setLag(node, learner, isPresent ? lagOf(learner, world) : 0);
     }
   }
 
   take(event: RunEvent, world: World): void {
     // A server that learns a second value of a slot never catches up.
     if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node))
-      return void this.#learners.delete(event.node);
+      return this.#forget(event.node);
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
     else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
     else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
     else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
-    else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased'))
-      this.#learners.set(event.node, { missing: this.#highest ? [[1, this.#highest]] : [], owed: [], wasAway: true });
+    else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased')) {
+      const { lag = 0 } = this.#learners.get(event.node) ?? {};
+      this.#learners.set(event.node, {
+        missing: this.#highest ? [[1, this.#highest]] : [],
+        owed: [],
+        wasAway: true,
+        lag,
+      });
+    } else return;
+    const learner = this.#learners.get(event.node);
+    if (learner?.lag) this.#setLag(event.node, learner, lagOf(learner, world));
   }
 
   /** Starts counting anew at an act, and returns who has to catch up. */
@@ -97,7 +116,27 @@ export class CatchUpWatch {
   /** The election rule lets only a server win whose log already has every chosen entry. */
   #onElected(node: NodeId): void {
     if (this.#learners.get(node)?.owed.length) this.#add({ type: 'up to date', node });
+    this.#forget(node);
+  }
+
+  #forget(node: NodeId): void {
+    const learner = this.#learners.get(node);
+    if (learner !== undefined) this.#setLag(node, learner, 0);
     this.#learners.delete(node);
+  }
+
+  /** A participant that waits is told as blocked, and a program need not report what each server knows. */
+  #isMeantToLearn(node: NodeId, { config, members }: World): boolean {
+    const face = faceOf(this.#protocol);
+    if (face.outcome || face.isOpaque) return false;
+    return this.#protocol.leaders
+      ? (members?.members.includes(node) ?? true)
+      : learns(face, face.rolesAt(config, node - 1));
+  }
+
+  #setLag(node: NodeId, learner: Learner, count: number): void {
+    if (count !== learner.lag) this.#add({ type: 'lags', node, count });
+    learner.lag = count;
   }
 
   #learn(node: NodeId, first: number, last: number): void {
@@ -115,6 +154,14 @@ export class CatchUpWatch {
     else if (left !== lacked) this.#add({ type: 'behind', node, count: left });
     if (learner.owed.length === 0) learner.wasAway = false;
   }
+}
+
+function lagOf({ missing, wasAway }: Learner, { chosen, at }: World): number {
+  const count = sizeOf(missing);
+  if (count < (wasAway ? 1 : LAG_SLOTS)) return 0;
+  // The world forgets only old decisions.
+  const since = chosen.get(Math.min(...missing.map(([first]) => first)))?.at ?? -Infinity;
+  return at - since >= LAG_US ? count : 0;
 }
 
 function withSlot(slots: Slots, slot: number): Slots {

@@ -122,7 +122,7 @@ export class IslandTally {
     earlier: readonly ServiceRequest[],
     doubts: readonly Doubt[],
     now: number,
-  ): Omit<IslandRow, 'catchUps' | 'incumbents' | 'promises' | 'givenUp'> {
+  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'promises' | 'givenUp'> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
     const median = this.#latencies.estimate(0.5, waits);
     let pending: IslandRow['pending'] = NONE;

@@ -36,6 +36,7 @@ function rowJson(row: IslandRow, protocol: AnyProtocol, isByHand: boolean) {
     decisions: row.chosen.count,
     earlier,
     catchUps,
+    behind: row.behind,
     discarded: row.discards.map(({ node, count }) => ({ node, count })),
     blocked: row.blocked.nodes,
   };

@@ -58,7 +58,7 @@ export function briefStory(period: Period, protocol: AnyProtocol): string[] {
 export function quorumWords(protocol: AnyProtocol): { readonly one: string; readonly none: string } {
   if (faceOf(protocol).isOpaque) return { one: 'a majority', none: 'no majority' };
   return protocol.votes == null
-    ? { one: 'every server', none: 'no coordinator in reach of all servers' }
+    ? { one: 'every server', none: 'no coordinator that reaches every server' }
     : { one: 'a quorum', none: 'no quorum' };
 }
 
@@ -69,7 +69,7 @@ export function catchUpSentences(
   { isByHand = false, isCurrent = false } = {},
 ): string[] {
   const face = faceOf(protocol);
-  const noun = protocol.leaders ? slotWord(face, protocol) : face.outcome ? 'outcome' : 'value';
+  const noun = protocol.leaders ? slotWord(face, protocol) : decisionNoun(protocol);
   const told = row.catchUps.filter(({ node, learned }) => learned > 0 || (row.quorum && !row.down.includes(node)));
   return told.flatMap((first) => {
     const { learned, left } = first;
@@ -79,8 +79,15 @@ export function catchUpSentences(
     const time = isByHand ? '' : ` in ${latencyText(Math.max(...alike.map(({ us }) => us)))}`;
     if (left === 0) return `${who} caught up on ${plural(learned, noun)}${time}.`;
     const have = !isCurrent ? 'had' : alike.length === 1 ? 'has' : 'have';
-    return `${who} still ${have} ${learned === 0 ? '' : `${left} of `}${plural(learned + left, `missed ${noun}`)} to learn.`;
+    return `${who} still ${have} ${learned === 0 ? '' : `${left} of `}${plural(learned + left, `missed ${decisionNoun(protocol)}`)} to learn.`;
   });
+}
+
+/** A server may hold an entry without knowing that it is committed, so what it lacks is the decision. */
+function decisionNoun(protocol: AnyProtocol): string {
+  const { words, outcome } = faceOf(protocol);
+  if (!protocol.leaders) return outcome ? 'outcome' : 'value';
+  return words.chosen === 'committed' ? 'commit' : 'decision';
 }
 
 /** `n1 and n2 overwrote 1 uncommitted entry, which held “put x = 3”.` Servers that fared alike share a sentence. */
@@ -156,6 +163,7 @@ class IslandStory {
       ...givenUpSentences(row, this.#isCurrent),
       ...this.#blocked(),
       this.#decisions(),
+      this.#behind(),
       this.#earlier(),
       loserSentence(row),
       ...(this.#protocol.leaders ? [] : attempts),
@@ -187,6 +195,15 @@ class IslandStory {
     if (this.#isSplit && quorum && aborts === 0) return `${this.#who} ${verb === 'chosen' ? 'chose' : verb} ${what}.`;
     const late = quorum || this.#period.violations.length > 0 ? '' : ', with the help of earlier votes';
     return `${capital(what)} ${was(chosen.count)} ${verb}${where}${late}${aborted && `, and ${aborted}`}.`;
+  }
+
+  #behind(): string {
+    const { behind } = this.#row;
+    if (behind.length === 0) return '';
+    const most = Math.max(...behind.map(({ count }) => count));
+    const upTo = behind.some(({ count }) => count < most) ? 'up to ' : '';
+    const verb = this.#isCurrent ? (behind.length === 1 ? 'is' : 'are') : 'ended';
+    return `${nodeList(behind.map(({ node }) => node))} ${verb} ${upTo}${plural(most, decisionNoun(this.#protocol))} behind.`;
   }
 
   #blocked(): string[] {
@@ -233,20 +250,22 @@ class IslandStory {
         return `${nameOf(node)} kept the lead.`;
       return `${nameOf(node)} still ${this.#isCurrent ? 'believes that it leads' : 'believed that it led'}.`;
     });
+    const yet = this.#isCurrent ? ' so far' : '';
     const isElectedFirst = incumbents.every(({ us }) => (us ?? Infinity) > (lastElected?.us ?? 0));
     if (won === 1)
       told[isElectedFirst ? 'unshift' : 'push'](
         `${nameOf(lastElected!.node)} was elected${this.#after(lastElected!.us)}.`,
       );
     else if (winners.length === 1) told.push(`${nodeList(winners)} was elected ${won} times.`);
-    else if (won > 1)
-      told.push(
-        `${nodeList(winners)} took the lead from each other in ${won} elections; ${nameOf(lastElected!.node)} won the last.`,
-      );
-    else if (campaigns > 0) told.push(`${nodeList(candidates)} began ${plural(campaigns, 'campaign')}, without a win.`);
+    else if (won > 1) {
+      // Where a rule is broken, they may have led side by side.
+      const did = this.#period.violations.length > 0 ? 'won' : 'took the lead from each other in';
+      told.push(`${nodeList(winners)} ${did} ${won} elections; ${nameOf(lastElected!.node)} won the last.`);
+    } else if (campaigns > 0)
+      told.push(`${nodeList(candidates)} began ${plural(campaigns, 'campaign')}, without a win${yet}.`);
     else if (preVotes > 0)
       told.push(
-        `${plural(preVotes, 'pre-vote')}${this.#isSplit ? ` on the side of ${this.#who}` : ''} led to no election.`,
+        `${plural(preVotes, 'pre-vote')}${this.#isSplit ? ` on the side of ${this.#who}` : ''} led to no election${yet}.`,
       );
     if (won > 0 && campaigns > won && faceOf(this.#protocol).elections?.hasSelfNomination)
       told.push(`${campaigns} campaigns began, since ${SELF_NOMINATION}.`);

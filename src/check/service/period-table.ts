@@ -136,6 +136,7 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
     earlier.failed > 0 && `${earlier.failed} earlier failed`,
     earlier.waiting > 0 && `${earlier.waiting} earlier waiting`,
     caughtUp.length > 0 && `${nodeList(caughtUp.map(({ node }) => node))} caught up${within}`,
+    ...row.behind.map(({ node, count }) => `${nodeList([node])} behind by ${count}`),
   ]
     .filter(Boolean)
     .join('; ');

@@ -58,6 +58,8 @@ export interface IslandRow extends Island {
   readonly aborts: number;
   readonly earlier: EarlierRequests;
   readonly catchUps: readonly CatchUp[];
+  /** The other servers that lag at the end, as behind a bridge or a slow link, and how many decisions they lack. */
+  readonly behind: readonly { readonly node: NodeId; readonly count: number }[];
   /** For each server that gave up entries of its log for those of another leader: how many, and their commands. */
   readonly discards: readonly Discards[];
   /** The latest saves in which they did so. */

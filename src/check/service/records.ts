@@ -67,6 +67,8 @@ export type RecordBody =
   | { readonly type: 'learned'; readonly node: NodeId; readonly count: number; readonly left: number }
   /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */
   | { readonly type: 'behind'; readonly node: NodeId; readonly count: number }
+  /** A server has fallen `count` decisions behind although it is on the island that makes them; 0 when that ends. */
+  | { readonly type: 'lags'; readonly node: NodeId; readonly count: number }
   /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
   | { readonly type: 'up to date'; readonly node: NodeId }
   | {

@@ -76,6 +76,7 @@ export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
     ...at('violation', 'holder', 'report'),
   ],
   multipaxos: [
+    'story: behind',
     ...LOGS,
     'violation: holder',
     'packet: reported',

@@ -18,15 +18,24 @@ export function checkOneIsland(scene: AuditScene, period: Period): void {
   }
 }
 
-/** Whether some slot is decided that the server has not learned since it got its disk. */
-function lacksDecision({ ledger }: AuditScene, node: number): boolean {
+/** Counts the decided slots that the server has not learned since it got its disk. */
+function decisionsLacked({ ledger }: AuditScene, node: number): number {
   const own = ledger.events.filter((event) => event.node === node);
   const since = own.slice(own.findLastIndex(({ type, disk }) => type === 'start' && ['new', 'erased'].includes(disk)));
   const knows = (slot: number): boolean =>
     since.some((one) =>
       one.type === 'apply' ? one.to >= slot : ['chosen', 'decided'].includes(one.type) && one.slot === slot,
     );
-  return [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings].some(({ slot }) => !knows(slot));
+  const slots = [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings].map(({ slot }) => slot);
+  return [...new Set(slots)].filter((slot) => !knows(slot)).length;
+}
+
+/** Checks by how many decisions a server is said to lag. */
+export function checkLags(scene: AuditScene, period: Period): void {
+  for (const { node, count } of period.islands.flatMap(({ behind }) => behind)) {
+    const lacked = decisionsLacked(scene, node);
+    scene.recordClaim('story: behind', count === lacked, { node, count, lacked });
+  }
 }
 
 /** Checks the headline after a heal against the events. */
@@ -44,7 +53,7 @@ export function checkRecovery(scene: AuditScene, period: Period): void {
   if (recovery.lead.includes('behind'))
     scene.recordClaim(
       'recovery: behind',
-      serversIn(recovery.lead).every((node) => lacksDecision(scene, node)),
+      serversIn(recovery.lead).every((node) => decisionsLacked(scene, node) > 0),
       recovery,
     );
   const proposals = events.filter(({ type }) => type === 'request').map(({ body }) => JSON.parse(body));

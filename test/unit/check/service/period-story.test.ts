@@ -19,10 +19,45 @@ function told(name: string, fields: string) {
   const periods = replayer.periods(end, 0);
   const story = periodStory(periods.at(-1)!, protocol, true).join(' ');
   const table = periodsMarkdown(periods, protocol);
-  return { events, story, table, row: periods.at(-1)!.islands[0]!, columns: periodColumns(periods, protocol) };
+  const rows = periods.at(-1)!.islands;
+  return { events, story, table, rows, row: rows[0]!, columns: periodColumns(periods, protocol) };
 }
 
 const ROLES = 'nodes: 6\nconfig: { roles: [[acceptor], [acceptor], [acceptor], [proposer], [proposer], [learner]] }';
+
+describe('falling behind', () => {
+  const CALM =
+    'nodes: 3\nuntil: 40 s\ncommands:\n  - { at: 0 s, type: request, node: n1, request: { type: campaign } }';
+  const SLOW_N3 = '{ at: 8 s, type: link, to: n3, settings: { latency: 12 s } }';
+  const CUT_N3 = '{ at: 8 s, type: cut, links: [{ from: n1, to: n3 }, { from: n3, to: n1 }] }';
+
+  it.each([
+    ['a slow link', SLOW_N3],
+    ['a bridge', CUT_N3],
+  ])('a follower behind %s is told with the commits that it lacks', (_, command) => {
+    const { events, story, table, row } = told('raft', `${CALM}\n  - ${command}`);
+    const applied = (node: number) => events.findLast((one) => one.type === 'apply' && one.node === node).to;
+    const [{ count }] = row.behind;
+    // The leader hears of a deciding vote a little later.
+    expect([0, 1, 2]).toContain(count - (applied(1) - applied(3)));
+    expect([story, table]).toEqual([
+      expect.stringContaining(`n3 is ${count} commits behind.`),
+      expect.stringContaining(`n3 behind by ${count}`),
+    ]);
+  });
+
+  it.each([
+    ['in a calm run', ''],
+    ['once its link is fast again', `\n  - ${SLOW_N3}\n  - { at: 20 s, type: link, to: n3, settings: null }`],
+    [
+      'while it is cut off, which the table says anyway',
+      '\n  - { at: 8 s, type: partition, groups: [[n1, n2, c1, c2], [n3]] }',
+    ],
+  ])('nobody is told to be behind %s', (_, commands) => {
+    const { rows, story } = told('raft', CALM + commands);
+    expect([rows.flatMap(({ behind }) => behind), story.includes('behind')]).toEqual([[], false]);
+  });
+});
 
 describe('catching up', () => {
   it('a server that a bridge does not help misses ever more', () => {
@@ -38,7 +73,7 @@ commands:
 until: 30 s`,
     );
     const applied = (node: number) => events.findLast((one) => one.type === 'apply' && one.node === node).to;
-    const left = Number(/n3 still has (\d+) missed entries/.exec(story)![1]);
+    const left = Number(/n3 still has (\d+) missed commits/.exec(story)![1]);
     // The leader hears of a deciding vote a little later.
     expect([0, 1]).toContain(left - (applied(1) - applied(3)));
   });
