@@ -63,7 +63,8 @@ function received(step: Step, { who }: Wording): string[] {
     ...alike(
       heardOf(step, 'prevoted'),
       ({ granted }) => String(granted),
-      (_, from, { granted }) => (granted ? has('pre-vote', '', from, who) : `is refused a pre-vote by ${who(from)}`),
+      (_, from, { granted }) =>
+        granted ? has('pre-vote', '', from, who) : `has been refused a pre-vote by ${who(from)}`,
     ),
     ...promisesHeard(heardOf(step, 'promise'), who),
     ...refusalsHeard(heardOf(step, 'refuse'), who),

@@ -17,6 +17,6 @@ export function refusalsHeard(refusals: readonly Heard<Refusal>[], who: Wording[
     refusals,
     ({ ballot, promised }) => `${formatBallot(ballot)} ${formatBallot(promised)}`,
     (_, from, { ballot, promised }) =>
-      `is refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
+      `has been refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
   );
 }

@@ -85,7 +85,7 @@ function received(step: Step, { who }: Wording): string[] {
       heardOf(step, 'pre-voted'),
       ({ term, granted }) => `${term} ${granted}`,
       (_, from, { term, granted }) =>
-        granted ? has('pre-vote', `for term ${term}`, from, who) : `is refused a pre-vote by ${who(from)}`,
+        granted ? has('pre-vote', `for term ${term}`, from, who) : `has been refused a pre-vote by ${who(from)}`,
     ),
     ...alike(
       heardOf(step, 'vote'),
@@ -95,7 +95,7 @@ function received(step: Step, { who }: Wording): string[] {
     ...alike(
       heardOf(step, 'refuse'),
       ({ term, why }) => (why === 'term' ? `is in term ${term}` : reasons[why]),
-      (why, from) => `is refused by ${who(from)}${isOne(from) ? ', which' : ': each'} ${why}`,
+      (why, from) => `has been refused by ${who(from)}${isOne(from) ? ', which' : ': each'} ${why}`,
     ),
     // A commit names its own majority.
     ...(effectsOf(step, 'chosen').length > 0
@@ -229,12 +229,13 @@ function tell(step: Step, wording: Wording<Known>): string[] {
 }
 
 function state(view: NodeView, up: boolean) {
-  const { term, vote, leader, votes, mode } = view.replica as RaftReplica;
+  const { term, vote, leader, votes, mode, preVotes } = view.replica as RaftReplica;
   const voted = vote === null ? '' : `, voted for ${nameOf(vote)}`;
+  const leaderless = preVotes ? 'asks for pre-votes, as a pre-candidate' : 'knows no leader';
   const text = {
     leader: `leads term ${term}`,
     candidate: `term ${term}, has the votes of ${votes.map(nameOf).join(', ')}`,
-    follower: `term ${term}${voted}; ${leader === null ? 'knows no leader' : `follows ${nameOf(leader)}`}`,
+    follower: `term ${term}${voted}; ${leader === null ? leaderless : `follows ${nameOf(leader)}`}`,
   }[mode];
   return [
     up ? { role: view.roles[0]!, text } : { role: 'disk', text: `term ${term}${voted}` },

@@ -48,7 +48,7 @@ const RECEIPTS = [
   [`^has (?:a )?(?<word>vote)s? for (?<rank>term \\d+) from (?<from>${NODES})$`],
   [`^has (?:a )?pre-votes? .*?from (?<from>${NODES})$`],
   [`^has a (?<word>yes|no) from (?:only )?(?<from>${NODES})$`],
-  [`^is (?:refused|told|turned away|answered) .*?by (?<from>${NODES})`],
+  [`^(?:is|has been) (?:refused|told|turned away|answered) .*?by (?<from>${NODES})`],
   [`^hears that (?<from>${NODES}) (?:has|have|votes?|follows?|leads|wants? to follow|accepts?)\\b`],
   [`^(?:learns|hears) from (?<from>${NODES})`],
   [`^(?:appends|logs) .* from (?<from>${NODES})$`],
