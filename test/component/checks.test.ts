@@ -12,6 +12,8 @@ import type { ViolationWorld } from '#engine/cluster/world/world.ts';
 import { checksOf } from '#protocols/proofs.ts';
 import { mutants } from '#protocols/kits.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { begin } from './laws.ts';
+import { runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
@@ -187,6 +189,23 @@ describe('the violation card', () => {
     expect(card()!.textContent).toContain('That breaks the rule that a chosen value never changes.');
     expect(card()!.textContent).toContain(violation.text.slice(1));
     expect(card()!.textContent).toContain('instance 1');
+  });
+
+  it('the card names the earlier step in which a mutant made its mistake', SLOW, async () => {
+    const on = await scene();
+    const trace = [
+      'C prepares 4 for red with C',
+      'deliver prepare from C to A',
+      'C prepares 5 with C',
+      'deliver promise from A to C',
+      'C sends accept to A, C',
+    ];
+    const fields = { protocol: 'paxos', mutant: 'older-promise-counted', names: ['A', 'B', 'C'], trace };
+    const { header, until } = runOf(JSON.stringify({ synod: 1, title: 'Late', ...fields }));
+    await begin(on, header, until);
+    show(SidePanel);
+    await settled();
+    expect(card()!.textContent).toMatch(/It began in step 4: A.s promise was for ballot 4\.C, but C counts it/);
   });
 
   it.each(['story', 'node'] as const)('a violation is told once, and the panel %s stays open', SLOW, async (tab) => {

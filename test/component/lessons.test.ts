@@ -134,7 +134,7 @@ describe('the story', () => {
     ['lying-disk', 7, 'went back on its promise'],
     ['broken-memory', 4, 'Red is only believed to be chosen'],
     ['lost-disk', 14, 'Members n1 n2 n3 (new disk)'],
-    ['figure-8', 20, 'The leader does not have that copy of c1: put x = red.'],
+    ['figure-8', 20, 'It had c1: put x = red there, and the leader does not.'],
     ['zab-broken-connection', 16, 'follows n3'],
   ])('the story describes %s at %i s', async (name, seconds, text) => {
     await playedTo(name, seconds);

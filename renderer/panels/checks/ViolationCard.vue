@@ -6,6 +6,7 @@
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { DisagreementForecast } from '#contract/index.ts';
+import { earlierMistake } from '#engine/cluster/hand/mistake.ts';
 import { foundWith, harmSentence, ruleSentence, tellViolations } from '#engine/cluster/violations/telling.ts';
 import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '#view/model/disaster.ts';
@@ -35,6 +36,9 @@ const together = computed(() => {
   return violation.value === null ? [] : foundWith(places.record, all, violation.value).sort((a, b) => a.seq - b.seq);
 });
 const telling = computed(() => (together.value.length === 0 ? null : tellViolations(run.protocol, together.value)));
+const origin = computed(
+  () => telling.value && run.world && earlierMistake(run.world.steps, violation.value!, telling.value.deed),
+);
 const hasMore = computed(() => checks.undismissed.length > together.value.length);
 const isOpen = ref(false);
 /** The result of searching for harm that the violation can cause; `null` until known. */
@@ -83,6 +87,7 @@ function resume(): void {
     <p v-if="telling.harm && telling.harm !== telling.cause" class="text selectable">
       {{ harmSentence(telling.harm) }}
     </p>
+    <p v-if="origin" class="meaning small-print selectable">It began in step {{ origin.step }}: {{ origin.deed }}</p>
     <p class="place small-print">{{ placeText(violation) }}<template v-if="hasMore"> · more in Checks</template></p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>

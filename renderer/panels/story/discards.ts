@@ -15,7 +15,9 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
     // The leader may hold the same command elsewhere, from a client's retry. A mutant may cut what the leader has.
     const lacks = isMutant
       ? undefined
-      : `The leader does not have ${count <= 2 ? `that copy of ${values.join(' or ')}` : 'them'}.`;
+      : count <= 2
+        ? `It had ${values.join(' and ')} there, and the leader does not.`
+        : 'The leader does not have them.';
     return {
       seq,
       at,

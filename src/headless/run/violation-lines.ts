@@ -1,4 +1,5 @@
 /** The summary's lines about a run's violations: the checks that failed, the cause, and the harm. */
+import { earlierMistake } from '#engine/cluster/hand/mistake.ts';
 import { afterEvent, placeText } from '#engine/cluster/place.ts';
 import { foundWith, harmIn, ruleSentence, tellViolations } from '#engine/cluster/violations/telling.ts';
 import type { ViolationWorld, World } from '#engine/cluster/world/world.ts';
@@ -14,7 +15,7 @@ export function violationLines(world: World, violations: readonly ViolationWorld
   const cause = causeText(world, violations, harm);
   return [
     ...(cause === null ? [] : [`  cause    ${cause}`]),
-    `  harm     ${harm === null ? 'none was found in this run' : `${whereText(world, harm)}: ${capital(violationText(harm.text))}.`}`,
+    `  harm     ${harm === null ? 'none was found in this run’s decisions and answers' : `${whereText(world, harm)}: ${capital(violationText(harm.text))}.`}`,
     `  VIOLATED ${[...new Set(violations.map(({ check }) => check))].join(', ')}`,
   ];
 }
@@ -22,16 +23,13 @@ export function violationLines(world: World, violations: readonly ViolationWorld
 /** Returns `null` if the harm is all that is known, as with a program that reports only its commits. */
 function causeText(world: World, violations: readonly ViolationWorld[], harm: ViolationWorld | null): string | null {
   const first = violations[0]!;
-  // By hand, a mutant's mistake is seen at once, and the checks may notice it only steps later.
-  const at = world.steps.findIndex(({ mistake, seq }) => mistake !== undefined && seq < first.seq);
-  const mistake = world.steps[at]?.mistake;
   const telling = tellViolations({ name: world.protocol }, foundWith(world, violations, first));
-  const isEarlier = mistake !== undefined && mistake.deed !== telling.deed;
+  const earlier = earlierMistake(world.steps, first, telling.deed);
   const assumption = world.mutant == null && world.breach !== CHECK_FAILED && world.breach;
   const reason = assumption ? `${capital(namedText(assumption))}.` : '';
-  if (!isEarlier && telling.cause === harm) return reason || null;
-  const { deed, rule } = isEarlier ? mistake : telling;
-  const where = isEarlier ? `step ${at + 1}` : whereText(world, telling.cause);
+  if (earlier === null && telling.cause === harm) return reason || null;
+  const { deed, rule } = earlier ?? telling;
+  const where = earlier ? `step ${earlier.step}` : whereText(world, telling.cause);
   return [`${where}:`, reason, deed, rule && ruleSentence(rule)].filter(Boolean).join(' ');
 }
 

@@ -28,7 +28,7 @@ export const breaches: Face['breaches'] = {
     rule: 'only an operation that a client asked for is committed',
   },
   OneVotePerTerm: {
-    headline: '{node} cast a second vote, or did not keep its vote on disk',
+    headline: '{node} did not stand by its vote',
     rule: 'a server has one vote per term, and saves it before it sends it',
   },
   TermNeverFalls: {

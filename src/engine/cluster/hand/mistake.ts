@@ -27,6 +27,16 @@ export function mistakeSentences(world: World, { deed, rule, result }: Mistake):
   return [deed, breach, result].filter((sentence) => sentence !== null);
 }
 
+/**
+ * Returns the mistake behind a violation, unless `deed` tells it. By hand, a mutant's mistake is seen at once, and the
+ * checks may notice it only steps later.
+ */
+export function earlierMistake(steps: World['steps'], violation: { readonly seq: number }, deed: string) {
+  const at = steps.findIndex(({ mistake, seq }) => mistake !== undefined && seq < violation.seq);
+  const mistake = steps[at]?.mistake;
+  return mistake === undefined || mistake.deed === deed ? null : { ...mistake, step: at + 1 };
+}
+
 /** Returns the number of the first earlier step that broke a rule. */
 function firstBreach({ steps }: World, rule: string): number | null {
   const at = steps.findIndex(({ mistake }) => mistake?.rule === rule);
