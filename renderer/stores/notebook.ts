@@ -63,6 +63,7 @@ export function createNotebook(owner: NotebookOwner) {
     });
     if (gone.length > 0 || next.length > before.length) list.value = next;
     if (gone.includes(shown.value!)) show(null);
+    if (tally.value !== null && gone.includes(tally.value.question)) tally.value = null;
     return next.find((note) => !before.includes(note));
   }
 

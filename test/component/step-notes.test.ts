@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { useByHand } from '#renderer/stores/by-hand.ts';
+import { createNotebook } from '#renderer/stores/notebook.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
 import { DEAD_BALLOT, QUESTION, WITH_QUESTION } from '../support/dead-ballot.ts';
 import { clear, play, scene, settled } from './mounting.ts';
@@ -122,4 +123,20 @@ it('the votes on a question show only at its step and the next', async () => {
   expect([notes.tally?.votes, notes.isTallyAway]).toEqual([[1, 0], false]);
   await noteAt(5);
   expect(notes.isTallyAway).toBe(true);
+});
+
+it('the votes on a question go when the question is undone', () => {
+  const notebook = createNotebook({ waitsFor: () => true });
+  const [question, other] = ['Will n2 catch up?', 'Why?'].map((text, at) => ({
+    at,
+    seq: 0,
+    text,
+    answers: ['yes', 'no'],
+  }));
+  notebook.load([question, other]);
+  notebook.tally.value = { question: notebook.list.value[0], votes: [0, 1] };
+  notebook.update([question]);
+  expect(notebook.tally.value?.votes).toEqual([0, 1]);
+  notebook.update([]);
+  expect(notebook.tally.value).toBeNull();
 });
