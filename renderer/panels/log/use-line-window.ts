@@ -75,7 +75,9 @@ export function useLineWindow(
   }
 
   function onScroll(): void {
-    const list = element.value!;
+    const list = element.value;
+    // A scroll event can arrive after the list has gone.
+    if (list === null) return;
     if (held.value === null && heightsOf(list) !== heights) return toEnd();
     const below = list.scrollHeight - list.scrollTop - list.clientHeight;
     if (below > AT_END) {
