@@ -129,12 +129,12 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.crash(2);
   await damageDisk(person, 2);
-  await app.keepToasts();
   await person.restart(2);
   await person.expectLogged('n2 crashed with an error: ');
   await expect(app.node(2)).toHaveAccessibleName(/crashed, .*file already exists/);
   await app.node(2).locator('.disc').click();
   await expect(person.panel('node')).toContainText('file already exists');
+  await person.showMemory();
   await expect(page.getByRole('region', { name: 'Messages' })).toContainText('The disk of n2 cannot be read');
   await person.propose(1, 'after', 2);
   expect((await app.advanceToChosen(2, [1, 3, 4, 5])).value).toBe('after');

@@ -151,7 +151,7 @@ describe('leadership terms', () => {
   });
 
   it.each([
-    ['multipaxos', 'n2 with 3.2'],
+    ['multipaxos', 'n2 in ballot 3.2'],
     ['raft', 'n2 in term 3'],
     ['zab', 'n2 in epoch 3'],
   ])('leadership terms are compared between branches in the vocabulary of %s', (protocol, b) => {
