@@ -16,9 +16,12 @@ const share = (count: number, needed: number, noun: string): string =>
 const listed = (items: readonly string[]): string => items.join(', ').replace(/, (?!.*, )/, ' and ');
 const requestText = ({ value, ballot }: Reply): string => `${value ? 'accept' : 'prepare'} ${ballotText(ballot)}`;
 
-/** A mutant's learner can also know a value that no quorum has accepted. */
-const isDecided = (model: PaperTrace, slot: number, value: string, nodes: readonly number[]): boolean =>
-  model.chosen(slot).includes(value) || nodes.some((node) => model.at(node, slot).learned?.value === value);
+/** Whether a majority has accepted the value in one ballot. A mutant may have announced its votes without saving them. */
+function isDecided({ replies, majority }: PaperTrace, slot: number, value: string): boolean {
+  const votes = replies.filter((one) => one.did === 'accepted' && one.slot === slot && one.value === value);
+  const voters = (ballot: number) => new Set(votes.filter((one) => one.ballot === ballot).map(({ node }) => node));
+  return votes.some(({ ballot }) => voters(ballot).size >= majority);
+}
 
 /** Splits a sentence about several learners or proposers into one for each. */
 function forEachNode(sentence: string): string[] {
@@ -66,7 +69,7 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       [
         /^(?:As a result, two|Two) values are chosen in instance (\d+): \S+ = "(.*?)".* and \S+ = "(.*?)"/,
         (instance, ...values) =>
-          values[0] !== values[1] && values.every((value) => isDecided(model, Number(instance), value, who)),
+          values[0] !== values[1] && values.every((value) => isDecided(model, Number(instance), value)),
       ],
       [/^(?:That breaks the|So|As a result,) /, () => model.setup.mutant !== undefined],
       [/ such a mistake too$/, () => who.every((node) => mistakes.some(({ reply }) => reply.node === node))],
