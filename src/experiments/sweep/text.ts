@@ -57,7 +57,7 @@ export function scopeText({ seeds, seed, until, runs, points }: SweepReport): st
 
 const CAVEATS = [
   { kind: 'violated', short: 'violated a check', long: 'violated a check' },
-  { kind: 'unanswered', short: 'never answered', long: 'never answered, and count as worse than all that did' },
+  { kind: 'unanswered', short: 'answered no write', long: 'answered no write, and count as worse than all that did' },
   { kind: 'missing', short: 'without a value', long: 'had no value for this measure; medians cover the others' },
   { kind: 'open', short: 'ended too soon', long: 'ended too soon, which gives only a lower bound (“over”)' },
   { kind: 'skipped', short: 'skipped a command', long: 'skipped a command that was not possible at its time' },

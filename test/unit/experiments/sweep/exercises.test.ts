@@ -34,7 +34,7 @@ describe('a sweep whose runs end too soon', async () => {
   test('the median and the worst are bounds, in the table, the charts and the CSV', () => {
     const report = results.report(columnNamed('latency'));
     expect(sweepText([report])).toMatch(
-      new RegExp(`50 % +over 10 s .* over 10 s .* ${unanswered} of 20 never answered \\(seed \\d+\\)\n`),
+      new RegExp(`50 % +over 10 s .* over 10 s .* ${unanswered} of 20 answered no write \\(seed \\d+\\)\n`),
     );
     for (const kind of ['lines', 'heat-map']) expect(sweepSvg(report, kind)).toContain('>over 10 s<');
     expect(report.points[0].statistics.steps.at(-1).share).toBe((20 - unanswered) / 20);
