@@ -14,7 +14,7 @@ type Slots = readonly (readonly [first: number, last: number])[];
 
 /** A server lags once it has lacked a decision for this long, µs, and lacks several or is out of the leader's reach. */
 const LAG_US = 5_000_000;
-const LAG_SLOTS = 3;
+const LAG_SLOTS = 2;
 
 interface Learner {
   /** The decided slots that it has never learned. */

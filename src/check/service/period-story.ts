@@ -250,7 +250,8 @@ class IslandStory {
         return `${nameOf(node)} kept the lead.`;
       return `${nameOf(node)} still ${this.#isCurrent ? 'believes that it leads' : 'believed that it led'}.`;
     });
-    const yet = this.#isCurrent ? ' so far' : '';
+    // Beside a leader, a campaign may be over.
+    const yet = this.#isCurrent && incumbents.every(({ us }) => us !== null) ? ' so far' : '';
     const isElectedFirst = incumbents.every(({ us }) => (us ?? Infinity) > (lastElected?.us ?? 0));
     if (won === 1)
       told[isElectedFirst ? 'unshift' : 'push'](
