@@ -165,6 +165,18 @@ it.each([
   }
 });
 
+it('a refusal that joins a much later timeout is dated', () => {
+  const lines = linesOf(`protocol: raft, nodes: 3, clients: 0, seed: 1, network: { latency: 100 ms }, until: 30 s,
+    commands: [{ at: 0 s, type: request, node: n1, request: { type: campaign } },
+      { at: 3 s, type: cut, links: [{ from: n1, to: n3 }, { from: n3, to: n1 }] }]`);
+  const asked = lines.filter(({ node, text }) => node === 'n3' && text.includes('for pre-votes'));
+  const [first, second] = asked.map(({ at }) => at);
+  // The refusal took 200 ms, there and back.
+  const seconds = Number(((second - first - 200_000) / 1e6).toPrecision(3));
+  expect(asked[0].remark).not.toContain('earlier');
+  expect(asked[1].remark).toContain(`The last reply came ${seconds} s earlier`);
+});
+
 describe.each(['raft', 'zab'])('the leader of %s is cut off with a request', (protocol) => {
   const [leader, rest] = protocol === 'zab' ? ['n3', 'n1, n2'] : ['n1', 'n2, n3'];
   const campaign = protocol === 'zab' ? '' : '{ at: 0 s, type: request, node: n1, request: { type: campaign } },';

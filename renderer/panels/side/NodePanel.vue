@@ -72,9 +72,6 @@ useFindable(() =>
       <slot name="back" />
       <template v-if="node !== null">
         <h2 class="truncate" :style="{ color: `var(--node-${node.node})` }">{{ nameOf(node.node) }}</h2>
-        <span class="state" :class="node.up ? 'sr-only' : 'down'">{{
-          node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
-        }}</span>
         <button type="button" class="button ghost word switch" data-details @click="showsDetails = !showsDetails">
           {{ showsDetails ? 'Log' : detailsLabel }}
         </button>
@@ -107,6 +104,9 @@ useFindable(() =>
         <SplitAction v-else name="restart" look="primary" label="Which disk to restart with" :variants="restarts" />
         <ActionButton v-if="alone" name="join" look="plain">Join</ActionButton>
         <ActionButton v-else name="isolate" look="plain" />
+        <span class="state" :class="node.up ? 'sr-only' : 'down'">{{
+          node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
+        }}</span>
       </div>
       <p v-if="node.error" class="error selectable" tabindex="0">{{ node.error }}</p>
       <NodeDetails v-if="showsDetails" :key="node.node" class="main" :node="node.node" :is-opaque="isOpaque" />
@@ -166,6 +166,8 @@ h2 {
 }
 
 .down {
+  align-self: center;
+  margin-left: auto;
   padding: 1px 7px;
   border-radius: 9px;
   background: var(--danger-soft);

@@ -93,7 +93,11 @@ export function proposalEnding(world: World, own: UserRequest): Ending {
     return {
       fate: 'open',
       slot,
-      predicate: say`${isOpenIn({ slot }, face, '')}: ${namedText(reply.text)}`,
+      // A coordinator only replies that it has begun.
+      predicate:
+        reply.outcome === 'done'
+          ? isOpenIn({ slot }, face, ` yet in ${place}`)
+          : say`${isOpenIn({ slot }, face, '')}: ${namedText(reply.text)}`,
       isOver: true,
     };
   // Its requests outlive the proposer.

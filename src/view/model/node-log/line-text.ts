@@ -38,6 +38,8 @@ export interface LineContext {
 
 /** More nodes are counted, not named. */
 const NAMED_MAX = 7;
+/** A reply that came this long before its line is dated, µs. */
+const LATE_US = 5_000_000;
 
 /** Nodes store their notes in the past tense, and the log is in the present. */
 const PRESENT: Readonly<Record<string, string>> = {
@@ -150,7 +152,7 @@ export class LineWriter {
       role: line.after.role,
       slot: narrator.slotOf?.(step) ?? 0,
       text: oneLine(text),
-      remark: [waitOf(line, rows), ...lossesOf(told, fates)].filter(Boolean).join('. '),
+      remark: [delayOf(rows), waitOf(line, rows), ...lossesOf(told, fates)].filter(Boolean).join('. '),
       tone: opening.startsWith('restarts') ? 'fault' : decides ? 'decision' : 'plain',
     };
   }
@@ -189,6 +191,15 @@ function whoText(self: NodeId, nodes: readonly NodeId[], servers: readonly NodeI
     return others.length < nodes.length ? 'all' : 'the others';
   const names = [...(others.length < nodes.length ? ['itself'] : []), ...others.map(nameOf)];
   return names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
+}
+
+/** Replies that changed nothing join the timeout that follows them, however much later it comes. */
+function delayOf(rows: readonly LogRow[]): string {
+  const [heard, fired] = ['deliver', 'timer'].map(
+    (type) => rows.findLast(({ event }) => event.type === type)?.event.at,
+  );
+  const us = heard === undefined || fired === undefined ? 0 : fired - heard;
+  return us >= LATE_US ? `The last reply came ${latencyText(us)} earlier` : '';
 }
 
 function waitOf({ at }: LogLine, rows: readonly LogRow[]): string {
