@@ -6,6 +6,7 @@ import MutantChip from '#renderer/panels/bar/MutantChip.vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import { clusterMarks } from '#renderer/panels/timeline/mark-clusters.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
+import { useByHand } from '#renderer/stores/by-hand.ts';
 import { useChecks } from '#renderer/stores/checks.ts';
 import { mutantOf } from '#contract/index.ts';
 import type { ViolationWorld } from '#engine/cluster/world/world.ts';
@@ -191,7 +192,7 @@ describe('the violation card', () => {
     expect(card()!.textContent).toContain('instance 1');
   });
 
-  it('the card names the earlier step in which a mutant made its mistake', SLOW, async () => {
+  it('the card repeats no step in sight, and names the one in which a mutant made its mistake', SLOW, async () => {
     const on = await scene();
     const trace = [
       'C prepares 4 for red with C',
@@ -204,6 +205,11 @@ describe('the violation card', () => {
     const { header, until } = runOf(JSON.stringify({ synod: 1, title: 'Late', ...fields }));
     await begin(on, header, until);
     show(SidePanel);
+    await settled();
+    const text = () => one('.side').textContent.replaceAll(/\s+/g, ' ');
+    expect(text()).toContain('Step 5 below tells what happened. It began in step 4.');
+    expect(text().match(/no quorum of promises/g)).toHaveLength(1);
+    useByHand().prefersStory = true;
     await settled();
     expect(card()!.textContent).toMatch(/It began in step 4: A.s promise was for ballot 4\.C, but C counts it/);
   });

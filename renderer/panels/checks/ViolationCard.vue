@@ -21,6 +21,8 @@ import EventsBehind from './EventsBehind.vue';
 import FindingCard from './FindingCard.vue';
 import { useViolationLocationText } from './violation-text.ts';
 
+const props = defineProps<{ isAboveSteps?: boolean }>();
+
 const run = useRun();
 const ui = useUi();
 const checks = useChecks();
@@ -39,6 +41,11 @@ const telling = computed(() => (together.value.length === 0 ? null : tellViolati
 const origin = computed(
   () => telling.value && run.world && earlierMistake(run.world.steps, violation.value!, telling.value.deed),
 );
+/** The step whose outcome tells the violation, if the list of steps is in sight. */
+const toldIn = computed(() => {
+  const step = props.isAboveSteps && violation.value ? places.stepAt(violation.value.seq + 1) : null;
+  return step && run.world?.steps[step - 1]?.mistake ? step : null;
+});
 const hasMore = computed(() => checks.undismissed.length > together.value.length);
 const isOpen = ref(false);
 /** The result of searching for harm that the violation can cause; `null` until known. */
@@ -82,12 +89,19 @@ function resume(): void {
     :account="column.account.slice(1)"
     @close="checks.close()"
   >
-    <p class="text selectable">{{ column.account[0] ?? telling.deed }}</p>
-    <p v-if="telling.rule" class="meaning small-print">{{ ruleSentence(telling.rule) }}</p>
-    <p v-if="telling.harm && telling.harm !== telling.cause" class="text selectable">
-      {{ harmSentence(telling.harm) }}
+    <p v-if="toldIn !== null" class="text">
+      Step {{ toldIn }} below tells what happened.<template v-if="origin">
+        It began in step {{ origin.step }}.</template
+      >
     </p>
-    <p v-if="origin" class="meaning small-print selectable">It began in step {{ origin.step }}: {{ origin.deed }}</p>
+    <template v-else>
+      <p class="text selectable">{{ column.account[0] ?? telling.deed }}</p>
+      <p v-if="telling.rule" class="meaning small-print">{{ ruleSentence(telling.rule) }}</p>
+      <p v-if="telling.harm && telling.harm !== telling.cause" class="text selectable">
+        {{ harmSentence(telling.harm) }}
+      </p>
+      <p v-if="origin" class="meaning small-print selectable">It began in step {{ origin.step }}: {{ origin.deed }}</p>
+    </template>
     <p class="place small-print">{{ placeText(violation) }}<template v-if="hasMore"> · more in Checks</template></p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>

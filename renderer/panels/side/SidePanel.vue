@@ -92,7 +92,7 @@ function toggleStory(): void {
     <div v-if="card !== null" class="exercise">
       <LessonPanel v-if="card === 'lesson'" :view="lesson.view!" />
       <ChallengeCard v-else-if="card === 'challenge'" :challenge="run.session!.header.challenge!" />
-      <ViolationCard v-else-if="card === 'violation'" />
+      <ViolationCard v-else-if="card === 'violation'" :is-above-steps="showsSteps" />
       <FindingCard v-else v-bind="column.incident!" aria-label="Finding" @close="column.isIncidentClosed = true" />
     </div>
 
