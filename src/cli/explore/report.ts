@@ -68,7 +68,7 @@ export function exploreText(
     });
     if (trace !== null)
       lines.push('The same as a trace, for synod run or synod app:', trace.scenario.trimEnd().replace(/^/gm, '  '));
-    // A run of the app can fail another check than the search did.
+    // The search checks a model. Replayed on real nodes, its path can fail a different check, so name both.
     lines.push(failedChecksText([check, finding.violation.check]));
     if (written !== null)
       lines.push(

@@ -171,7 +171,7 @@ function broadcasts(step: Step, { who }: Wording): string[] {
 
 function tell(step: Step, wording: Wording): string[] {
   const { who } = wording;
-  // The line already begins with the broken connection.
+  // The line's opening says which connection broke, so the note need not repeat it.
   const notes = wording.notes.map((note) => note.replace(/: its connection to .* has broken$/, ''));
   const isLate = (note: string): boolean => note.includes('a snapshot');
   const isElected = endsElection(step) && sentOf(step, 'follower-info').length === 0;

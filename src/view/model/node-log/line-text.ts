@@ -110,7 +110,7 @@ export class LineWriter {
     return node === null ? capital(text) : text;
   }
 
-  /** For an act that no period names alone, such as one of several, or any act in a comparison. */
+  /** Words an act from its event. The period's name does not fit if it covers several acts, and a comparison has none. */
   #actSentence(row: LogRow): string {
     const { event } = row;
     if ((event.type !== 'network' && event.type !== 'link') || event.settings === null)
