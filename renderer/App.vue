@@ -262,7 +262,6 @@ onUnmounted(() => {
 
 .window.presenting {
   --size-s: 13px;
-  --size-xs: 13px;
 
   grid-template-rows: minmax(0, 1fr) auto;
 }

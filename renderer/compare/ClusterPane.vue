@@ -21,6 +21,7 @@ import { createClusterApp } from './cluster-app.ts';
 import { absentVoters, leaderIn } from './pane-header.ts';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
+import { scrollToShow } from '../lib/embedded.ts';
 
 /** Minimum interval between updates of the leader and vote text, wall ms. */
 const TEXT_THROTTLE_MS = 150;
@@ -93,7 +94,7 @@ watch(
   (side) => {
     scope.panel.side = side;
     if (side === null) scope.why.close();
-    else stage.value?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    else scrollToShow(stage.value);
   },
   { immediate: true, flush: 'post' },
 );

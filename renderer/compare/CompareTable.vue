@@ -219,7 +219,7 @@ thead .icon {
 small {
   display: block;
   color: var(--text-2);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   line-height: 12px;
 }
 

@@ -19,6 +19,7 @@ import { useUi } from '../stores/ui.ts';
 import { exerciseEntries } from './find-exercises.ts';
 import { momentEntries, sentenceEntries, timeEntries } from './find-moments.ts';
 import { paletteEntries, searchPalette, type PaletteEntry } from './find.ts';
+import { scrollToShow } from '../lib/embedded.ts';
 
 const SHOWN_MAX = 60;
 const SENTENCE_QUERY_LENGTH_MIN = 3;
@@ -80,7 +81,7 @@ function onKeydown(event: KeyboardEvent): void {
   else if (by !== undefined) at.value = Math.min(Math.max(0, at.value + by), shown.value.length - 1);
   else return;
   event.preventDefault();
-  void nextTick(() => list.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
+  void nextTick(() => scrollToShow(list.value?.querySelector('[aria-selected="true"]')));
 }
 
 watch(query, ({ length }) => {

@@ -14,6 +14,7 @@ import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 import PracticeResult from './PracticeResult.vue';
 import { useLessonHighlight } from './use-lesson-highlight.ts';
+import { moveFocus, scrollToShow } from '../lib/embedded.ts';
 
 /** Answers with more letters than this in all are set smaller, so that they fit below the question. */
 const WORDY_LETTERS = 240;
@@ -104,9 +105,8 @@ async function takeFocus(): Promise<void> {
   await nextTick();
   const focused = document.activeElement;
   const isTyping = focused instanceof HTMLInputElement && focused.value !== '';
-  if (ui.dialog === null && !isTyping && !focused?.closest('[role="menu"], textarea'))
-    card.value?.focus({ preventScroll: true });
-  card.value?.querySelector(isTask.value ? '.step' : '.status')?.scrollIntoView({ block: 'nearest' });
+  if (ui.dialog === null && !isTyping && !focused?.closest('[role="menu"], textarea')) moveFocus(card.value);
+  scrollToShow(card.value?.querySelector(isTask.value ? '.step' : '.status'));
 }
 
 /** Presses the primary button on Enter, unless a focused button handles the key itself. */
@@ -114,7 +114,7 @@ function pressPrimary({ repeat, target }: KeyboardEvent): void {
   if (!repeat && !(target instanceof HTMLButtonElement)) void primary.value?.perform();
 }
 
-function moveFocus(by: number): void {
+function focusAnswer(by: number): void {
   const answers = [...(card.value?.querySelectorAll<HTMLElement>('.answer') ?? [])];
   answers[answers.findIndex((answer) => answer === document.activeElement) + by]?.focus();
 }
@@ -162,7 +162,7 @@ watch([() => props.view.id, () => props.view.index, () => props.view.phase, () =
 });
 watch(
   [hinted, notice, showsWhys],
-  () => card.value?.querySelector(showsWhys.value ? '.whys' : '.status')?.scrollIntoView({ block: 'nearest' }),
+  () => scrollToShow(card.value?.querySelector(showsWhys.value ? '.whys' : '.status')),
   {
     flush: 'post',
   },
@@ -179,8 +179,8 @@ watch(
     :data-phase="view.phase"
     @keydown.enter="pressPrimary"
     @click.capture="ignoreDoubleClick"
-    @keydown.down="moveFocus(1)"
-    @keydown.up="moveFocus(-1)"
+    @keydown.down="focusAnswer(1)"
+    @keydown.up="focusAnswer(-1)"
   >
     <h2>{{ view.number === null ? '' : `${view.number}. ` }}{{ view.title }}</h2>
     <div class="ticks" aria-hidden="true">

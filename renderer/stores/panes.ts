@@ -35,6 +35,8 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   const narrow = mediaQuery('(max-width: 1199px)');
   /** Too narrow for the right column, unless the user or the run needs it. */
   const slim = mediaQuery('(max-width: 1099px)');
+  /** Too small for columns: the stage is pinned, and all else shares one sheet. */
+  const compact = mediaQuery('(max-width: 899px), (max-height: 479px)');
   const leftWidth = paneSize('left');
   const rightWidth = paneSize('right');
   const lowerHeight = paneSize('log');
@@ -138,6 +140,7 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
 
   return {
     narrow,
+    compact,
     leftWidth,
     rightWidth,
     lowerHeight,

@@ -13,6 +13,7 @@ import JobProgress from '../JobProgress.vue';
 import { useJob } from '../use-job.ts';
 import AtlasGraph from './AtlasGraph.vue';
 import { useAtlas } from './store.ts';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const NETWORKS = [
   { value: '5', label: 'Five servers' },
@@ -73,7 +74,7 @@ onResize(sheet, ({ width }) => {
   perBand.value = Math.max(4, Math.floor((width - LABEL_WIDTH) / COLUMN_WIDTH));
 });
 onMounted(() => {
-  buttonAt(atlas.focus.graph, atlas.focus.row)?.scrollIntoView({ block: 'nearest' });
+  scrollToShow(buttonAt(atlas.focus.graph, atlas.focus.row));
   void play(!atlas.cancelled);
 });
 onUnmounted(() => {
@@ -232,7 +233,7 @@ td {
 
 thead th {
   color: var(--text-3);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 thead svg {
@@ -269,7 +270,7 @@ button[aria-disabled='false']:hover {
 }
 
 small {
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   font-weight: 400;
 }
 

@@ -3,6 +3,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue';
 import UiDialog from '../../components/UiDialog.vue';
 import { CONTENTS, renderPage } from './pages.ts';
 import { hostHas } from '../../lib/host.ts';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const props = defineProps<{ first?: string | undefined }>();
 const emit = defineEmits<{ close: [] }>();
@@ -26,7 +27,7 @@ watch(
   place,
   ([, anchor]) => {
     article.value?.focus();
-    article.value?.querySelector(anchor === undefined ? '*' : `[data-anchor="${anchor}"]`)?.scrollIntoView();
+    scrollToShow(article.value?.querySelector(anchor === undefined ? '*' : `[data-anchor="${anchor}"]`), 'start');
   },
   { flush: 'post' },
 );

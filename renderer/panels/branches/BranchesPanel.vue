@@ -139,8 +139,8 @@ function compare(branch: Branch): void {
           @dblclick="edit(branch)"
         >
           <span class="name truncate">{{ branch.name }}<span v-if="branch.current" class="now">now</span></span>
-          <span class="fact truncate fine-print" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
-          <span class="fact truncate fine-print" :title="countsText(branch)">{{ countsText(branch) }}</span>
+          <span class="fact truncate small-print" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
+          <span class="fact truncate small-print" :title="countsText(branch)">{{ countsText(branch) }}</span>
         </button>
         <div v-if="editing !== branch.id" class="tools">
           <IconButton
@@ -254,7 +254,7 @@ circle.current {
 .now {
   margin-left: var(--space-2);
   color: var(--accent-text);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .name-field {

@@ -4,6 +4,7 @@ import { computed, nextTick, ref, watch } from 'vue';
 import type { CheckState } from '../../stores/checks.ts';
 import ViolationDetails from './ViolationDetails.vue';
 import { usePlaces } from '../../stores/places.ts';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const props = defineProps<{ check: CheckState; open: boolean }>();
 const places = usePlaces();
@@ -27,7 +28,7 @@ const since = computed(() => {
 
 watch(
   () => props.open,
-  (open) => open && void nextTick(() => row.value?.scrollIntoView({ block: 'nearest' })),
+  (open) => open && void nextTick(() => scrollToShow(row.value)),
   { immediate: true },
 );
 </script>

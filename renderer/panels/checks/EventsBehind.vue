@@ -52,7 +52,7 @@ function showEvent(seq: number): void {
         @focus="selection.hoverNode(found?.node ?? null)"
         @blur="selection.hoverNode(null)"
       >
-        <span class="time fine-print">{{
+        <span class="time small-print">{{
           found === null ? '' : places.ofEvent({ at: found.at, seq }, clockText)
         }}</span>
         <span class="sentence"

@@ -62,7 +62,7 @@ onUnmounted(() => (checks.marked = []));
         <button type="button" class="button ghost" :aria-pressed="isMarked" @click="mark">On the timeline</button>
       </UiTip>
     </div>
-    <h4 class="fine-print">Events that led to it</h4>
+    <h4 class="small-print">Events that led to it</h4>
     <EventsBehind :violation="violation" />
   </div>
 </template>

@@ -236,7 +236,7 @@ thead .corner {
 }
 
 .fact {
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .server {
@@ -264,7 +264,7 @@ thead .corner {
 
 .state {
   color: var(--text-2);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .late .state {

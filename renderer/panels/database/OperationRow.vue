@@ -83,7 +83,7 @@ function attemptText(attempts: number): string {
         ><span v-if="isStale" class="tag">stale</span>{{ answer }}</span
       >
     </div>
-    <p class="times truncate fine-print" :title="times">{{ times }}</p>
+    <p class="times truncate small-print" :title="times">{{ times }}</p>
     <p v-if="full && why !== ''" class="why small-print">{{ why }}</p>
     <div class="track" aria-hidden="true"><span class="bar" :style="bar" /></div>
   </div>
@@ -137,7 +137,7 @@ function attemptText(attempts: number): string {
   padding: 0 5px;
   border-radius: var(--radius-1);
   background: var(--warn-soft);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .times {

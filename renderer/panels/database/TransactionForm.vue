@@ -89,7 +89,7 @@ onMounted(takeFocus);
             :data-state="one === current ? 'on' : 'off'"
             :aria-label="tip(one)"
           >
-            #{{ one.transaction }}<span class="writes fine-print">{{ one.writes }}</span>
+            #{{ one.transaction }}<span class="writes small-print">{{ one.writes }}</span>
           </ToggleGroupItem>
         </UiTip>
       </ToggleGroupRoot>

@@ -127,7 +127,7 @@ const tone = computed(() => {
   flex: none;
   width: 66px;
   color: var(--text-3);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .glyph {

@@ -47,11 +47,11 @@ onMounted(follow);
     tabindex="0"
     @scroll="scrolled"
   >
-    <p class="note fine-print no-shrink">
+    <p class="note small-print no-shrink">
       {{ shown.length === 0 ? none : 'The latest lines up to this moment. Go back in time for earlier ones.' }}
     </p>
     <p v-for="({ node, at, text }, i) in shown" :key="i" class="line">
-      <span class="time fine-print no-shrink">{{ clockText(at) }}</span>
+      <span class="time small-print no-shrink">{{ clockText(at) }}</span>
       <b v-if="named" :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
       <span class="text mono">{{ text }}</span>
     </p>

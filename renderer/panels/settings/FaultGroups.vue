@@ -100,7 +100,7 @@ watch(
 .which {
   padding-left: 6px;
   color: var(--text-3);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .rest section {

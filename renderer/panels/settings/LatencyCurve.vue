@@ -90,6 +90,6 @@ figcaption {
   justify-content: space-between;
   margin-top: 3px;
   color: var(--text-3);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 </style>

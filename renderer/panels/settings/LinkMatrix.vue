@@ -261,7 +261,7 @@ const signs: Record<DirectionState, string> = { open: '', parted: '/', cut: '×'
 .roomy .cell {
   flex-direction: column;
   gap: 3px;
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   font-weight: 500;
 }
 

@@ -84,7 +84,7 @@ function revert(event: Event): void {
 .error {
   min-height: 16px;
   color: var(--danger);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .error:empty {

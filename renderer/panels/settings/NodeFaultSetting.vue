@@ -47,7 +47,7 @@ function trigger(): void {
       </button>
     </template>
     <FaultFields v-else v-model="acting" :fault="fault" />
-    <p v-if="fault.unsafe" class="unsafe fine-print" :class="{ acts }">Unsafe: {{ fault.meaning }}</p>
+    <p v-if="fault.unsafe" class="unsafe small-print" :class="{ acts }">Unsafe: {{ fault.meaning }}</p>
   </div>
 </template>
 

@@ -1,5 +1,6 @@
 /** Reveals a setting in the settings column: expands its group, scrolls to it and focuses it. */
 import { nextTick } from 'vue';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const CONTROLS = ':is(input, button, textarea)';
 
@@ -15,7 +16,7 @@ export async function revealSetting(column: HTMLElement, name: string, within?: 
   await nextTick();
   const fault = within === undefined ? null : control?.closest<HTMLElement>('[data-setting]');
   if (fault != null) control = controlOf(fault, name) ?? control;
-  control?.scrollIntoView({ block: 'center' });
+  scrollToShow(control, 'center');
   control?.focus();
 }
 

@@ -44,7 +44,7 @@ const facts = stableObject(() => {
     <div v-if="!isOpaque && inspection !== null" class="state-tree">
       <StateTree :inspection="inspection" :changed="changed" />
     </div>
-    <p v-if="!isProcess" class="key fine-print">
+    <p v-if="!isProcess" class="key small-print">
       <span class="mark changed">changed in the last step</span>
       <span class="mark differs">disk differs from memory</span>
     </p>

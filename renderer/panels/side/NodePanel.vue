@@ -172,7 +172,7 @@ h2 {
   border-radius: 9px;
   background: var(--danger-soft);
   color: var(--danger);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   font-weight: 500;
 }
 

@@ -12,6 +12,7 @@ import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import AskServer from './AskServer.vue';
+import { moveFocus } from '../../lib/embedded.ts';
 
 const SUGGESTIONS = ['red', 'blue', 'green', 'amber', 'violet', 'white', 'black', 'pink'];
 
@@ -75,7 +76,7 @@ watch(
   ([wanted, row]) => {
     if (!wanted || row === null) return;
     byHand.wantsFocus = false;
-    if (!document.activeElement?.closest('input, textarea, [role="dialog"]')) row.focus({ preventScroll: true });
+    if (!document.activeElement?.closest('input, textarea, [role="dialog"]')) moveFocus(row);
   },
   { flush: 'post' },
 );

@@ -7,6 +7,7 @@ import { votersOf } from '#view/model/voters.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStepEditor } from '../../stores/step-editor.ts';
+import { moveFocus } from '../../lib/embedded.ts';
 
 const run = useRun();
 const byHand = useByHand();
@@ -48,7 +49,7 @@ function select(line: number): void {
   field.value!.setSelectionRange(end - rows.at(-1)!.length, end);
 }
 
-onMounted(() => field.value?.focus());
+onMounted(() => moveFocus(field.value));
 
 const example = computed(() => {
   const { world, protocol, nodes } = run;

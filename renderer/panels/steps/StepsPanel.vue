@@ -13,6 +13,7 @@ import NextStep from './NextStep.vue';
 import StepAsides from './StepAsides.vue';
 import StepsEditor from './StepsEditor.vue';
 import { useStepBlocks } from './use-step-blocks.ts';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const run = useRun();
 const byHand = useByHand();
@@ -57,7 +58,7 @@ watch(
     const box = ui.toastsTop < Infinity ? list.value?.getBoundingClientRect() : undefined;
     covered.value = box ? Math.max(0, Math.min(box.bottom - ui.toastsTop, box.height - FREE_MIN)) : 0;
     await nextTick();
-    list.value?.querySelector('[aria-current]')?.parentElement!.scrollIntoView({ block: 'nearest' });
+    scrollToShow(list.value?.querySelector('[aria-current]')?.parentElement);
   },
   { immediate: true },
 );

@@ -12,6 +12,7 @@ import { latestEntries } from './chapters.ts';
 import { withoutVerdicts, type StoryEntry } from './entries.ts';
 import StoryEntries from './StoryEntries.vue';
 import { useUnfolded } from './use-unfolded.ts';
+import { scrollToShow } from '../../lib/embedded.ts';
 
 const props = defineProps<{
   period: Period;
@@ -58,7 +59,7 @@ watch([isUnfolded, () => props.end], async ([isOpen, end], [wasOpen]) => {
   if (until.value === 0) await loadMore(props.period.seq, end);
   await nextTick();
   // The story grows upwards, which would push the clicked heading out of sight.
-  if (!wasOpen) heading.value?.scrollIntoView({ block: 'nearest' });
+  if (!wasOpen) scrollToShow(heading.value);
 });
 </script>
 

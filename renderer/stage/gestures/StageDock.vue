@@ -115,7 +115,7 @@ const membersTip = computed(() => {
   border-radius: var(--radius-2);
   background: none;
   color: var(--text-2);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   line-height: 14px;
   touch-action: none;
 }

@@ -187,7 +187,7 @@ svg path {
   flex: none;
   align-items: center;
   color: var(--text-2);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
   white-space: nowrap;
 }
 

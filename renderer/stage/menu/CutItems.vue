@@ -44,6 +44,6 @@ b {
 
 span {
   color: var(--text-2);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 </style>

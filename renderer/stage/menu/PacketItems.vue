@@ -78,7 +78,7 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
 
 .what .when {
   color: var(--text-3);
-  font-size: var(--size-xs);
+  font-size: var(--size-s);
 }
 
 .why {
