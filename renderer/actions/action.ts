@@ -1,4 +1,5 @@
 import type { Component } from 'vue';
+import type { MoveNeed } from '#engine/cluster/commands/moves.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Feature } from '#protocols/program/availability.ts';
 import type { Chord } from './keys.ts';
@@ -9,6 +10,7 @@ import type { useTimeline } from '../stores/timeline.ts';
 import type { useByHand } from '../stores/by-hand.ts';
 import type { useLab } from '../stores/lab.ts';
 import type { useLecture } from '../stores/lecture.ts';
+import type { useLesson } from '../stores/lesson.ts';
 import type { useMembers } from '../stores/members.ts';
 import type { useNotes } from '../stores/notes.ts';
 import type { useQuorums } from '../stores/quorums.ts';
@@ -29,6 +31,7 @@ export interface ActionContext {
   readonly ui: ReturnType<typeof useUi>;
   readonly byHand: ReturnType<typeof useByHand>;
   readonly lecture: ReturnType<typeof useLecture>;
+  readonly lesson: ReturnType<typeof useLesson>;
   readonly whatIf: ReturnType<typeof useWhatIf>;
   readonly members: ReturnType<typeof useMembers>;
   readonly quorums: ReturnType<typeof useQuorums>;
@@ -68,6 +71,10 @@ export interface Action {
   readonly repeats?: boolean;
   /** Whether the action applies to the run's protocol. If not, lists omit it. @default true */
   readonly offered?: (run: ActionContext['run']) => boolean;
+  /** A challenge must list one of these moves. Otherwise no control offers the action, and its key says why. */
+  readonly moves?: MoveNeed['anyOf'] | ((run: ActionContext['run']) => MoveNeed['anyOf']);
+  /** Returns another reason why the open lesson or challenge rules the action out, with the same effect; or `null`. */
+  readonly forbidden?: (context: ActionContext) => string | null;
   /** A feature that runs of a user's program may lack. */
   readonly needs?: Feature;
   /** Returns why the action is unavailable now, or `null`. */

@@ -1,5 +1,7 @@
 /** The registry of user actions, from which tooltips, menus, the `?` dialog and key bindings derive. */
+import { whyUnmet } from '#engine/cluster/commands/moves.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 import type { Action, ActionContext } from './action.ts';
 import { databaseActions } from './database-actions.ts';
 import { labActions } from './lab-actions.ts';
@@ -24,6 +26,7 @@ import { useTimeline } from '../stores/timeline.ts';
 import { useByHand } from '../stores/by-hand.ts';
 import { useLab } from '../stores/lab.ts';
 import { useLecture } from '../stores/lecture.ts';
+import { useLesson } from '../stores/lesson.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useQuorums } from '../stores/quorums.ts';
@@ -62,6 +65,8 @@ interface BoundAction {
   readonly action: Action;
   readonly title: string;
   readonly blocked: string | null;
+  /** False if the open lesson or challenge rules the action out, so that no control may offer it. */
+  readonly isAllowed: boolean;
   readonly isIdle: boolean;
   perform(): void;
 }
@@ -84,6 +89,7 @@ export function useActions() {
   const why = useWhy();
   const notes = useNotes();
   const lecture = useLecture();
+  const lesson = useLesson();
   const whatIf = useWhatIf();
 
   function context(node: NodeId | null | undefined, key: string | null = null): ActionContext {
@@ -93,6 +99,7 @@ export function useActions() {
       ui,
       byHand,
       lecture,
+      lesson,
       whatIf,
       members,
       quorums,
@@ -110,6 +117,15 @@ export function useActions() {
     };
   }
 
+  /** Returns why the open lesson or challenge rules the action out, or `null`. */
+  function whyForbidden({ moves, forbidden }: Action): string | null {
+    const allowed = run.session?.header.challenge?.moves;
+    const unmet = allowed && moves && whyUnmet([{ anyOf: typeof moves === 'function' ? moves(run) : moves }], allowed);
+    return unmet ? asSentences(unmet) : (forbidden?.(context(null)) ?? null);
+  }
+
+  const allowedActions = (): Action[] => actions.filter((action) => whyForbidden(action) === null);
+
   /** Returns why the run forbids the action (it lacks a feature, or is locked), or `null`. */
   function lockReason(action: Action): string | null {
     const lacking = action.needs && run.whyNot(action.needs);
@@ -121,10 +137,12 @@ export function useActions() {
     const override = ui.cover?.actions[given.id];
     const action = override === undefined ? given : { ...given, ...override };
     const about = context(node);
+    const forbidden = whyForbidden(action);
     return {
       action,
       title: typeof action.title === 'string' ? action.title : action.title(about),
-      blocked: override === undefined ? (lockReason(action) ?? action.blocked?.(about) ?? null) : null,
+      blocked: override === undefined ? (forbidden ?? lockReason(action) ?? action.blocked?.(about) ?? null) : null,
+      isAllowed: forbidden === null,
       isIdle: override?.isIdle?.() === true,
       perform: () => perform(given, node),
     };
@@ -133,6 +151,9 @@ export function useActions() {
   function perform(action: Action, node?: NodeId | null, key: string | null = null): void {
     const override = ui.cover?.actions[action.id];
     if (override !== undefined) return void override.perform();
+    const forbidden = whyForbidden(action);
+    if (forbidden !== null)
+      return void ui.toast({ tone: 'hint', title: 'That move is not allowed', detail: forbidden });
     const lock = lockReason(action);
     if (lock !== null) return run.refuse('', lock);
     const about = context(node, key);
@@ -142,14 +163,16 @@ export function useActions() {
   }
 
   return {
-    offered: (): Action[] => actions.filter((action) => action.offered?.(run) ?? true),
+    offered: (): Action[] => allowedActions().filter((action) => action.offered?.(run) ?? true),
     /**
      * Binds an action to `node` (default: the selected node).
      * @throws Error if the id is unknown
      */
     bind: (id: string, node?: NodeId | null): BoundAction => bindTo(actionNamed(id), node),
     forNode: (node: NodeId): BoundAction[] =>
-      actions.filter((action) => action.perNode === true).map((action) => bindTo(action, node)),
+      allowedActions()
+        .filter((action) => action.perNode === true)
+        .map((action) => bindTo(action, node)),
     perform: (id: string, node?: NodeId | null, key: string | null = null): void => perform(actionNamed(id), node, key),
   };
 }

@@ -42,6 +42,7 @@ export const databaseActions: readonly Action[] = [
       `Begin a transaction${database.client === null ? '' : ` through ${nameOf(database.client)}`}`,
     meaning: 'The client requests a new, unique transaction ID.',
     icon: Ticket,
+    moves: ['request'],
     chords: ['Shift+T'],
     offered: (run) => hasClients(run) && run.program === null,
     blocked: (context) =>

@@ -28,6 +28,7 @@ const faults = [
 export const leaderActions = faults.map(({ type, ...texts }) => ({
   ...texts,
   group: 'Network' as const,
+  moves: [type] as const,
   offered: (run: RunStore) => run.hasLeaders,
   blocked({ run }: RunContext) {
     const { world } = run;

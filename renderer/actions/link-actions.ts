@@ -54,6 +54,7 @@ export const linkActions: readonly Action[] = [
     title: 'Edit links…',
     meaning: 'Opens a table in which you can cut any link, or change its faults, in either direction.',
     icon: Grid3x3,
+    moves: ['cut', 'mend', 'link'],
     chords: ['M'],
     looks: true,
     blocked: ({ run }) => (run.actors.length < 2 ? 'A single node has no links.' : null),

@@ -7,7 +7,7 @@ const fixed = 'This protocol cannot change its servers.';
 
 function needsServer({ run, node }: ActionContext): string | null {
   if (!run.protocol.membership) return fixed;
-  if (node === null) return 'Select a server first: click it, or press its number.';
+  if (node === null) return 'Select a server first.';
   if (isClient(node)) return `${nameOf(node)} is a client.`;
   return run.world?.nodes.has(node) === true ? null : `${nameOf(node)} no longer exists.`;
 }
@@ -42,6 +42,7 @@ export const memberActions: readonly Action[] = [
     meaning:
       'Adds a server to the island of the selected one, or to the largest. It catches up, then joins through the log.',
     icon: CirclePlus,
+    moves: ['members'],
     needs: 'members',
     chords: ['A'],
     blocked: (context) => (context.run.protocol.membership ? needsSpare(context) : fixed),
@@ -53,6 +54,7 @@ export const memberActions: readonly Action[] = [
     title: named('Remove'),
     meaning: 'Removes the server from the cluster through the log, then shuts it down.',
     icon: Trash2,
+    moves: ['members'],
     needs: 'members',
     chords: ['Delete'],
     perNode: true,
@@ -65,6 +67,7 @@ export const memberActions: readonly Action[] = [
     title: named('Replace', ' with a new server'),
     meaning: 'Adds a new server, and removes this one when the new one is a member.',
     icon: Replace,
+    moves: ['members'],
     perNode: true,
     blocked: (context) => needsStaying(context) ?? needsVoter(context) ?? needsSpare(context),
     perform: ({ members, node }) => members.replace(node!),
@@ -75,6 +78,7 @@ export const memberActions: readonly Action[] = [
     title: named('Keep'),
     meaning: 'Cancels the removal, unless the log has already decided it.',
     icon: Undo2,
+    moves: ['members'],
     perNode: true,
     blocked: (context) => {
       const why = needsServer(context);
@@ -90,6 +94,7 @@ export const memberActions: readonly Action[] = [
     title: named('Remove', ' at once (unsafe)'),
     meaning: 'Stops the node and deletes its disk while the log still counts it as a member.',
     icon: Zap,
+    moves: ['members'],
     perNode: true,
     tone: 'danger',
     blocked: (context) => {

@@ -63,7 +63,7 @@ const badDisks = [
   },
 ] as const;
 
-const needsNode = 'Select a node first: click it, or press its number.';
+const needsNode = 'Select a node first.';
 
 function nodeOf({ run, node }: ActionContext) {
   return node === null ? undefined : run.world?.nodes.get(node);
@@ -101,6 +101,7 @@ export const nodeActions: readonly Action[] = [
     },
     meaning: 'Submits a value or, in a run with a database, sends a client request.',
     icon: MessageSquarePlus,
+    moves: (run) => [run.protocol.propose === null ? 'request' : 'propose'],
     chords: ['P'],
     perNode: true,
     blocked: (context) => {
@@ -132,6 +133,7 @@ export const nodeActions: readonly Action[] = [
     title: 'Shut down',
     meaning: 'An orderly stop, as for maintenance: a leader first hands over, if its protocol can.',
     icon: CircleStop,
+    moves: ['crash'],
     perNode: true,
     offered: (run) => run.program === null,
     blocked: (context) =>
@@ -145,6 +147,7 @@ export const nodeActions: readonly Action[] = [
     title,
     meaning,
     icon: Skull,
+    moves: ['crash'],
     ...(point === 'now' ? { chords: ['C'] } : { needs: 'crash-points' }),
     perNode: true,
     tone: 'danger',
@@ -157,6 +160,7 @@ export const nodeActions: readonly Action[] = [
     title: 'Cut power',
     meaning: 'Stops the whole machine. Unlike a crash, it resets no connection, so the others notice only by timeout.',
     icon: Unplug,
+    moves: ['crash'],
     perNode: true,
     tone: 'danger',
     offered: (run) => run.world?.transport === 'tcp',
@@ -172,6 +176,7 @@ export const nodeActions: readonly Action[] = [
       ? 'Starts a new thread or process with what is on disk.'
       : 'Starts the node again with what is on its simulated disk.',
     icon: Power,
+    moves: ['restart'],
     chords: ['R'],
     perNode: true,
     blocked: needsDown,
@@ -183,6 +188,7 @@ export const nodeActions: readonly Action[] = [
     title,
     meaning,
     icon,
+    moves: ['damage-disk'],
     ...(disk !== 'erased' && { needs: 'damaged-disk' }),
     perNode: true,
     tone: 'danger',
@@ -195,6 +201,7 @@ export const nodeActions: readonly Action[] = [
     title: 'Isolate',
     meaning: 'Moves this node to an island of its own: a partition that cuts all its links.',
     icon: Unlink,
+    moves: ['partition'],
     chords: ['I'],
     perNode: true,
     blocked: ({ node, run }) => {
@@ -209,6 +216,7 @@ export const nodeActions: readonly Action[] = [
     title: 'Join the others',
     meaning: 'Moves this node to the largest other island.',
     icon: Link2,
+    moves: ['partition'],
     chords: ['J'],
     perNode: true,
     blocked: ({ node, run }) => {

@@ -71,6 +71,7 @@ export const packetActions: readonly Action[] = [
     title: 'Deliver next in line',
     meaning: 'Delivers the message that has waited longest, by hand or since it was held.',
     icon: Send,
+    moves: ['deliver'],
     chords: ['D'],
     repeats: true,
     blocked: ({ run, byHand }) => {

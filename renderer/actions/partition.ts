@@ -12,8 +12,8 @@ import type { RunStore } from '../stores/run.ts';
 type Sent = Promise<CommandPlace | null>;
 
 /** A challenge lists its moves, and a lesson's step that asks for some takes any other for straying. */
-function allows({ session, askedTypes }: RunStore, move: ChallengeMove): boolean {
-  return session?.header.challenge?.moves.includes(move) ?? (askedTypes.length === 0 || askedTypes.includes(move));
+function allows(run: RunStore, move: ChallengeMove): boolean {
+  return run.allows(move) && (run.askedTypes.length === 0 || run.askedTypes.includes(move));
 }
 
 export function islandsOf({ world }: RunStore): Groups {

@@ -23,6 +23,7 @@ function regionAt(context: ActionContext, node = context.node): RegionStatus | u
 const shared = {
   group: 'Network',
   perNode: true,
+  moves: ['region'],
   offered: (run) => run.session?.header.regions !== undefined,
 } as const satisfies Partial<Action>;
 

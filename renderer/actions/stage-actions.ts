@@ -1,7 +1,13 @@
 import { CircleDashed, Hand, RotateCcw, Slice, Users } from '@lucide/vue';
+import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
 import { hasQuorums } from '#kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
-import type { Action } from './action.ts';
+import type { Action, ActionContext } from './action.ts';
+
+function whyNotByHand({ run, lesson, byHand }: ActionContext): string | null {
+  if (lesson.shown && !byHand.active) return 'A lesson cannot follow a run By hand. Leave the lesson first.';
+  return run.session === null || allowsByHand(run.session.header) ? null : 'This challenge is not played By hand.';
+}
 
 export const stageActions: readonly Action[] = [
   {
@@ -29,6 +35,7 @@ export const stageActions: readonly Action[] = [
     icon: Hand,
     needs: 'step',
     chords: ['H'],
+    forbidden: whyNotByHand,
     perform: ({ byHand }) => (byHand.active ? byHand.leave() : byHand.enter()),
   },
   {
@@ -38,8 +45,9 @@ export const stageActions: readonly Action[] = [
     meaning: 'Begins a new branch at time 0, in which nothing arrives until you deliver it.',
     icon: RotateCcw,
     needs: 'step',
-    blocked: ({ run }) =>
-      run.session?.header.challenge === undefined ? run.whyNot('fork') : 'A challenge starts again from its card.',
+    forbidden: (context) =>
+      context.run.session?.header.challenge ? 'A challenge starts again from its card.' : whyNotByHand(context),
+    blocked: ({ run }) => run.whyNot('fork'),
     perform: ({ byHand }) => byHand.startOver(),
   },
   {
@@ -48,6 +56,7 @@ export const stageActions: readonly Action[] = [
     title: 'Members',
     meaning: 'Shows or hides a spare server and a bin, for adding and removing servers by dragging.',
     icon: Users,
+    moves: ['members'],
     looks: true,
     blocked: ({ members }) => (members.supportsChanges ? null : 'The members of this cluster cannot change.'),
     perform: ({ ui }) => (ui.membersShown = !ui.membersShown),
@@ -60,6 +69,7 @@ export const stageActions: readonly Action[] = [
       'Draw a line across links to cut them; with Shift, only from the left of the line to its right. ' +
       'Hold the key for one line, or press it to keep the knife.',
     icon: Slice,
+    moves: ['cut'],
     chords: ['K'],
     perform: ({ key, stage }) => {
       if (stage.knife === 'away') stage.knife = key === null ? 'kept' : 'held';

@@ -79,6 +79,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Ends every partition and cut, so that all nodes reach each other again.',
     keywords: 'mend all cuts restore links',
     icon: Link2,
+    moves: ['partition', 'mend'],
     chords: ['Shift+J', 'Shift+K'],
     blocked: ({ run: { world } }) =>
       world === null || (world.groups.length === 1 && world.cuts.size === 0) ? 'All nodes are connected.' : null,

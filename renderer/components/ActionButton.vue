@@ -27,6 +27,7 @@ const bound = computed(() => bind(props.name, props.node));
 // `bound` is a new object on every frame. These computeds re-render the button only when a value changes.
 const title = computed(() => bound.value.title);
 const blocked = computed(() => bound.value.blocked);
+const isAllowed = computed(() => bound.value.isAllowed);
 const isIdle = computed(() => bound.value.isIdle);
 const action = computed(() => bound.value.action);
 const chord = computed(() => (action.value.chordsText === undefined ? action.value.chords?.[0] : undefined));
@@ -44,7 +45,7 @@ const attributes = computed(() => ({
 
 <template>
   <IconButton
-    v-if="square"
+    v-if="isAllowed && square"
     :icon="action.icon"
     :label="title"
     :tip="tip"
@@ -56,7 +57,7 @@ const attributes = computed(() => ({
   >
     <slot name="icon" />
   </IconButton>
-  <UiTip v-else :text="tip" :chord="chord" :side="side">
+  <UiTip v-else-if="isAllowed" :text="tip" :chord="chord" :side="side">
     <button type="button" class="button" :class="[look, { word }]" v-bind="attributes" @click="bound.perform()">
       <slot v-if="!word" name="icon"><component :is="action.icon" aria-hidden="true" /></slot>
       <slot>{{ title }}</slot>

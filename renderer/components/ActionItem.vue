@@ -18,7 +18,7 @@ const bound = computed(() => bind(props.name));
 <template>
   <component
     :is="checked === undefined ? DropdownMenuItem : DropdownMenuCheckboxItem"
-    v-if="bound.action.offered?.(run) ?? true"
+    v-if="bound.isAllowed && (bound.action.offered?.(run) ?? true)"
     class="menu-item"
     :model-value="checked"
     :title="bound.blocked ?? bound.action.meaning"

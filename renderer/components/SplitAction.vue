@@ -14,12 +14,13 @@ const props = defineProps<{
 }>();
 
 const { bind } = useActions();
-const entries = computed(() => props.variants.map((name) => bind(name)));
+const entries = computed(() => props.variants.map((name) => bind(name)).filter(({ isAllowed }) => isAllowed));
 const danger = computed(() => bind(props.name).action.tone === 'danger');
 </script>
 
 <template>
-  <div class="split">
+  <ActionButton v-if="entries.length === 0" :name="name" :look="look" />
+  <div v-else class="split">
     <ActionButton :name="name" :look="look" />
     <MenuButton :label="label" :look="danger ? `${look} danger` : look">
       <template #face><ChevronDown aria-hidden="true" /></template>

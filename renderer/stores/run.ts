@@ -7,6 +7,7 @@ import { computed, markRaw, shallowRef, triggerRef, watch } from 'vue';
 import { CANCELLED, type IpcResult, type CommandPlace, type WindowArgument } from '#contract/index.ts';
 import { NEED_A_STEP } from '#engine/cluster/commands/commands.ts';
 import { whyAgainstRulesAt } from '#engine/cluster/commands/challenge-rules.ts';
+import type { ChallengeMove } from '#engine/cluster/commands/moves.ts';
 import { isFast, type SessionInfo, type Speed, type Playback } from '#engine/cluster/events/frames.ts';
 import { canJoin } from '#engine/cluster/hand/join.ts';
 import { whyNotStep } from '#engine/cluster/hand/world-view.ts';
@@ -230,6 +231,11 @@ export const useRun = defineStore('run', () => {
     const isOwnMove = session.value?.header.challenge !== undefined && given.type.endsWith('-region');
     const step = world.value?.byHand && !isOwnMove ? stepForCommand(world.value, given) : null;
     return step === null ? given : { type: 'step', step };
+  }
+
+  /** Whether the run's challenge, if it has one, lists the move. The window leaves out the controls of other moves. */
+  function allows(move: ChallengeMove): boolean {
+    return session.value?.header.challenge?.moves.includes(move) ?? true;
   }
 
   /**
@@ -472,6 +478,7 @@ export const useRun = defineStore('run', () => {
     detach: () => feed.stop(),
     withErrorToast,
     refuse,
+    allows,
     command,
     followAheadWith: (follow: typeof followsAhead) => void (followsAhead = follow),
     setPlayback,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The steps of a run by hand, each with its outcome, and the controls for the next one. */
-import { computed, nextTick, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useSize } from '../../lib/use-size.ts';
@@ -37,14 +37,8 @@ const asides = computed(() => {
   return byStep;
 });
 
-/** The height of the list that stays free for the current step, however many toasts there are, px. */
-const FREE_MIN = 72;
-/** How much of the list's end lies behind the toasts, px. The list can scroll that much further. */
-const covered = shallowRef(0);
-
 watch(
   [
-    () => ui.toastsTop,
     () => byHand.count,
     () => byHand.steps[byHand.count - 1]?.outcome,
     () => editor.written,
@@ -54,9 +48,6 @@ watch(
     useSize(list),
   ],
   async () => {
-    await nextTick();
-    const box = ui.toastsTop < Infinity ? list.value?.getBoundingClientRect() : undefined;
-    covered.value = box ? Math.max(0, Math.min(box.bottom - ui.toastsTop, box.height - FREE_MIN)) : 0;
     await nextTick();
     scrollToShow(list.value?.querySelector('[aria-current]')?.parentElement);
   },
@@ -91,7 +82,7 @@ onUnmounted(() => document.removeEventListener('paste', paste));
       Each step is written here. You can also type or paste a trace.
       <ActionButton v-if="run.frameNow > 0" name="start-by-hand" word />
     </p>
-    <ol v-else ref="list" aria-label="Steps" :style="{ '--covered': `${covered}px` }" @scroll.passive="drawInSight">
+    <ol v-else ref="list" aria-label="Steps" @scroll.passive="drawInSight">
       <template v-for="({ from, to, isDrawn }, block) in blocks" :key="block">
         <li v-if="!isDrawn" :data-block="block" :style="{ '--steps': to - from }" aria-hidden="true" />
         <li
@@ -152,17 +143,12 @@ ol {
 ol {
   padding: 0 var(--space-2) var(--space-2);
   list-style: none;
-  scroll-padding-bottom: var(--covered);
 }
 
 /* A guess. When the steps replace it, the browser keeps the drawn ones in place. */
 [data-block] {
   height: calc(var(--steps) * 48px);
   overflow-anchor: none;
-}
-
-li:last-child {
-  margin-bottom: var(--covered);
 }
 
 li button {
