@@ -33,7 +33,13 @@ const duplicate: PacketChoice = { action: 'duplicate', title: 'Duplicate', icon:
 const holdBack: PacketChoice = { action: 'hold', title: 'Hold', icon: Hand };
 const release: PacketChoice = { action: 'release', title: 'Release', icon: Play };
 
-export function choicesFor(
+export function choicesFor(run: RunStore, packet: PacketWorld): readonly PacketChoice[] {
+  return possibleChoices(run.protocol, run.world!, packet).filter(({ action }) =>
+    run.allows(action === 'release' ? 'hold' : action),
+  );
+}
+
+function possibleChoices(
   { channels, isOnce }: AnyProtocol,
   world: World,
   packet: PacketWorld,

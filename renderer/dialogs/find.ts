@@ -139,7 +139,7 @@ function nodeMenuEntries(run: PaletteSources['run'], node: NodeId): PaletteEntry
     blocked: run.whyNot('node-faults') ?? run.locked,
     perform,
   });
-  const faults = nodeFaults.filter(({ freeze }) => freeze === undefined || shown.up);
+  const faults = nodeFaults.filter(({ freeze }) => run.allows('fault') && (freeze === undefined || shown.up));
   return [
     ...faults.flatMap((fault) =>
       fault.offers.map(({ label, settings }) =>
@@ -149,11 +149,11 @@ function nodeMenuEntries(run: PaletteSources['run'], node: NodeId): PaletteEntry
       ),
     ),
     ...activeFaults(shown, run.world!.at).flatMap(({ fault }) =>
-      fault.freeze === undefined
+      fault.freeze === undefined && run.allows('fault')
         ? [item(`${fault.label}: back to normal`, 'mend', () => mendFault(run, node, fault))]
         : [],
     ),
-    ...[...(shown.up ? shown.timers.keys() : [])].map((timer) =>
+    ...[...(shown.up && run.allows('fire') ? shown.timers.keys() : [])].map((timer) =>
       item(`Fire timer: ${run.protocol.describeTimer(timer)}`, '', () => fireTimer(run, node, timer)),
     ),
     ...cutPatternEntries(run, [node]),
@@ -161,6 +161,7 @@ function nodeMenuEntries(run: PaletteSources['run'], node: NodeId): PaletteEntry
 }
 
 function cutPatternEntries(run: PaletteSources['run'], around: readonly NodeId[]): PaletteEntry[] {
+  if (!run.allows('cut')) return [];
   return patternsFor(around, run.nodes.length).map((pattern) => ({
     id: `pattern ${pattern.name} ${around.join()}`,
     title: `${around.map((node) => `${nameOf(node)}: `).join('')}Cut “${pattern.label}”`,
@@ -249,7 +250,7 @@ function settingEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): P
         ui.wantedSetting = { name, within };
       },
     })),
-    ...presets.map((preset): PaletteEntry => ({
+    ...(run.allows('network') ? presets : []).map((preset): PaletteEntry => ({
       id: `preset ${preset.name}`,
       title: `Network preset: ${preset.label}`,
       kind: 'Action',

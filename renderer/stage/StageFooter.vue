@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
 import ActionButton from '../components/ActionButton.vue';
 import { useByHand } from '../stores/by-hand.ts';
 import { useRun } from '../stores/run.ts';
@@ -16,9 +15,7 @@ const ui = useUi();
 const byHand = useByHand();
 /** Whether packets are held, singly or by a scripted command, while virtual time keeps running. */
 const holding = computed(() => run.world?.byHand === false && (run.world.holding || props.held > 0));
-const offersByHand = computed(
-  () => run.whyNot('step') === null && !ui.compared && (run.session === null || allowsByHand(run.session.header)),
-);
+const offersByHand = computed(() => run.whyNot('step') === null && !ui.compared);
 </script>
 
 <template>

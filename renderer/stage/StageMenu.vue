@@ -34,7 +34,7 @@ const moved = computed<readonly NodeId[]>(() => {
 const homes = computed(() => islandsOf(run).filter((nodes) => moved.value.every((one) => nodes.includes(one))));
 /** A node on two islands can move to either. */
 const otherIslands = computed(() =>
-  moved.value.length === 0
+  moved.value.length === 0 || !run.allows('partition')
     ? []
     : islandsOf(run).filter((nodes) => homes.value.length > 1 || nodes.join() !== homes.value[0]?.join()),
 );
@@ -71,7 +71,9 @@ const whole = computed(() =>
     'knife',
     'link-matrix',
     'explore-here',
-  ].map((id) => bind(id)),
+  ]
+    .map((id) => bind(id))
+    .filter(({ isAllowed }) => isAllowed),
 );
 </script>
 

@@ -142,7 +142,7 @@ const cast = computed(() => {
 });
 /** The hint is for a first drag, on a stage where nothing else is going on. */
 const showsHint = computed(() => {
-  const mayDrag = run.locked === null && (run.session?.header.challenge?.moves.includes('partition') ?? true);
+  const mayDrag = run.locked === null && run.allows('partition');
   const isPlain = regions.value.length === 0 && !isParted.value && !hasCuts.value && !hasOwnLinks.value;
   const isBusy =
     previewText.value !== '' || knife.isOut.value || ui.presenting || byHand.active || stage.cards.size > 0;

@@ -1,6 +1,7 @@
 /** By hand: time stands still, every message waits, and the user takes the steps of a trace. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
+import { isStepAllowed } from '#engine/cluster/commands/challenge-rules.ts';
 import { stepText } from '#engine/cluster/hand/step-text.ts';
 import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import type { TraceStep } from '#kit/trace.ts';
@@ -46,6 +47,9 @@ export const useByHand = defineStore('by-hand', () => {
   );
 
   const textOf = (step: TraceStep): string => stepText(step, run.session?.header.names, run.protocol);
+
+  /** Whether a control may offer the step. A challenge allows only some. */
+  const allows = (step: TraceStep): boolean => isStepAllowed(run.session!.header, run.world!, step);
 
   async function enter(): Promise<void> {
     if (run.playing) await run.setPlayback({ playing: false });
@@ -167,6 +171,7 @@ export const useByHand = defineStore('by-hand', () => {
     showsSteps,
     wantsFocus,
     textOf,
+    allows,
     enter,
     leave,
     startOver,

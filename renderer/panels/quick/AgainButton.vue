@@ -10,7 +10,11 @@ const run = useRun();
 const own = useOwnValue();
 const verb = computed(() => (run.protocol.propose === null ? 'Send' : 'Propose'));
 const isPossible = computed(
-  () => run.locked === null && run.world !== null && pickProposalSender(run.world, null) !== null,
+  () =>
+    run.locked === null &&
+    run.allows(run.protocol.propose === null ? 'request' : 'propose') &&
+    run.world !== null &&
+    pickProposalSender(run.world, null) !== null,
 );
 const isSending = shallowRef(false);
 

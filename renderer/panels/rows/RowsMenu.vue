@@ -47,6 +47,7 @@ const looks = computed<Offer[]>(() => [
 const loads = computed<Offer[]>(() => {
   const { sessions = 0, transactions = 0, reads = 0, swaps = 0 } = load.value ?? {};
   if (run.program !== null || run.locked !== null || sessions === 0 || run.clients.length === 0) return [];
+  if (!run.allows('configure')) return [];
   const send = (mix: Partial<LoadConfig>) => () =>
     run.command({ type: 'configure', config: { load: { ...load.value, ...mix } } }, 'Change the load');
   return [

@@ -16,7 +16,12 @@ const label = computed(() => (props.nodes.length === 0 ? 'Cut in a pattern' : `C
 </script>
 
 <template>
-  <SubMenu v-if="patterns.length > 0" :label="label" :icon="Network" :disabled="run.locked !== null">
+  <SubMenu
+    v-if="patterns.length > 0 && run.allows('cut')"
+    :label="label"
+    :icon="Network"
+    :disabled="run.locked !== null"
+  >
     <ContextMenuItem
       v-for="pattern in patterns"
       :key="pattern.name"

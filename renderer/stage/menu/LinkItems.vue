@@ -12,8 +12,8 @@ const emit = defineEmits<{ settings: [] }>();
 
 const run = useRun();
 const both = computed(() => directionsOf(props.link));
-const open = computed(() => (run.world === null ? [] : uncutDirections(run.world, both.value)));
-const closed = computed(() => (run.world === null ? [] : cutDirections(run.world, both.value)));
+const open = computed(() => (run.world === null || !run.allows('cut') ? [] : uncutDirections(run.world, both.value)));
+const closed = computed(() => (run.world === null || !run.allows('mend') ? [] : cutDirections(run.world, both.value)));
 const locked = computed(() => run.locked !== null);
 const name = computed(() => props.link.map(nameOf).join(' ↔ '));
 </script>
@@ -21,7 +21,7 @@ const name = computed(() => props.link.map(nameOf).join(' ↔ '));
 <template>
   <ContextMenuLabel class="menu-label">Link {{ name }}</ContextMenuLabel>
   <ContextMenuLabel v-if="run.notice !== null" class="menu-label">{{ run.notice }}</ContextMenuLabel>
-  <ContextMenuItem class="menu-item" @select="emit('settings')">
+  <ContextMenuItem v-if="run.allows('link')" class="menu-item" @select="emit('settings')">
     <SlidersHorizontal aria-hidden="true" />Loss, latency and other faults…
   </ContextMenuItem>
   <ContextMenuItem

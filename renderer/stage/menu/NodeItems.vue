@@ -33,7 +33,7 @@ const actions = computed(() => possible.value.filter(({ action: { id } }) => !is
 const crashPoints = computed(() => possible.value.filter(({ action: { id } }) => isCrashPoint(id)));
 /** A snapshot of the node. It is not reactive, so that entries do not move under the pointer while the menu is open. */
 const now = run.world?.nodes.get(props.node);
-const timers = now?.up === true && run.whyNot('timers') === null ? [...now.timers.keys()] : [];
+const timers = now?.up === true && run.allows('fire') && run.whyNot('timers') === null ? [...now.timers.keys()] : [];
 const packets = [...(run.world?.packets.values() ?? [])]
   .filter(({ from, to }) => from !== to && (from === props.node || to === props.node))
   .slice(0, PACKETS_MAX);
@@ -47,8 +47,8 @@ const links = computed(() => {
       return { other, open: uncutDirections(world, ways), closed: cutDirections(world, ways) };
     });
 });
-const cuttable = computed(() => links.value.filter(({ open }) => open.length > 0));
-const healable = computed(() => links.value.filter(({ closed }) => closed.length > 0));
+const cuttable = computed(() => links.value.filter(({ open }) => open.length > 0 && run.allows('cut')));
+const healable = computed(() => links.value.filter(({ closed }) => closed.length > 0 && run.allows('mend')));
 const locked = computed(() => run.locked !== null);
 
 function isCrashPoint(id: string): boolean {
@@ -90,7 +90,7 @@ function isCrashPoint(id: string): boolean {
       </ContextMenuItem>
     </SubMenu>
   </template>
-  <FaultItems :node="node" />
+  <FaultItems v-if="run.allows('fault')" :node="node" />
   <SubMenu v-if="packets.length > 0" label="Packets in flight" :icon="Mail">
     <ContextMenuItem
       v-for="packet in packets"
@@ -129,8 +129,8 @@ function isCrashPoint(id: string): boolean {
       {{ nameOf(other) }}
     </ContextMenuItem>
   </SubMenu>
-  <AllLinksItems v-if="links.length > 0" :node="node" />
-  <SubMenu v-if="links.length > 0" label="Settings of link to" :icon="SlidersHorizontal">
+  <AllLinksItems v-if="links.length > 0 && run.allows('link')" :node="node" />
+  <SubMenu v-if="links.length > 0 && run.allows('link')" label="Settings of link to" :icon="SlidersHorizontal">
     <ContextMenuItem
       v-for="{ other } in links"
       :key="other"

@@ -29,7 +29,7 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
     <ContextMenuSeparator class="menu-line" />
     <ContextMenuLabel v-if="run.notice !== null" class="menu-label why">{{ run.notice }}</ContextMenuLabel>
     <ContextMenuItem
-      v-for="choice in choicesFor(run.protocol, run.world!, packet)"
+      v-for="choice in choicesFor(run, packet)"
       :key="choice.action"
       class="menu-item"
       :class="{ danger: choice.danger }"
@@ -39,6 +39,7 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
       <component :is="choice.icon" aria-hidden="true" />{{ choice.title }}
     </ContextMenuItem>
     <SubMenu
+      v-if="run.allows('delay')"
       label="Delay"
       :icon="Hourglass"
       :disabled="run.locked !== null || packet.held || packet.waits !== undefined"

@@ -11,8 +11,8 @@ const count = computed(() => (props.held === 1 ? '1 packet held' : `${props.held
 const all = computed(() => run.world?.holding === true);
 const meaning = computed(() =>
   all.value
-    ? 'Every packet is held; time keeps running. Click a packet to deliver it.'
-    : 'Other packets keep moving. Click a packet to release or deliver it.',
+    ? 'Every packet is held; time keeps running. Choose a packet to deliver it.'
+    : 'Other packets keep moving. Choose a packet to release or deliver it.',
 );
 
 function releaseAll(): void {
@@ -26,7 +26,13 @@ function releaseAll(): void {
       <button type="button" class="text bare-button" :aria-label="`${count}. ${meaning}`">{{ count }}</button>
     </UiTip>
     <ActionButton name="deliver-next" look="ghost" side="top">Deliver next</ActionButton>
-    <button v-if="all" type="button" class="button ghost" :aria-disabled="run.locked !== null" @click="releaseAll">
+    <button
+      v-if="all && run.allows('hold')"
+      type="button"
+      class="button ghost"
+      :aria-disabled="run.locked !== null"
+      @click="releaseAll"
+    >
       Release all
     </button>
   </div>

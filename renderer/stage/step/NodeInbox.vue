@@ -24,11 +24,13 @@ const parts = computed(() => {
     { fold: '', messages: messages.filter(({ isOutdated }) => !isOutdated), timers: [] },
     { fold: 'outdated', messages: messages.filter(({ isOutdated }) => isOutdated), timers: [] },
     { fold: 'gossip', messages: gossip, timers: [] },
-    { fold: timers.length === 1 ? 'timer' : 'timers', messages: [], timers },
+    { fold: timers.length === 1 ? 'timer' : 'timers', messages: [], timers: run.allows('fire') ? timers : [] },
   ].filter((part) => part.messages.length + part.timers.length > 0);
 });
 // TCP never duplicates a message.
-const others = computed(() => OTHER_STEPS.filter(({ type }) => type === 'drop' || run.world?.transport !== 'tcp'));
+const others = computed(() =>
+  OTHER_STEPS.filter(({ type }) => run.allows(type) && (type === 'drop' || run.world?.transport !== 'tcp')),
+);
 
 function take(packet: number, type: 'drop' | 'duplicate'): void {
   const waiting = run.world?.packets.get(packet);
@@ -57,6 +59,7 @@ function take(packet: number, type: 'drop' | 'duplicate'): void {
             class="take"
             :title="`Deliver ${text}: ${content}`"
             :aria-label="`Deliver ${text}, ${sender}, to ${name}`"
+            :disabled="!run.allows('deliver')"
             @click="byHand.deliver(packet)"
           >
             <span class="text">{{ text }}</span>

@@ -46,6 +46,11 @@ export function whyAgainstRulesAt(header: RunHeader, world: World, command: Comm
   return whyNotAmongMoves(header, command, world.byHand ? handViewOf(world) : null);
 }
 
+/** Whether the run's challenge, if it has one, lists all the moves that a step needs at a shown moment. */
+export function isStepAllowed(header: RunHeader, world: World, step: TraceStep): boolean {
+  return header.challenge === undefined || whyNotAmongMoves(header, { type: 'step', step }, handViewOf(world)) === null;
+}
+
 /** Counts the scripted steps that are due by `now` (µs). */
 function setupSteps({ script = [] }: RunHeader, now: number): number {
   return script.filter((one) => 'at' in one && one.at <= now && one.command.type === 'step').length;
