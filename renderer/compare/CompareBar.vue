@@ -3,7 +3,7 @@ import { Columns3, Download, FolderOpen, RotateCcw, X } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
 import { tableCsv, singleRunNotes, tableSvg, type TitledMeasurement, type ComparisonInfo } from '#contract/index.ts';
-import { clockText } from '#util/format.ts';
+import { momentText } from '#util/format.ts';
 import MenuButton from '../components/MenuButton.vue';
 import UiSegments from '../components/UiSegments.vue';
 import UiTip from '../components/UiTip.vue';
@@ -39,7 +39,7 @@ const size = computed(() => {
 
 function save(kind: 'csv' | 'svg'): void {
   const shown = props.rows();
-  const about = `${name.value}: ${clockText(comparison.status?.at ?? 0)} of virtual time, seed ${header.value.seed}`;
+  const about = `${name.value}: ${momentText(comparison.status?.at ?? 0)} of virtual time, seed ${header.value.seed}`;
   void comparison.exportTable(
     kind,
     kind === 'csv' ? tableCsv(shown) : tableSvg(shown, about, singleRunNotes(comparison.headers, shown)),

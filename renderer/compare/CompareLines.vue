@@ -68,7 +68,7 @@ const spoken = computed(() =>
     .map(({ title, line }) => {
       const count = plural(line?.decisions.length ?? 0, 'decision');
       const aborts = line?.aborts.length ? ` and ${plural(line.aborts.length, 'abort')}` : '';
-      return `${title}: ${line?.forgotten ? 'at least ' : ''}${count}${aborts} in ${SPAN_US / 1_000_000} s`;
+      return `${title}: ${line?.forgotten ? 'at least ' : ''}${count}${aborts} in ${latencyText(SPAN_US)}`;
     })
     .join('; '),
 );

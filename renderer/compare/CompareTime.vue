@@ -4,7 +4,8 @@ import { computed, reactive } from 'vue';
 import { briefCommandText } from '#contract/command-text.ts';
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import type { MarkKind, TimelineMark } from '#engine/cluster/timeline.ts';
-import { clockText } from '#util/format.ts';
+import { momentText } from '#util/format.ts';
+import { momentDecimals } from '#view/model/moment-text.ts';
 import ActionButton from '../components/ActionButton.vue';
 import PlaybackControls from '../panels/timeline/PlaybackControls.vue';
 import TimelineTrack from '../panels/timeline/TimelineTrack.vue';
@@ -24,6 +25,9 @@ const MARK_KINDS: Partial<Record<Command['type'], MarkKind>> = {
 const comparison = useComparison();
 const notes = useComparisonNotes();
 const isPast = computed(() => comparison.past !== null);
+const time = computed(() =>
+  momentText(comparison.at, momentDecimals(comparison.info?.clusters[0]?.session.header.network)),
+);
 const marks = computed(() =>
   (comparison.status?.faults ?? [])
     .filter(({ at }) => at <= notes.horizon)
@@ -59,9 +63,15 @@ const timeline = reactive({
       :speed="comparison.status?.playback.speed ?? 1"
       @speed="comparison.setPlayback({ speed: $event })"
     >
-      <span class="clock mono" :class="{ past: isPast }" role="timer" aria-label="Virtual time" aria-live="off">{{
-        clockText(comparison.at)
-      }}</span>
+      <span
+        class="clock mono"
+        :class="{ past: isPast }"
+        role="timer"
+        aria-label="Virtual time"
+        aria-live="off"
+        :data-us="comparison.at"
+        >{{ time }}</span
+      >
     </PlaybackControls>
     <TimelineTrack
       label="Moment of the comparison"
@@ -70,7 +80,7 @@ const timeline = reactive({
       :total="comparison.end"
       :veiled="notes.horizon < comparison.end"
       :position="comparison.at"
-      :text="`${clockText(comparison.at)}${isPast ? '' : ', now'}`"
+      :text="`${time}${isPast ? '' : ', now'}`"
     />
     <div class="edits">
       <ActionButton v-for="name in ['undo', 'redo', 'note']" :key="name" :name="name" look="ghost" square side="top" />

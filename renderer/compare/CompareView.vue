@@ -6,7 +6,7 @@ import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '#cont
 import type { World } from '#engine/cluster/world/world.ts';
 import type { Face } from '#kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { clockText, latencyText } from '#util/format.ts';
+import { latencyText, momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import NoteDialog from '../dialogs/NoteDialog.vue';
 import NoteCard from '../components/NoteCard.vue';
@@ -174,7 +174,7 @@ const remark = computed(() => {
         <p v-for="({ text }, i) in notes.withholds ? [] : notes.later" :key="i" class="also later selectable">
           {{ text }}
         </p>
-        <time class="mono">{{ clockText(note.at) }}</time>
+        <time class="mono">{{ momentText(note.at) }}</time>
       </NoteCard>
     </div>
 

@@ -1,3 +1,4 @@
+import { momentText } from '#util/format.ts';
 import type { ComparisonStatus, LeaderlessGap } from '#contract/index.ts';
 import type { Term, World } from '#engine/cluster/world/world.ts';
 import type { NodeId } from '#kit/protocol.ts';
@@ -113,6 +114,6 @@ const TICK_US = 5_000_000;
 export function ticksFrom(from: number): readonly { readonly at: number; readonly text: string }[] {
   const ticks = [];
   for (let at = Math.ceil(from / TICK_US) * TICK_US; shareOf(at, from) < LAST_TICK; at += TICK_US)
-    ticks.push({ at: shareOf(at, from), text: `${at / 1_000_000} s` });
+    ticks.push({ at: shareOf(at, from), text: momentText(at) });
   return ticks;
 }

@@ -4,8 +4,8 @@ import { computed, watch } from 'vue';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import { sameJson } from '#util/json.ts';
 import { noteReached } from '#view/model/notes.ts';
-import { preciseTime } from '#view/model/moment-text.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
+import { momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { createNotebook } from '../stores/notebook.ts';
 import { useRun } from '../stores/run.ts';
@@ -110,7 +110,7 @@ export const useComparisonNotes = defineStore('comparison-notes', () => {
     marked,
     reached,
     moments: () => marked.value.map(({ at }) => at),
-    whereIs: ({ at }: Pick<RunNote, 'at'>) => preciseTime(at),
+    whereIs: ({ at }: Pick<RunNote, 'at'>) => momentText(at),
     goTo,
     playOn,
   };

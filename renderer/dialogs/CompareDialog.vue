@@ -2,7 +2,7 @@
 /** Compares two branches at the same time: first difference, state, chosen values and packet counts. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Comparison } from '#engine/cluster/timeline.ts';
-import { clockText } from '#util/format.ts';
+import { momentText } from '#util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { decisionsText, slotWord } from '#view/model/words.ts';
@@ -72,7 +72,7 @@ function barWidth(count: number): string {
         <p v-if="comparison.steps" class="quiet upto">
           The first after step {{ comparison.steps.a }}, the second after step {{ comparison.steps.b }}.
         </p>
-        <p v-else class="quiet upto">Both up to {{ clockText(comparison.at) }}, when the shorter one ends.</p>
+        <p v-else class="quiet upto">Both up to {{ momentText(comparison.at) }}, when the shorter one ends.</p>
         <h3>The first difference</h3>
         <p class="quiet">{{ countText(comparison.common) }} events in common; then:</p>
         <div class="pair grid-gap-3">

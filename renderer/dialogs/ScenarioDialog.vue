@@ -2,7 +2,6 @@
 /** Saves the run as a scenario, with a title, a description, and expectations suggested from the run. */
 import { computed, ref } from 'vue';
 import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
-import { latencyText } from '#util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { slotWord } from '#view/model/words.ts';
 import { readable } from '#kit/face/face.ts';
@@ -40,7 +39,7 @@ const suggestions = computed(() => {
     .slice(-OFFERED_MAX)
     .map(({ value, slot, at, seq }) => ({
       text: `${words(typed(value))} ${face.words.chosen} in ${slotWord(protocol)} ${slot}`,
-      because: `at ${places.ofEvent({ at, seq }, latencyText)}`,
+      because: `at ${places.ofEvent({ at, seq })}`,
     }));
   const broken = [...new Set(world.violations.map(({ check }) => check))].map((check) => ({
     text: `${check} violated`,

@@ -1,11 +1,12 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times or steps. */
 import type { Period } from '#check/service/period.ts';
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
-import { capital } from '#util/format.ts';
-import { preciseTime } from '#view/model/moment-text.ts';
+import { capital, momentText } from '#util/format.ts';
+import { momentDecimals } from '#view/model/moment-text.ts';
 import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#engine/cluster/place.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
+import { timeUs } from '#scenario/quantity.ts';
 import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';
@@ -16,11 +17,10 @@ type RunStore = ReturnType<typeof useRun>;
 type TimelineStore = ReturnType<typeof useTimeline>;
 
 const MARKS_MAX = 200;
-/** Matches `3`, `3.5 s`, `0:05` and `01:02.300`. */
-const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
 
 function whenText(run: RunStore, event: RunPlace): string {
-  return placeText(run.liveWorld() ?? NO_STEPS, afterEvent(event), preciseTime);
+  const world = run.liveWorld();
+  return placeText(world ?? NO_STEPS, afterEvent(event), (us) => momentText(us, momentDecimals(world?.network)));
 }
 
 function markEntries(run: RunStore, timeline: TimelineStore): PaletteEntry[] {
@@ -69,16 +69,21 @@ export function sentenceEntries(
     }));
 }
 
+/** Parses `0:35.4`, `00:35.418`, `35.4`, `35.4 s` or `1 min 40 s` into µs. */
+function typedMoment(typed: string): number | null {
+  const text = typed.trim().replace(/^(\d+):/, '$1 min ');
+  return /^\d/.test(text) ? (timeUs(text) ?? timeUs(`${text} s`)) : null;
+}
+
 export function timeEntries(typed: string, run: RunStore, timeline: TimelineStore): PaletteEntry[] {
-  const [, minutes = '0', seconds] = TIME.exec(typed.trim()) ?? [];
-  if (seconds === undefined) return stepEntries(typed, run, timeline);
-  const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
+  const at = typedMoment(typed);
+  if (at === null) return stepEntries(typed, run, timeline);
   const blocked =
     at > Math.max(run.frameNow, timeline.scale().at(timeline.total)) ? 'The run has not reached this time yet.' : null;
   return [
     {
       id: 'time',
-      title: `Go to ${preciseTime(at)}`,
+      title: `Go to ${momentText(at, at % 100_000 === 0 ? 1 : 3)}`,
       kind: 'Moment',
       blocked,
       perform: () => blocked ?? timeline.seekTime(at),

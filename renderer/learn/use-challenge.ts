@@ -1,6 +1,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
 import { nextWait } from '#engine/cluster/commands/challenge-rules.ts';
+import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useBranches } from '../stores/branches.ts';
 import { useProgress } from '../stores/progress.ts';
@@ -10,6 +11,12 @@ import { throttled } from '../lib/throttle.ts';
 const STATUS_THROTTLE_MS = 250;
 /** The longest time that one request may advance. */
 const ADVANCE_MAX_US = 60_000_000;
+
+const forWindow = (status: ChallengeStatus): ChallengeStatus => ({
+  ...status,
+  reason: withMoments(status.reason),
+  goal: status.goal.map((part) => ({ ...part, why: withMoments(part.why) })),
+});
 
 export function useChallenge() {
   const run = useRun();
@@ -33,7 +40,7 @@ export function useChallenge() {
     if (number !== run.session?.run) return;
     error.value = answer.ok ? '' : answer.error;
     const wasOpen = status.value?.outcome === 'unfinished';
-    status.value = answer.ok ? answer.value : null;
+    status.value = answer.ok ? forWindow(answer.value) : null;
     // Pause, or the deciding moment would scroll away while the player reads the verdict.
     if (wasOpen && status.value !== null && status.value.outcome !== 'unfinished' && run.playing)
       void run.setPlayback({ playing: false });

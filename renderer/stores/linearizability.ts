@@ -11,6 +11,7 @@ import type { Call } from '#check/linearizability/history.ts';
 import type { Linearization } from '#check/linearizability/linearization.ts';
 import { layOut, type HistoryPicture } from '#check/linearizability/picture/layout.ts';
 import type { IpcResult } from '#contract/index.ts';
+import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
@@ -165,7 +166,12 @@ export const useLinearizability = defineStore('linearizability', () => {
       head = told.head;
       picture.value = markRaw(layOut({ calls }, faults, told.at));
     }
-    timeline.incident = told.incident ?? null;
+    const { incident = null } = told;
+    timeline.incident = incident && {
+      ...incident,
+      headline: withMoments(incident.headline),
+      steps: incident.steps.map((step) => ({ ...step, text: withMoments(step.text) })),
+    };
     if (seq > 0) presentFailure();
     if (alarm.value) reportViolation();
   }

@@ -3,10 +3,10 @@ import { defineStore } from 'pinia';
 import { computed, nextTick, shallowRef, watch } from 'vue';
 import { mainMessages } from '#contract/index.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { noteReached } from '#view/model/notes.ts';
 import { placeOfStep } from '#engine/cluster/place.ts';
-import { preciseTime } from '#view/model/moment-text.ts';
 import { eventsUpTo } from '../run/past.ts';
 import { createNotebook, type NotePlace } from './notebook.ts';
 import { useTimeline } from './timeline.ts';
@@ -135,7 +135,7 @@ export const useNotes = defineStore('notes', () => {
 
   function whereIs(note: NotePlace): string {
     const step = stepOf(note);
-    return step === null ? preciseTime(note.at) : `step ${step}`;
+    return step === null ? momentText(note.at) : `step ${step}`;
   }
 
   function isAhead(note: RunNote): boolean {

@@ -5,6 +5,7 @@ import { momentTexts } from '#check/service/period-table.ts';
 import type { Period } from '#check/service/period.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
+import { placeText } from '#engine/cluster/place.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { useShownPlace, type ShownPlace } from './shown-place.ts';
@@ -29,8 +30,8 @@ export const usePeriods = defineStore('periods', () => {
 
   /** When each shown period began: its time or, By hand, its step. */
   const moments = computed(() =>
-    momentTexts(shown.value).map((time, i) =>
-      places.text({ at: shown.value[i]!.from, seq: shown.value[i]!.actEnd }, () => time),
+    momentTexts(shown.value, 1).map((time, i) =>
+      placeText(places.record, { at: shown.value[i]!.from, seq: shown.value[i]!.actEnd }, () => time),
     ),
   );
 

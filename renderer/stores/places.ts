@@ -3,7 +3,8 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { afterEvent, NO_STEPS, placeText, stepAt, type StepHistory } from '#engine/cluster/place.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
-import { preciseTime } from '#view/model/moment-text.ts';
+import { momentDecimals } from '#view/model/moment-text.ts';
+import { momentText } from '#util/format.ts';
 import { useRun } from './run.ts';
 
 export const usePlaces = defineStore('places', () => {
@@ -15,12 +16,18 @@ export const usePlaces = defineStore('places', () => {
     if (handSpans.length === 0) return NO_STEPS;
     return before?.steps === steps && before.handSpans === handSpans ? before : { steps, handSpans };
   });
-  const text = (place: RunPlace, timeText = preciseTime): string => placeText(record.value, place, timeText);
+  const decimals = computed(() => {
+    void [run.liveSeq, run.frameRun];
+    return momentDecimals(run.liveWorld()?.network);
+  });
+  const moment = (us: number, digits = decimals.value): string => momentText(us, digits);
+  const text = (place: RunPlace, digits?: number): string => placeText(record.value, place, (us) => moment(us, digits));
 
   return {
     record,
+    moment,
     text,
-    ofEvent: (event: RunPlace, timeText = preciseTime): string => text(afterEvent(event), timeText),
+    ofEvent: (event: RunPlace, digits?: number): string => text(afterEvent(event), digits),
     stepAt: (seq: number): number | null => stepAt(record.value, seq),
     /** Moves a place within a step to the step's end, where the stage agrees with the step's outcome. */
     toStepEnd(seq: number): number {

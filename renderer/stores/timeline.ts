@@ -11,6 +11,7 @@ import { readEvents } from '#engine/cluster/events/packed-events.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#engine/cluster/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
+import { withMoments } from '#util/format.ts';
 import { hostHas } from '../lib/host.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
@@ -50,7 +51,9 @@ export const useTimeline = defineStore('timeline', () => {
     if (future.isHidden) return [];
     const { at, seq } = run.past ?? { at: Infinity, seq: Infinity };
     return judged.value.map((one): DatedExpectation =>
-      one.since > at || (one.seq ?? 0) > seq ? { text: one.text, since: one.since, state: 'open', why: '' } : one,
+      one.since > at || (one.seq ?? 0) > seq
+        ? { text: one.text, since: one.since, state: 'open', why: '' }
+        : { ...one, why: withMoments(one.why), ...(one.warning && { warning: withMoments(one.warning) }) },
     );
   });
   /** The event count at which each conditional command of the script ran. */

@@ -6,7 +6,6 @@ import { DiagramLog, type Sign } from '#picture/diagram/trace.ts';
 import { AXIS, namesWidth, type DiagramView } from '#picture/diagram/view.ts';
 import { lightInk, svgOf } from '#picture/svg.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { tickText } from '#util/format.ts';
 import { cutText, type Exporter, type ExportSubject } from './format.ts';
 
 /** The width of the median packet's arrow and the height of a lane, px. */
@@ -78,7 +77,6 @@ export const svg: Exporter = {
         chosenWord: face.words.chosen,
         readable: face.readableValue,
         now: trace.until,
-        timeText: tickText,
         record: world,
         rivals: world,
         ...{ lit: null, numbers: [], node: null, moment: null, pointed: null, overview: null },

@@ -1,31 +1,50 @@
 import { shownNames } from './names.ts';
 
-/** A span of virtual time given in µs: `350 µs`, `12.5 ms`, `1.2 s`, `2 min 5 s`. */
+/** Formats every duration, given in µs: `350 µs`, `12.5 ms`, `1.2 s`, `2 min 5 s`. */
 export function latencyText(us: number): string {
   if (us < 1000) return `${us} µs`;
   if (us < 1_000_000) return `${trim(us / 1000)} ms`;
   if (us < 60_000_000) return `${trim(us / 1_000_000)} s`;
   const seconds = Math.round(us / 1_000_000);
-  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  return `${Math.floor(seconds / 60)} min${seconds % 60 === 0 ? '' : ` ${seconds % 60} s`}`;
 }
 
-/** Formats an axis label, such as `1 min 5.2 s`, precisely enough to distinguish ticks that are `step` µs apart. */
+/** Formats every moment in the window, given in µs: `0:35.4`. It rounds down, as a clock does. */
+export function momentText(us: number, decimals = 1): string {
+  const seconds = Math.floor(us / 1_000_000);
+  const fraction = pad(Math.floor(us % 1_000_000), 6).slice(0, decimals);
+  return `${Math.floor(seconds / 60)}:${pad(seconds % 60, 2)}${fraction && `.${fraction}`}`;
+}
+
+/** Labels a moment on an axis, with enough decimals to distinguish ticks that are `step` µs apart. */
 export function tickText(us: number, step: number): string {
-  const text = (value: number, unit: number): string =>
-    String(Number((value / unit).toFixed(Math.max(0, Math.ceil(Math.log10(unit / step))))));
-  if (us < 1000) return `${us} µs`;
-  if (us < 1_000_000) return `${text(us, 1000)} ms`;
-  const minutes = Math.floor(us / 60_000_000);
-  const seconds = `${text(us % 60_000_000, 1_000_000)} s`;
-  if (minutes === 0) return seconds;
-  return us % 60_000_000 === 0 ? `${minutes} min` : `${minutes} min ${seconds}`;
+  return momentText(us, Math.max(1, 6 - Math.floor(Math.log10(step))));
 }
 
-/** A moment of virtual time given in µs, with fixed width: `00:12.345`. */
+const UNITS_US: Record<string, number> = { µs: 1, ms: 1000, s: 1_000_000, min: 60_000_000 };
+const AMOUNT = /(\d+(?:\.\d+)?) (µs|ms|s|min)\b/g;
+/** Matches a quotation, or else a time after a word that makes it a moment. “Up to 2 s” is a duration. */
+const QUOTE_OR_MOMENT = new RegExp(
+  String.raw`“[^”]*”|"[^"]*"|(?<=\b(?:at|until|[Ff]rom|(?<!up )to|(?:happen|happened|true|times) by) )((?:\d+ min )?${AMOUNT.source})`,
+  'g',
+);
+
+/**
+ * Rewrites the moments of a verdict for the window: `at 12.5 s` becomes `at 0:12.5`. Verdicts are also printed and
+ * saved as JSON, where their wording must stay.
+ */
+export function withMoments(verdict: string): string {
+  return verdict.replace(QUOTE_OR_MOMENT, (whole, time?: string) => {
+    if (time === undefined) return whole;
+    let us = 0;
+    for (const [, amount, unit] of time.matchAll(AMOUNT)) us += Math.round(Number(amount) * UNITS_US[unit!]!);
+    return momentText(us, us % 100_000 === 0 ? 1 : 3);
+  });
+}
+
+/** A moment for the columns of the terminal, with fixed width: `00:12.345`. */
 export function clockText(us: number): string {
-  const ms = Math.floor(us / 1000);
-  const minutes = Math.floor(ms / 60_000);
-  return `${pad(minutes, 2)}:${pad(Math.floor(ms / 1000) % 60, 2)}.${pad(ms % 1000, 3)}`;
+  return momentText(us, 3).padStart(9, '0');
 }
 
 /** Summarises a run for the list of recent runs: `3 commands, 2 branches, 12.4 s`. */

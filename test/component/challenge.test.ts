@@ -114,7 +114,7 @@ it('a challenge’s own trace is not won by standing still, and takes no move in
   const trace = ['n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1'];
   const challenge = { goal: ['never red chosen'], moves: ['deliver', 'crash'], par: 1 };
   const on = await openFile('own.yaml', JSON.stringify({ ...LATE_ACCEPT, commands: [], trace, challenge }));
-  expect(await card()).toMatch(/true so far; let it run to 30 s.*Moves 0/);
+  expect(await card()).toMatch(/true so far; let it run to 0:30\.0.*Moves 0/);
   useByHand().show(1);
   await settled();
   expect(await on.run.command({ type: 'crash', node: 1 })).toBeNull();

@@ -130,9 +130,9 @@ it('Find seeks to a sentence of the story, and to a typed time', SLOW, async () 
   await type('must propose red');
   await enter();
   await eventually(() => expect(on.run.rows.at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'send', node: 5 }));
-  for (const typed of ['3', '3.000 s', '00:03']) {
+  for (const typed of ['3', '3.000 s', '00:03', '00:03.000', '0:3', '3,0', '0 min 3 s', '0:03.0']) {
     await type(typed);
-    expect(first()).toBe('Go to 3.000 s');
+    expect(first()).toBe('Go to 0:03.0');
   }
   await enter();
   await eventually(() =>

@@ -4,7 +4,7 @@ import { useActions } from '#renderer/actions/actions.ts';
 import LabChip from '#renderer/panels/lab/LabChip.vue';
 import LabDialog from '#renderer/panels/lab/LabDialog.vue';
 import { useSearchForm, parseIntegerInRange } from '#renderer/panels/lab/lab-form.ts';
-import { elapsedText, shortCount } from '#renderer/panels/lab/lab-text.ts';
+import { shortCount } from '#renderer/panels/lab/lab-text.ts';
 import { useLab } from '#renderer/stores/lab.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { LAB_UPDATE_INTERVAL_MS } from '#app/lab/lab.ts';
@@ -276,5 +276,4 @@ it.each([
 
 it('counts and durations are abbreviated', () => {
   expect([999_999, 3_140_000, 2_500_000_000].map(shortCount)).toEqual(['999,999', '3.1 M', '2.5 G']);
-  expect([400, 12_345, 185_000].map(elapsedText)).toEqual(['0.4 s', '12 s', '3 min 5 s']);
 });

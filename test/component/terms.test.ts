@@ -95,7 +95,7 @@ describe('leader terms', () => {
     const told = () => one('.band .sr-only').textContent;
     const first = on.run.world!.terms.at(-1)!;
     expect(told()).toMatch(
-      new RegExp(`^Leaders: n${first.node} led in ballot ${first.rank.round}\\.${first.node} from [\\d.]+ s on$`),
+      new RegExp(`^Leaders: n${first.node} led in ballot ${first.rank.round}\\.${first.node} from 0:[\\d.]+ on$`),
     );
     const rest = on.run.nodes.filter((node) => node !== first.node);
     await on.run.command({ type: 'partition', groups: [[first.node], [...rest, ...on.run.clients]] });
@@ -105,7 +105,7 @@ describe('leader terms', () => {
     expect(told().match(/ on(;|$)/g)).toHaveLength(2);
     await on.run.command({ type: 'crash', node: first.node });
     await settled();
-    expect(told()).toMatch(/led in ballot \S+ from [\d.]+ s to [\d.]+ s; n/);
+    expect(told()).toMatch(/led in ballot \S+ from 0:[\d.]+ to 0:[\d.]+; n/);
   });
 
   it('the timeline has no band of terms in a protocol without leaders', async () => {

@@ -138,7 +138,7 @@ describe('the diagram', () => {
     press(grid, 'End');
     await settled();
     const last = text('#event-in-focus');
-    expect(last).toMatch(/^[\d.]+ s: n1 /);
+    expect(last).toMatch(/^0:\d\d\.\d{3}: n1 /);
     press(grid, 'ArrowLeft');
     await settled();
     expect(text('#event-in-focus')).not.toBe(last);

@@ -9,7 +9,6 @@ import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { waitForLazyParts } from './loaded.ts';
-import { clockText } from '#util/format.ts';
 import type { Speed } from '#engine/cluster/events/frames.ts';
 import { breadth } from '../support/breadth.ts';
 import { STATE_MS } from '../support/timeouts.ts';
@@ -186,8 +185,9 @@ export class SynodApp {
       await this.request(`${what}:advance`, { by: ADVANCE_SECONDS_MAX * 1e6 });
     const at = await this.request(`${what}:advance`, { by: Math.round(seconds * 1e6) });
     await this.page.waitForFunction(
-      (time) => [...document.querySelectorAll('[role="timer"]')].some((clock) => clock.textContent === time),
-      clockText(at),
+      (time) =>
+        [...document.querySelectorAll('[role="timer"]')].some((clock) => clock.getAttribute('data-us') === time),
+      String(at),
     );
     await this.waitForPaint();
   }

@@ -121,18 +121,18 @@ test('the past of a comparison plays up to a question, and Continue plays on thr
   await app.advance(60, 'compare');
   await app.request('compare:seek', { at: 7_000_000 });
   const clock = page.locator('.compare [role="timer"]');
-  await expect(clock).toHaveText('00:07.000');
+  await expect(clock).toHaveAttribute('data-us', '7000000');
   await page.keyboard.press('n');
   await page.getByLabel('Text', { exact: true }).fill('Who is cut off?');
   for (const answer of [1, 2]) await page.getByLabel(`Answer ${answer}`).fill(`n${answer}`);
   await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await app.request('compare:seek', { at: 6_000_000 });
-  await expect(clock).toHaveText('00:06.000');
+  await expect(clock).toHaveAttribute('data-us', '6000000');
 
   await page.locator('.compare').getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
-  await expect(clock).toHaveText('00:07.000');
+  await expect(clock).toHaveAttribute('data-us', '7000000');
   expect(await islandsOf(app, 'Raft')).toHaveLength(1);
   await expect(cluster(app, 'Raft').locator('button[data-island]')).toHaveText('5 servers up');
   await expectAccessible(person, 'a question in a comparison');

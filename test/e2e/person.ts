@@ -8,7 +8,6 @@ import type { MenuAction } from '#contract/index.ts';
 import type { ScreenPoint, RunChoices, SynodApp } from './app.ts';
 import { expect } from './expect.ts';
 import { waitForLazyParts } from './loaded.ts';
-import { clockMs } from './numbers.ts';
 import { copyAtOneInstant } from '../support/live-folders.ts';
 import { factsOf } from './facts.ts';
 
@@ -285,7 +284,9 @@ export class Person {
 
   /** The virtual time on the bar, in ms. */
   async clock(): Promise<number> {
-    return clockMs(await this.page.getByRole('timer', { name: 'Virtual time' }).innerText());
+    return Math.floor(
+      Number(await this.page.getByRole('timer', { name: 'Virtual time' }).getAttribute('data-us')) / 1000,
+    );
   }
 
   /** Clicks Pause, and waits until the clock and the log stop changing. */
@@ -295,7 +296,7 @@ export class Person {
     await this.app.withFrameTimeout(
       this.page.evaluate(async () => {
         const shown = () =>
-          `${document.querySelector('[role="timer"]')!.textContent} ${document.querySelector('[aria-label="Events"]')?.scrollHeight}`;
+          `${document.querySelector('[role="timer"]')!.getAttribute('data-us')} ${document.querySelector('[aria-label="Events"]')?.scrollHeight}`;
         for (let before = '', still = 0; still < 15;) {
           await new Promise((done) => requestAnimationFrame(done));
           const now = shown();

@@ -13,13 +13,13 @@ test('Results shows the failover after a crash of the leader @slow', async ({ pe
   await expect(view).not.toContainText('Longest failover');
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await app.advance(2);
-  await expect(view).toContainText(/Longest failover\s*2 s and not over, starting at 30 s/);
+  await expect(view).toContainText(/Longest failover\s*2 s and not over, starting at 0:30\.0/);
   await app.advance(30);
-  await expect(view).toContainText(/Longest failover\s*[\d.]+ s, starting at 30 s/);
+  await expect(view).toContainText(/Longest failover\s*[\d.]+ s, starting at 0:30\.0/);
   await expect(view.locator('svg')).toContainText(/n\d crashed/);
   await page.getByRole('button', { name: 'Table' }).click();
   await expect(app.node(1)).toBeVisible();
-  await expect(view.getByRole('row').last()).toContainText(/0:30\s*n\d crashed.*1 won/);
+  await expect(view.getByRole('row').last()).toContainText(/0:30\.0\s*n\d crashed.*1 won/);
   await expectReadable(person, 'the results', ['[aria-label="Results"]', '[aria-label="Story"]']);
   await expectAccessible(person, 'the results');
 });
@@ -45,5 +45,7 @@ test('each compared cluster loses its own leader @long', async ({ person }) => {
   const periods = page.getByRole('region', { name: 'Results by period' });
   await expect(periods.getByRole('row').filter({ hasText: /no (quorum|majority)/ })).toHaveCount(3);
   await page.getByText('Over time').click();
-  await expect(page.getByRole('img', { name: /^Latency and decisions.*\| n\d at 20 s/ }).locator('svg')).toBeVisible();
+  await expect(
+    page.getByRole('img', { name: /^Latency and decisions.*\| n\d at 0:20\.0/ }).locator('svg'),
+  ).toBeVisible();
 });

@@ -4,10 +4,11 @@ import { GitCompareArrows, Pencil, Trash2 } from '@lucide/vue';
 import { computed, nextTick, ref } from 'vue';
 import { BRANCH_NAME_MAX } from '#contract/index.ts';
 import type { Branch } from '#engine/cluster/timeline.ts';
+import { momentText } from '#util/format.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import IconButton from '../../components/IconButton.vue';
-import { countText, preciseTime } from '#view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -59,7 +60,7 @@ function countsText(branch: Branch): string {
 function forkPointText(branch: Branch): string {
   return branch.forkedAt === null
     ? 'from the beginning'
-    : `forked at ${branch.forkedStep === undefined ? preciseTime(branch.forkedAt.at) : `step ${branch.forkedStep}`}, event ${countText(branch.forkedAt.seq)}`;
+    : `forked at ${branch.forkedStep === undefined ? momentText(branch.forkedAt.at) : `step ${branch.forkedStep}`}, event ${countText(branch.forkedAt.seq)}`;
 }
 
 async function edit(branch: Branch): Promise<void> {

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ViolationWorld } from '#engine/cluster/world/world.ts';
-import { clockText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
@@ -52,9 +51,7 @@ function showEvent(seq: number): void {
         @focus="selection.hoverNode(found?.node ?? null)"
         @blur="selection.hoverNode(null)"
       >
-        <span class="time small-print">{{
-          found === null ? '' : places.ofEvent({ at: found.at, seq }, clockText)
-        }}</span>
+        <span class="time small-print">{{ found === null ? '' : places.ofEvent({ at: found.at, seq }, 3) }}</span>
         <span class="sentence"
           ><template v-if="found === null">event {{ countText(seq + 1) }}</template
           ><template v-for="(part, i) in parts" :key="i"

@@ -9,7 +9,6 @@ import { isClient, type NodeId } from '#kit/protocol.ts';
 import { drawDiagram } from '#picture/diagram/draw.ts';
 import { timesIn } from '#picture/diagram/view.ts';
 import { svgOf } from '#picture/svg.ts';
-import { latencyText, tickText } from '#util/format.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
@@ -118,7 +117,7 @@ function textOf({ seq, flight }: DiagramTarget): string {
     return `${packetText(run.protocol, { packet, from, to, kind, body, sentAt, due: until, duplicateOf: null, goneAt: sentAt, gone: 0, held: false }, true)}, on its way`;
   }
   const row = rowOf(run.liveRows(), seq) ?? rowOf(run.rows, seq);
-  return row === undefined ? '' : `${places.ofEvent(row.event, latencyText)}: ${plainSentence(run.protocol, row)}`;
+  return row === undefined ? '' : `${places.ofEvent(row.event, 3)}: ${plainSentence(run.protocol, row)}`;
 }
 
 /** Highlights the target's causal cone and jumps to its moment. Picking it again clears the highlight. */
@@ -215,7 +214,6 @@ function shapes() {
         ? null
         : { seq: pointed.value.sign === null ? null : pointed.value.seq, flight: pointed.value.flight },
     record: places.record,
-    timeText: tickText,
     overview: traceStore.overview,
   });
 }

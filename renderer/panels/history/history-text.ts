@@ -4,8 +4,8 @@ import type { Call } from '#check/linearizability/history.ts';
 import type { Bar } from '#check/linearizability/picture/layout.ts';
 import { countOf } from '#check/linearizability/sentences.ts';
 import { describeOperation, describeResult } from '#service/operation.ts';
-import { latencyText } from '#util/format.ts';
-import { countText, preciseTime } from '#view/model/moment-text.ts';
+import { latencyText, momentText } from '#util/format.ts';
+import { countText } from '#view/model/moment-text.ts';
 import { NO_STEPS, placeText, stepAt } from '#engine/cluster/place.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 
@@ -72,7 +72,7 @@ export function spokenText(bar: Bar, place: number | null, blocked: boolean, rec
 export function timesText({ at, invoked, returned, result, written }: Call, record = NO_STEPS): string {
   const [from, to] = [written?.invoked ?? invoked, written?.returned ?? returned];
   if (at === null) return result === null ? `from ${from} on` : `from ${from} to ${to}`;
-  const asked = `requested at ${placeText(record, { at: at.invoked, seq: invoked + 1 }, preciseTime)}${written ? ` (${from})` : ''}`;
+  const asked = `requested at ${placeText(record, { at: at.invoked, seq: invoked + 1 }, (us) => momentText(us, 3))}${written ? ` (${from})` : ''}`;
   if (at.returned === null) return `${asked}; it may take effect at any later moment, or never`;
   const step = stepAt(record, returned + 1);
   return `${asked}, answered ${step === null ? `${latencyText(at.returned - at.invoked)} later` : `at step ${step}`}`;

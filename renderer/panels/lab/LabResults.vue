@@ -3,11 +3,11 @@ import { CircleCheck, CircleDashed, CircleSlash, TriangleAlert } from '@lucide/v
 import { computed } from 'vue';
 import { eventLabel } from '#contract/event-label.ts';
 import type { LabKind } from '#contract/index.ts';
-import { capital } from '#util/format.ts';
+import { capital, latencyText } from '#util/format.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { countText } from '#view/model/moment-text.ts';
 import { useLab } from '../../stores/lab.ts';
-import { elapsedText, counterLabel, memoryText, requestText, shortCount, verdictOf } from './lab-text.ts';
+import { counterLabel, memoryText, requestText, shortCount, verdictOf } from './lab-text.ts';
 import LabFindings from './LabFindings.vue';
 import TestStages from './TestStages.vue';
 
@@ -69,7 +69,7 @@ const empty = {
   <div v-else class="results">
     <div class="top">
       <p class="asked">{{ requestText(job.request) }}</p>
-      <p class="small-print no-shrink">{{ elapsedText(job.elapsed) }}</p>
+      <p class="small-print no-shrink">{{ latencyText(Math.max(1, Math.round(job.elapsed / 100)) * 100_000) }}</p>
     </div>
     <div
       class="track"

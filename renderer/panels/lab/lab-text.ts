@@ -4,7 +4,7 @@ import { uncheckedInJob } from '#explore/fuzz/program/target.ts';
 import type { RunSize } from '#explore/job.ts';
 import { coverageText as reachedText } from '#explore/test/coverage.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { capital } from '#util/format.ts';
+import { capital, latencyText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import type { LabJobState } from '../../stores/lab.ts';
 
@@ -16,7 +16,7 @@ export interface LabVerdict {
 
 /** Formats the protocol, mutant and scope, such as `2,000 runs from seed 1`. */
 export function requestText(request: LabRequest): string {
-  if (request.type === 'test') return `${request.program.command}: up to ${request.seconds} s`;
+  if (request.type === 'test') return `${request.program.command}: up to ${latencyText(request.seconds * 1_000_000)}`;
   if (request.type === 'fuzz' && request.program) return `${request.program.command}: ${runsText(request)}`;
   const broken = request.mutant === null ? '' : `, ${request.mutant}`;
   return `${protocolNamed(request.protocol).title}${broken}: ${request.type === 'fuzz' ? runsText(request) : scopeText(request)}`;
@@ -157,13 +157,6 @@ const labels: Readonly<Record<string, string>> = {
 
 export function counterLabel(name: string): string {
   return capital(labels[name] ?? name);
-}
-
-/** Formats wall time: `0.4 s`, `12 s`, `3 min 5 s`. */
-export function elapsedText(ms: number): string {
-  if (ms < 10_000) return `${(ms / 1000).toFixed(1)} s`;
-  const seconds = Math.floor(ms / 1000);
-  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
 export function sizeText({ nodes, commands, packets }: RunSize): string {

@@ -1,8 +1,6 @@
 <script setup lang="ts">
 /** The lines of one node's log, or of all. It follows the run until the user scrolls, and marks the moment in the past. */
 import { computed, onMounted, ref, watch } from 'vue';
-import { momentText } from '#check/service/period-table.ts';
-import { latencyMin } from '#engine/network/settings.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
@@ -34,9 +32,6 @@ const {
   shown?: boolean;
 }>();
 const hasGossip = defineModel<boolean>('gossip', { default: false });
-
-/** Below this latency, µs, tenths of a second do not tell the lines apart. */
-const SLOW_NETWORK_US = 100_000;
 
 const run = useRun();
 const places = usePlaces();
@@ -77,8 +72,7 @@ const view = useLineWindow(
 );
 const { hasStart, isFollowing, unseen } = view;
 const isCutShort = computed(() => (log.value?.of.first ?? 0) > 0);
-const decimals = computed(() => (only !== null && latencyMin(run.session!.header.network) >= SLOW_NETWORK_US ? 1 : 3));
-const timeOf = (line: LogLine): string => places.ofEvent(line, (us) => momentText(us, decimals.value));
+const timeOf = (line: LogLine): string => places.ofEvent(line, only === null ? 3 : undefined);
 const slotText = (slot: number): string => (slot === 0 ? '' : `${slotWord(run.protocol)} ${slot}`);
 
 const items = computed(() => {
@@ -138,7 +132,7 @@ defineExpose({
 </script>
 
 <template>
-  <div class="lines" :class="{ own: only !== null, precise: decimals > 1, named: run.session?.header.names }">
+  <div class="lines" :class="{ own: only !== null, named: run.session?.header.names }">
     <div
       ref="list"
       class="scroller"
@@ -209,10 +203,6 @@ defineExpose({
   --role-width: 55px;
   --remark-display: block;
   --remark-gap: 0;
-}
-
-.own.precise {
-  --time-width: 54px;
 }
 
 .scroller {

@@ -3,7 +3,6 @@
 import { computed } from 'vue';
 import { plainSentence, type LogRow } from '#contract/index.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { momentText } from '#check/service/period-table.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';
 import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
@@ -57,7 +56,7 @@ const shown = (text: string, isVerdict: boolean): string =>
     </button>
     <ol v-if="events !== null" class="events selectable" aria-label="Events of this line">
       <li v-for="row in events" :key="row.event.seq" :class="{ later: row.event.seq >= (run.past?.seq ?? Infinity) }">
-        <span class="time">{{ places.ofEvent(row.event, (us) => momentText(us, 3)) }}</span>
+        <span class="time">{{ places.ofEvent(row.event, 3) }}</span>
         <SentenceText :text="shown(plainSentence(run.protocol, row), row.event.type === 'violation')" />
       </li>
     </ol>

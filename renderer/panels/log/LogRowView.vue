@@ -3,7 +3,6 @@ import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, 
 import { computed, type Component } from 'vue';
 import type { LogRow } from '#contract/index.ts';
 import type { EventType } from '#engine/cluster/events/events.ts';
-import { clockText } from '#util/format.ts';
 import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
@@ -56,7 +55,7 @@ const tone = computed(() => {
     @click="$emit('select', $event)"
     @contextmenu="inFlight && $emit('packet', $event)"
   >
-    <span class="time">{{ places.ofEvent(row.event, clockText) }}</span>
+    <span class="time">{{ places.ofEvent(row.event, 3) }}</span>
     <component :is="icon" class="glyph" aria-hidden="true" />
     <SentenceText class="truncate muted-text" :text="shown" :title="run.withholds ? undefined : text" />
     <button

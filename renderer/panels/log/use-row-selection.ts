@@ -1,6 +1,5 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { LogRow } from '#contract/index.ts';
-import { clockText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';
@@ -78,7 +77,7 @@ export function useRowSelection(
     const lines: string[] = [];
     for (let at = Math.max(from, until - COPIED_MAX); at < until; at++) {
       const row = run.rows.at(index().at(at)!);
-      if (row !== undefined) lines.push(`${places.ofEvent(row.event, clockText)}\t${sentenceOf(row)}`);
+      if (row !== undefined) lines.push(`${places.ofEvent(row.event, 3)}\t${sentenceOf(row)}`);
     }
     if (lines.length > 0) void files.copy(lines.join('\n'));
   }

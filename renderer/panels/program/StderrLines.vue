@@ -2,7 +2,7 @@
 /** Lines of standard error. The list follows the newest line, and holds still while the user has scrolled up. */
 import { onMounted, shallowRef, useTemplateRef, watch } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
-import { clockText } from '#util/format.ts';
+import { momentText } from '#util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import type { NodeStderrLine } from './stderr.ts';
 
@@ -51,7 +51,7 @@ onMounted(follow);
       {{ shown.length === 0 ? none : 'The latest lines up to this moment. Go back in time for earlier ones.' }}
     </p>
     <p v-for="({ node, at, text }, i) in shown" :key="i" class="line">
-      <span class="time small-print no-shrink">{{ clockText(at) }}</span>
+      <span class="time small-print no-shrink">{{ momentText(at, 3) }}</span>
       <b v-if="named" :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
       <span class="text mono">{{ text }}</span>
     </p>

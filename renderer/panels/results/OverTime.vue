@@ -3,11 +3,13 @@
 import { computed, shallowRef, watch } from 'vue';
 import { serviceFacts, type ServiceSeries } from '#contract/index.ts';
 import { useBridge } from '../../run/bridge.ts';
+import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useShownPlace } from '../../stores/shown-place.ts';
 import ServiceChart from './ServiceChart.vue';
 
 const run = useRun();
+const places = usePlaces();
 const bridge = useBridge();
 const series = shallowRef<ServiceSeries | null>(null);
 const problem = shallowRef('');
@@ -15,7 +17,7 @@ const clusters = computed(() => (series.value === null ? [] : [{ title: '', seri
 const facts = computed(() => {
   if (series.value === null) return [];
   const aborts = series.value.aborts.reduce((sum, [, count]) => sum + count, 0);
-  return serviceFacts(series.value.service, aborts);
+  return serviceFacts(series.value.service, aborts, places.moment);
 });
 
 useShownPlace(async (place) => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A chart of latency and decisions over time. It imports the chart library, so load it on demand. */
 import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
-import { latencyText } from '#util/format.ts';
+import { momentText } from '#util/format.ts';
 import { createChart } from '#experiments/sweep/chart/echarts.ts';
 import { serviceKey, serviceOption, type NamedSeries } from '#experiments/sweep/chart/service.ts';
 import { throttled } from '../../lib/throttle.ts';
@@ -20,7 +20,7 @@ let chart: ReturnType<typeof createChart> | null = null;
 const description = computed(() => {
   const faults = props.clusters
     .flatMap(({ series }) => series.faults)
-    .map(({ at, text }) => `${text} at ${latencyText(at)}`);
+    .map(({ at, text }) => `${text} at ${momentText(at)}`);
   return `Latency and decisions over time. Faults: ${[...new Set(faults)].join('; ') || 'none'}.`;
 });
 

@@ -4,11 +4,10 @@ import { commandText } from '#contract/command-text.ts';
 import type { LibraryListing } from '#contract/index.ts';
 import { patternText } from '#engine/cluster/script/pattern-text.ts';
 import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
-import { capital, latencyText } from '#util/format.ts';
+import { capital, latencyText, momentText } from '#util/format.ts';
 import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';
 import NodeText from '../../components/NodeText.vue';
-import { preciseTime } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
@@ -51,7 +50,7 @@ const next = computed(() => {
     .slice(0, NEXT_MAX)
     .map(({ one }) => {
       const text = capital(commandText(one.command));
-      if ('at' in one) return { text, time: preciseTime(one.at) };
+      if ('at' in one) return { text, time: momentText(one.at) };
       const { pattern, count, plus } = one.when;
       const cause = pattern === null ? 'the previous command' : `“${patternText(pattern, run.protocol, count)}”`;
       return { text: `${text}, ${plus === 0 ? '' : `${latencyText(plus)} `}after ${cause}`, time: '' };

@@ -12,14 +12,9 @@ defineProps<{ entries: readonly StoryEntry[] }>();
 const places = usePlaces();
 const timeline = useTimeline();
 
-function timeText(us: number): string {
-  const tenths = Math.floor(us / 100_000);
-  return `${Math.floor(tenths / 600)}:${((tenths % 600) / 10).toFixed(1).padStart(4, '0')}`;
-}
-
 /** An entry for several events gives the time of the first and of the last, one below the other. */
 function spanText(span: readonly RunPlace[]): string {
-  return [...new Set(span.map((event) => places.ofEvent(event, timeText)))].join('–\n');
+  return [...new Set(span.map((event) => places.ofEvent(event)))].join('–\n');
 }
 </script>
 

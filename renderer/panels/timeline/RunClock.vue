@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The virtual clock. It is a separate component, so that its updates re-render nothing else. */
 import { computed, shallowRef, watch } from 'vue';
-import { clockText } from '#util/format.ts';
 import { useByHand } from '../../stores/by-hand.ts';
+import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
 
@@ -11,6 +11,7 @@ const EVERY_MS = 300;
 
 const run = useRun();
 const byHand = useByHand();
+const places = usePlaces();
 const running = shallowRef(run.frameNow);
 /** The exact time while paused, and a throttled one while playing. */
 const shown = computed(() => (run.playing && run.past === null ? running.value : run.frameNow));
@@ -29,6 +30,7 @@ watch(() => run.frameNow, updateThrottled);
     role="timer"
     :aria-label="byHand.active ? 'Steps taken' : 'Virtual time'"
     aria-live="off"
-    >{{ byHand.active ? `step ${byHand.count}` : clockText(shown) }}</span
+    :data-us="shown"
+    >{{ byHand.active ? `step ${byHand.count}` : places.moment(shown) }}</span
   >
 </template>

@@ -2,7 +2,8 @@
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import type { Period } from '#check/service/period.ts';
 import type { TimelineMark } from '#engine/cluster/timeline.ts';
-import { countText, preciseTime } from '#view/model/moment-text.ts';
+import { countText } from '#view/model/moment-text.ts';
+import { momentText } from '#util/format.ts';
 import type { TimeScale } from '../../run/time-scale.ts';
 import type { Notes } from '../../stores/notebook.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
@@ -82,7 +83,10 @@ const hover = computed(() => {
   const step = props.stepAt?.((told[0]?.seq ?? seq - 1) + 1) ?? null;
   return {
     x: cluster?.x ?? trackXOf(seq, props.total, width.value),
-    head: step !== null ? `step ${step}` : `${told.length === 0 ? 'about ' : ''}${preciseTime(at)}`,
+    head:
+      step !== null
+        ? `step ${step}`
+        : `${told.length === 0 ? 'about ' : ''}${momentText(at, told.length === 0 ? 1 : 3)}`,
     event: unit === 1 ? `event ${countText((told[0]?.seq ?? seq - 1) + 1)}` : '',
     period: props.veiled || told.length > 0 ? undefined : props.periods.findLast((one) => one.seq < seq)?.act,
     told: told.slice(0, TOOLTIP_MARKS_MAX),

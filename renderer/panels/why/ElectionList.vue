@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { clockText } from '#util/format.ts';
 import { campaignTime } from '#view/model/why/campaigns.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';
@@ -35,7 +34,7 @@ const shown = computed(() => {
       @click="why.ask({ type: 'election', slot: why.subject, since: campaign.start.seq })"
     >
       <NodeText :text="why.resultOf(campaign)" /><time class="mono muted-text">{{
-        campaignTime(campaign, (event) => places.ofEvent(event, clockText))
+        campaignTime(campaign, (event) => places.ofEvent(event))
       }}</time>
     </button>
     <button v-if="why.campaigns.length > shown.length" type="button" class="button ghost" @click="count *= 3">

@@ -3,7 +3,6 @@
 import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
-import { clockText } from '#util/format.ts';
 import { useActions } from '../../actions/actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
@@ -58,8 +57,7 @@ async function copy(): Promise<void> {
       title,
       summary.text,
       ...reasons.map(
-        ({ text, at, seq }, i) =>
-          `${i + 1}. ${text}${at === null ? '' : ` (${places.ofEvent({ at, seq: seq! }, clockText)})`}`,
+        ({ text, at, seq }, i) => `${i + 1}. ${text}${at === null ? '' : ` (${places.ofEvent({ at, seq: seq! })})`}`,
       ),
     ].join('\n'),
   );
@@ -101,7 +99,7 @@ async function copy(): Promise<void> {
             <span class="number" aria-hidden="true">{{ i + 1 }}</span>
             <NodeText :text="reason.text" />
             <time v-if="reason.at !== null" class="mono">{{
-              places.ofEvent({ at: reason.at, seq: reason.seq! }, clockText)
+              places.ofEvent({ at: reason.at, seq: reason.seq! })
             }}</time>
           </button>
         </li>

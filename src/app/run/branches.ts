@@ -8,6 +8,7 @@ import type { SessionBranch } from '#engine/cluster/run-file/branches.ts';
 import type { Written } from '#engine/cluster/run-file/written.ts';
 import type { Branch } from '#engine/cluster/timeline.ts';
 import { runUpTo, stepAtEnd } from '#engine/cluster/place.ts';
+import { momentText } from '#util/format.ts';
 import type { RunSoFar } from './handles.ts';
 
 /** The limit exists because each branch keeps its commands in memory. */
@@ -97,7 +98,7 @@ export class Branches {
   fork(run: Run, at: RunPlace): StoredBranch {
     this.assertCanAdd();
     const step = stepAtEnd(runUpTo(run, at).journal);
-    const name = `Branch ${this.#ids + 1} at ${step === null ? secondsText(at.at) : `step ${step}`}`;
+    const name = `Branch ${this.#ids + 1} at ${step === null ? momentText(at.at, at.at < 1_000_000 ? 3 : 1) : `step ${step}`}`;
     const inherited = run.journal.length;
     const place = { parent: this.#current, forkedAt: at, inherited };
     const branch = this.#add({ name, ...place, run, end: at, digest: null, chosen: 0 });
@@ -184,8 +185,4 @@ export class Branches {
 function inheritedBy({ run, forkedAt }: SessionBranch): number {
   if (forkedAt === null) return 0;
   return runUpTo(run, forkedAt).journal.length;
-}
-
-function secondsText(at: number): string {
-  return `${(at / 1_000_000).toFixed(at < 1_000_000 ? 3 : 1)} s`;
 }

@@ -3,7 +3,7 @@ import { nodeList } from '#kit/face/listing.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { csvOf } from '#util/csv.ts';
-import { capital, latencyText } from '#util/format.ts';
+import { capital, latencyText, momentText } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
 import { estimateText, type Estimate } from './latencies.ts';
 import { CAMPAIGNS_FIELD, periodsJson } from './period-json.ts';
@@ -143,25 +143,14 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
 }
 
 /** Formats the periods' starts, such as `0:09`, with as few decimals as tell them apart. By hand, they are empty. */
-export function momentTexts(periods: readonly Pick<Period, 'from' | 'isByHand'>[]): string[] {
+export function momentTexts(periods: readonly Pick<Period, 'from' | 'isByHand'>[], decimalsMin = 0): string[] {
   const tellsApart = (unit: number): boolean =>
     periods.every(
       ({ from }, i) =>
         i === 0 || from === periods[i - 1]!.from || Math.floor(from / unit) > Math.floor(periods[i - 1]!.from / unit),
     );
   const decimals = tellsApart(1_000_000) ? 0 : tellsApart(100_000) ? 1 : 3;
-  return periods.map(({ from, isByHand }) => (isByHand ? '' : momentText(from, decimals)));
-}
-
-export function momentText(us: number, decimals = 0): string {
-  const seconds = Math.floor(us / 1_000_000);
-  const fraction =
-    decimals === 0
-      ? ''
-      : `.${String(us % 1_000_000)
-          .padStart(6, '0')
-          .slice(0, decimals)}`;
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}${fraction}`;
+  return periods.map(({ from, isByHand }) => (isByHand ? '' : momentText(from, Math.max(decimals, decimalsMin))));
 }
 
 export function periodsMarkdown(periods: readonly Period[], protocol: AnyProtocol): string {

@@ -9,7 +9,7 @@ interface ServiceFact {
 }
 
 /** Has the words of the table of periods. @param aborts counts transactions, also those whose request was lost before */
-export function serviceFacts(service: Service, aborts: number): ServiceFact[] {
+export function serviceFacts(service: Service, aborts: number, moment = latencyText): ServiceFact[] {
   const { answered, aborted = 0, unfinished, waiting, timedOut, latency, firstAnswer, outage, failover } = service;
   const late = timedOut === 0 ? '' : ` (${timedOut} after the client's timeout)`;
   const failed = unfinished - waiting + aborted;
@@ -19,10 +19,10 @@ export function serviceFacts(service: Service, aborts: number): ServiceFact[] {
         ? null
         : `${answered} answered${late}, ${waiting} waiting${failed === 0 ? '' : `, ${failed} failed`}`,
     Aborts: aborts === 0 ? null : plural(aborts, 'transaction'),
-    'First answer': firstAnswer === null ? null : `at ${latencyText(firstAnswer)}`,
+    'First answer': firstAnswer === null ? null : `at ${moment(firstAnswer)}`,
     Latency: latency && latencySummary(service),
-    'Longest outage': outage && spanText(outage),
-    'Longest failover': failover && spanText(failover),
+    'Longest outage': outage && spanText(outage, moment),
+    'Longest failover': failover && spanText(failover, moment),
   };
   return Object.entries(facts).flatMap(([label, text]) => (text === null ? [] : [{ label, text }]));
 }
@@ -36,6 +36,6 @@ function latencySummary(service: Service): string {
   return `median ${text('median')}, ${tail}slowest ${text('max')} (${writes}${caveat})`;
 }
 
-function spanText({ from, us, open }: ServiceSpan): string {
-  return `${latencyText(us)}${open ? ' and not over' : ''}, ${from === 0 ? 'from the start' : `starting at ${latencyText(from)}`}`;
+function spanText({ from, us, open }: ServiceSpan, moment: (us: number) => string): string {
+  return `${latencyText(us)}${open ? ' and not over' : ''}, ${from === 0 ? 'from the start' : `starting at ${moment(from)}`}`;
 }

@@ -13,7 +13,10 @@ export function mergedPeriods(clusters: readonly TitledHeader[], periods: readon
   const all = tables
     .flatMap((table) => table.own.map((period) => ({ ...table, period })))
     .sort((a, b) => a.period.from - b.period.from);
-  const moments = momentTexts(all.map(({ period }) => period));
+  const moments = momentTexts(
+    all.map(({ period }) => period),
+    1,
+  );
   const groups = all.map(({ title, protocol, columns, period }, i) =>
     periodLines(period, moments[i]!, columns, protocol).map((line) => ({
       ...line,

@@ -1,4 +1,3 @@
-import { momentText } from '#check/service/period-table.ts';
 import type { LogRow } from '#contract/log.ts';
 import { afterEvent, placeText } from '#engine/cluster/place.ts';
 import type { World } from '#engine/cluster/world/world.ts';
@@ -11,6 +10,7 @@ import { LogLines } from '#view/model/node-log/log-lines.ts';
 import { withNames } from '#util/names.ts';
 import { printableLine } from '#util/printable.ts';
 import { slotWord } from '#view/model/words.ts';
+import { momentText } from '#util/format.ts';
 import { padEnd, wrap } from './wrap.ts';
 
 /** Later events can join a line, so it is printed only after this long, virtual µs. A watched run waits less. */

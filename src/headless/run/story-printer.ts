@@ -1,9 +1,10 @@
 import type { Account } from '#check/service/account.ts';
 import { periodStory } from '#check/service/period-story.ts';
-import { momentText, momentTexts } from '#check/service/period-table.ts';
+import { momentTexts } from '#check/service/period-table.ts';
 import type { Period } from '#check/service/period.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { columnsOf } from '#util/graphemes.ts';
+import { momentText } from '#util/format.ts';
 import { padEnd, wrap } from './wrap.ts';
 
 /** A longer act has a line of its own. */

@@ -1,6 +1,6 @@
 import { nodeList } from '#kit/face/listing.ts';
 import { cutOff } from '#engine/network/topology.ts';
-import { latencyText } from '#util/format.ts';
+import { momentText, tickText } from '#util/format.ts';
 import { NO_STEPS, placeOfStep, type StepHistory } from '#engine/cluster/place.ts';
 import { fitted, textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
@@ -43,7 +43,7 @@ function drawSteps(view: DiagramView, record: StepHistory, at: number): Shape[] 
 }
 
 /** Draws the time axis, with ticks at 1, 2 or 5 times a power of ten µs. */
-export function drawTicks({ view, timeText, now, record = NO_STEPS }: DiagramDrawing): Shape[] {
+export function drawTicks({ view, now, record = NO_STEPS }: DiagramDrawing): Shape[] {
   const least = TICK_GAP / view.scale;
   const power = 10 ** Math.floor(Math.log10(least));
   const step = Math.max(
@@ -54,7 +54,7 @@ export function drawTicks({ view, timeText, now, record = NO_STEPS }: DiagramDra
   const [from, until] = timesIn(view);
   for (const at of view.axis?.stillTimes(from, until) ?? []) {
     const [left, right] = [Math.max(namesWidth(), xOf(view, at)), Math.min(view.width, xOf(view, at, Infinity))];
-    const text = `in order, all at ${at === 0 ? 'time 0' : latencyText(at)}`;
+    const text = `in order, all at ${momentText(at)}`;
     shapes.push({
       type: 'rect',
       x: left,
@@ -79,7 +79,7 @@ export function drawTicks({ view, timeText, now, record = NO_STEPS }: DiagramDra
   for (let at = Math.max(0, Math.ceil(from / step) * step); xOf(view, at) < view.width; at += step) {
     if (at > now && view.axis?.isStill(now)) break;
     const x = xOf(view, at);
-    const text = at === 0 ? '0' : timeText(at, step);
+    const text = tickText(at, step);
     const half = textWidth(text, 11) / 2;
     shapes.push({
       type: 'line',

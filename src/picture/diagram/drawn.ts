@@ -39,8 +39,6 @@ export interface DiagramDrawing {
   /** The last event before the viewed moment. */
   readonly momentSeq?: number | undefined;
   readonly pointed: { readonly seq: number | null; readonly flight: Flight | null } | null;
-  /** Formats the label of a tick; ticks are `step` µs apart. */
-  readonly timeText: (us: number, step: number) => string;
   /** Event counts for the time before the trace; `null` if unknown. */
   readonly overview: Overview | null;
 }

@@ -1,11 +1,12 @@
+import { latencyMin, type NetworkSettings } from '#engine/network/settings.ts';
 import { capital } from '#util/format.ts';
 
-/** Virtual time (µs) to the millisecond: `12.402 s`, `3 min 5.120 s`. */
-export function preciseTime(us: number): string {
-  const ms = Math.floor(us / 1000);
-  const minutes = Math.floor(ms / 60_000);
-  const seconds = `${((ms % 60_000) / 1000).toFixed(3)} s`;
-  return minutes === 0 ? seconds : `${minutes} min ${seconds}`;
+/** Below this latency, µs, tenths of a second do not tell events apart. */
+const SLOW_NETWORK_US = 100_000;
+
+/** Returns the number of decimals that moments need on a network. */
+export function momentDecimals(network: NetworkSettings | undefined): number {
+  return network === undefined || latencyMin(network) >= SLOW_NETWORK_US ? 1 : 3;
 }
 
 /** The number formatter is created on first use, because creating it is slow. */

@@ -192,12 +192,12 @@ test("the timeline interrupts a leader's span while it is cut off", () => {
   ]);
   expect(line.decisions).toHaveLength(world.chosen.size);
   expect(ticksFrom(liveSpanStart(62_000_000)).map(({ text }) => text)).toEqual([
-    '35 s',
-    '40 s',
-    '45 s',
-    '50 s',
-    '55 s',
-    '60 s',
+    '0:35.0',
+    '0:40.0',
+    '0:45.0',
+    '0:50.0',
+    '0:55.0',
+    '1:00.0',
   ]);
 });
 

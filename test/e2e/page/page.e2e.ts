@@ -102,7 +102,7 @@ test('a reload keeps the moment on screen, and an open question open @page', asy
   await outlastsReload('step 1');
 
   await app.openFile(scenario('timed.yaml', { at: '1 s' }));
-  await expect(page.getByText('00:00.000').first()).toBeVisible();
+  await expect(page.getByRole('timer').first()).toHaveText(/^0:00\.0+$/);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await outlastsReload('Will red win?');
 });

@@ -1,20 +1,47 @@
 import { describe, expect, it } from 'vitest';
-import { tickText } from '#util/format.ts';
+import { latencyText, momentText, tickText, withMoments } from '#util/format.ts';
 
 const SECOND = 1_000_000;
+
+it('a moment is minutes, seconds and tenths, rounded down', () => {
+  expect([0, 35_418_000, 59_999_999.5, 3_661_100_000].map((us) => momentText(us))).toEqual([
+    '0:00.0',
+    '0:35.4',
+    '0:59.9',
+    '61:01.1',
+  ]);
+  expect(momentText(65_001_900, 3)).toBe('1:05.001');
+});
+
+it('a duration has a unit, and minutes from one minute on', () => {
+  expect([0.4, 12, 60, 190].map((seconds) => latencyText(seconds * SECOND))).toEqual([
+    '400 ms',
+    '12 s',
+    '1 min',
+    '3 min 10 s',
+  ]);
+});
+
+it.each([
+  ['it had not happened by 190 s', 'it had not happened by 3:10.0'],
+  ['From 0.012 s to 3.000 s: n1 was down.', 'From 0:00.012 to 0:03.0: n1 was down.'],
+  ['it held only until 1 min 5 s', 'it held only until 1:05.0'],
+  ['“crash at 2 s” at 500 ms', '“crash at 2 s” at 0:00.5'],
+  ['latency of up to 2 s, delayed by 1 s, to 3 servers', 'latency of up to 2 s, delayed by 1 s, to 3 servers'],
+])('the window shows the verdict %j as %j', (verdict, shown) => expect(withMoments(verdict)).toBe(shown));
 
 describe('time axis labels', () => {
   it('time axis labels are as precise as the tick spacing needs', () => {
     expect([0.2, 0.4, 1, 1.2].map((at) => tickText(at * SECOND, 0.2 * SECOND))).toEqual([
-      '200 ms',
-      '400 ms',
-      '1 s',
-      '1.2 s',
+      '0:00.2',
+      '0:00.4',
+      '0:01.0',
+      '0:01.2',
     ]);
     expect([12_000_050, 65_200_000, 120_000_000].map((at) => tickText(at, 50))).toEqual([
-      '12.00005 s',
-      '1 min 5.2 s',
-      '2 min',
+      '0:12.00005',
+      '1:05.20000',
+      '2:00.00000',
     ]);
   });
 

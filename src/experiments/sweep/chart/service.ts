@@ -1,7 +1,7 @@
 import type { EChartsOption, LineSeriesOption } from 'echarts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import { fitted, textWidth } from '#picture/shapes.ts';
-import { latencyText } from '#util/format.ts';
+import { latencyText, tickText } from '#util/format.ts';
 import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from './option.ts';
 
 export interface NamedSeries {
@@ -61,7 +61,12 @@ export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame, he
       min: 0,
       max: until,
       splitLine: { show: false },
-      axisLabel: { ...times, showMaxLabel: false },
+      axisLabel: {
+        ...style.axisLabel,
+        formatter: (us: number) => tickText(us, until / 10),
+        showMaxLabel: false,
+        hideOverlap: true,
+      },
     })),
     yAxis: [
       {

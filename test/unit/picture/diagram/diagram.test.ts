@@ -55,7 +55,6 @@ function drawn(more: Partial<DiagramDrawing> = {}): DiagramDrawing {
       now: 9 * SECOND,
       moment: null,
       pointed: null,
-      timeText: (us: number) => `${us / SECOND} s`,
       overview: null,
       ...more,
     },
@@ -129,7 +128,7 @@ describe('the diagram', () => {
   it('the diagram labels chosen values, partitions and crashes', () => {
     const written = texts(drawDiagram(drawn()));
     expect(written).toEqual(
-      expect.arrayContaining(['red is chosen', 'wants red', 'n4 and n5 are cut off', 'down', 'n1', '4 s']),
+      expect.arrayContaining(['red is chosen', 'wants red', 'n4 and n5 are cut off', 'down', 'n1', '0:04.0']),
     );
   });
 

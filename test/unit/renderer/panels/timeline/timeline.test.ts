@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterMarks, clusterNear, momentAt, trackXOf, TRACK_PAD } from '#renderer/panels/timeline/mark-clusters.ts';
 import { placeMarkLabels } from '#renderer/panels/timeline/labels.ts';
-import { preciseTime } from '#view/model/moment-text.ts';
 import { TimeScale } from '#renderer/run/time-scale.ts';
 import type { TimelineMark, MarkKind } from '#engine/cluster/timeline.ts';
 
@@ -77,14 +76,6 @@ describe('time scale', () => {
     for (let seq = 2; seq <= 400; seq += 2) scale.add(seq, seq * 10);
     for (const seq of [1, 200, 20_000, 39_999]) expect(scale.at(seq)).toBeCloseTo(seq * 10, 6);
   });
-});
-
-describe('time formatting', () => {
-  it.each([
-    [0, '0.000 s'],
-    [12_402_900, '12.402 s'],
-    [65_001_000, '1 min 5.001 s'],
-  ])('%d µs is formatted as %s', (us, text) => expect(preciseTime(us)).toBe(text));
 });
 
 describe('labels on the track', () => {
