@@ -40,7 +40,7 @@ export function useChallenge() {
     if (number !== run.session?.run) return;
     error.value = answer.ok ? '' : answer.error;
     const wasOpen = status.value?.outcome === 'unfinished';
-    status.value = answer.ok ? forWindow(answer.value) : null;
+    status.value = answer.ok && answer.value !== null ? forWindow(answer.value) : null;
     // Pause, or the deciding moment would scroll away while the player reads the verdict.
     if (wasOpen && status.value !== null && status.value.outcome !== 'unfinished' && run.playing)
       void run.setPlayback({ playing: false });
