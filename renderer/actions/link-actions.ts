@@ -1,4 +1,4 @@
-import { Grid3x3 } from '@lucide/vue';
+import { Waypoints } from '@lucide/vue';
 import type { CommandPlace } from '#contract/index.ts';
 import type { CutFault } from '#engine/network/faults/fault.ts';
 import { cutFaults } from '#engine/network/faults/registry.ts';
@@ -52,13 +52,13 @@ export const linkActions: readonly Action[] = [
     id: 'link-matrix',
     group: 'Network',
     title: 'Edit links…',
-    meaning: 'Opens a table in which you can cut any link, or change its faults, in either direction.',
-    icon: Grid3x3,
+    meaning: 'Lists all links in Settings, where you can cut any link, or change its faults, in either direction.',
+    icon: Waypoints,
     moves: ['cut', 'mend', 'link'],
     chords: ['M'],
     looks: true,
     blocked: ({ run }) => (run.actors.length < 2 ? 'A single node has no links.' : null),
-    perform: ({ stage }) => stage.openMatrix(),
+    perform: ({ stage }) => stage.openLink(),
   },
 ];
 

@@ -101,7 +101,7 @@ export const playbackActions: readonly Action[] = [
     chords: ['Escape'],
     looks: true,
     perform: ({ timeline, selection, stage, ui, why }) => {
-      if (stage.link !== null) return (stage.link = null);
+      if (stage.scope !== 'network' && ui.settingsOpen && !ui.compared) return (ui.settingsOpen = false);
       if (ui.isPresentation) return why.question === null ? ui.present(false) : why.close();
       if (timeline.isPast) return timeline.goLive();
       selection.selectNode(null);

@@ -2,6 +2,7 @@
 /** The stage of one compared cluster, with its own stores and a settings overlay. */
 import { X } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
+import { watch } from 'vue';
 import IconButton from '../components/IconButton.vue';
 import ActionButton from '../components/ActionButton.vue';
 import ProposeDialog from '../dialogs/ProposeDialog.vue';
@@ -11,6 +12,7 @@ import NetworkSliders from '../panels/quick/NetworkSliders.vue';
 import SettingsColumn from '../panels/settings/SettingsColumn.vue';
 import StageView from '../stage/StageView.vue';
 import { useRun } from '../stores/run.ts';
+import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 
@@ -18,19 +20,24 @@ const NodePanel = onDemand(() => import('../panels/side/NodePanel.vue'));
 const WhyPanel = onDemand(() => import('../panels/why/WhyPanel.vue'));
 
 /** `open`: whether the settings are shown. `side`: the shared side panel's element, while this cluster uses it. */
-defineProps<{ panel: { open: boolean; side: HTMLElement | null } }>();
+const { panel } = defineProps<{ panel: { open: boolean; side: HTMLElement | null } }>();
 
 const run = useRun();
 const why = useWhy();
 const ui = useUi();
+const stage = useStage();
 useKeyboard();
+watch(
+  () => stage.linkRequests,
+  () => (panel.open = true),
+);
 </script>
 
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <div class="scene"><StageView /></div>
     <div class="foot flex-row gap-2 space-between">
-      <NetworkSliders v-if="run.session !== null" class="quick" />
+      <NetworkSliders v-if="run.session !== null && !panel.open" class="quick" />
       <ActionButton name="why" look="plain" />
     </div>
     <Teleport v-if="panel.side !== null" :to="panel.side">

@@ -25,7 +25,7 @@ import StageHeadline from './StageHeadline.vue';
 import StageMenu from './StageMenu.vue';
 import StageNews from './StageNews.vue';
 import StageNode from './nodes/StageNode.vue';
-import StagePopovers from './StagePopovers.vue';
+import PacketMenu from './packets/PacketMenu.vue';
 import StageQuorums from './islands/StageQuorums.vue';
 import StageSkeleton from './StageSkeleton.vue';
 import StageTip from './StageTip.vue';
@@ -91,10 +91,7 @@ const scene = useScene({
   layout,
   sideOf,
   marked: () => stage.packet?.packet ?? null,
-  lit: () => {
-    const open = stage.link ?? stage.matrix;
-    return open === null ? null : [open.from, open.to];
-  },
+  lit: () => stage.link && [stage.link.from, stage.link.to],
   about: () => hovered.value,
   knife: () => stage.knife !== 'away',
 });
@@ -363,7 +360,7 @@ function sideOf(node: NodeId): Side {
       @packet="gestures.openPacket"
     />
   </ContextMenuRoot>
-  <StagePopovers />
+  <PacketMenu />
 </template>
 
 <style scoped src="./stage.css"></style>

@@ -1,7 +1,8 @@
 import { defineStore } from 'pinia';
-import { shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { Direction } from '#engine/network/topology.ts';
 import { useRun } from './run.ts';
+import { useUi } from './ui.ts';
 
 /** A point in the window, CSS px. */
 export interface WindowPoint {
@@ -9,9 +10,9 @@ export interface WindowPoint {
   readonly y: number;
 }
 
-/** A point, and the side of it on which a link's editor stands. */
-export interface EditorPlace extends WindowPoint {
-  readonly side: 'left' | 'right' | 'top' | 'bottom';
+/** One direction of a link, or both. */
+export interface EditedLink extends Direction {
+  readonly both: boolean;
 }
 
 /** A rectangle on the stage, CSS px. */
@@ -26,14 +27,17 @@ export type CardName = 'tally' | 'note' | 'legend' | 'quorums';
 
 export const useStage = defineStore('stage', () => {
   const run = useRun();
+  const ui = useUi();
   /** `away`: inactive. `held`: active while its key is down. `kept`: active until toggled off. */
   const knife = shallowRef<'away' | 'held' | 'kept'>('away');
-  const link = shallowRef<(Direction & { readonly place: EditorPlace }) | null>(null);
+  /** What the network's editor shows: the whole network, the list of all links, or one link. */
+  const scope = shallowRef<'network' | 'links' | EditedLink>('network');
+  const link = computed(() => (typeof scope.value === 'string' ? null : scope.value));
+  /** Counts the requests to edit links, each of which brings the editor into sight. */
+  const linkRequests = shallowRef(0);
   const packet = shallowRef<{ readonly packet: number; readonly place: WindowPoint; readonly text?: string } | null>(
     null,
   );
-  /** The selected direction in the link matrix; `null` while the matrix is closed. */
-  const matrix = shallowRef<Direction | null>(null);
 
   const cards = shallowRef<ReadonlyMap<CardName, Box>>(new Map());
   /** The height that the islands need, px. It is 0 until the stage has been too short for them. */
@@ -45,33 +49,36 @@ export const useStage = defineStore('stage', () => {
     cards.value = new Map(box === null ? others : [...others, [name, box]]);
   }
 
-  function openLink(direction: Direction, place: EditorPlace): void {
+  /** Shows a link in the settings, or the list of all links. A presentation continues. */
+  function openLink(direction?: Direction, both = true): void {
     packet.value = null;
-    link.value = { ...direction, place };
+    scope.value = direction === undefined ? 'links' : { ...direction, both };
+    linkRequests.value++;
+    if (!ui.compared) ui.settingsOpen = true;
   }
 
   /** @param text the log's description, for a packet that is no longer in flight */
   function openPacket(number: number, place: WindowPoint, text?: string): void {
-    link.value = null;
     packet.value = { packet: number, place, ...(text !== undefined && { text }) };
   }
 
-  function openMatrix(direction?: Direction): void {
-    link.value = packet.value = null;
-    const [from, to] = run.actors;
-    if (direction !== undefined) matrix.value = direction;
-    else if (from !== undefined && to !== undefined) matrix.value = { from, to };
-  }
-
+  watch(
+    () => run.actors,
+    (actors) => {
+      if (link.value === null || run.branching !== null) return;
+      if (!actors.includes(link.value.from) || !actors.includes(link.value.to)) scope.value = 'links';
+    },
+  );
   watch(
     () => run.session?.run,
     () => {
       // Editing a link in the past forks a branch; keep its editor open.
       if (run.branching !== null) return;
       knife.value = 'away';
-      link.value = packet.value = matrix.value = null;
+      scope.value = 'network';
+      packet.value = null;
     },
   );
 
-  return { knife, link, packet, matrix, cards, leastHeight, cover, openLink, openPacket, openMatrix };
+  return { knife, scope, link, linkRequests, packet, cards, leastHeight, cover, openLink, openPacket };
 });

@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import LinkMatrix from '#renderer/panels/settings/LinkMatrix.vue';
 import NetworkPanel from '#renderer/panels/settings/NetworkPanel.vue';
 import NodeFaults from '#renderer/panels/settings/NodeFaults.vue';
 import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
@@ -7,7 +6,7 @@ import { useStage } from '#renderer/stores/stage.ts';
 import type { LinkFault } from '#engine/network/faults/fault.ts';
 import { linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
 import { defaultNetwork } from '#engine/network/settings.ts';
-import { directionKey } from '#engine/network/topology.ts';
+import { directionKey, type Direction } from '#engine/network/topology.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
 import { SLOW } from '../support/tiers.ts';
@@ -92,95 +91,103 @@ describe('the settings of a read-only run', () => {
   });
 });
 
-describe('the matrix of links', () => {
-  async function matrix(): Promise<TestScene> {
-    const on = await scene({ us: 1000 });
-    useStage().openMatrix();
-    show(LinkMatrix);
+describe('the links in the settings', () => {
+  async function editor(link?: Direction, options: Parameters<typeof scene>[0] = {}): Promise<TestScene> {
+    const on = await scene({ us: 1000, ...options });
+    useStage().openLink(link, false);
+    show(SettingsColumn);
     await settled();
     return on;
   }
 
-  const cell = (from: number, to: number) => one(`[role="gridcell"][aria-label^="n${from} to n${to}:"]`);
+  const listed = (group = '') =>
+    [...document.querySelectorAll(`.links${group && `[aria-label="${group}"]`} button`)].map(
+      (link) => link.textContent,
+    );
 
-  it('the link matrix has a cell for each direction that describes its faults', SLOW, async () => {
-    const on = await matrix();
-    expect(document.querySelectorAll('button[role="gridcell"]')).toHaveLength(20);
-    expect(cell(1, 2).getAttribute('aria-label')).toBe('n1 to n2: loses nothing, about 550 ms');
+  it('the list describes the faults of each link, and of each direction where they differ', SLOW, async () => {
+    const on = await editor();
+    expect(listed('loses nothing, about 550 ms')).toHaveLength(10);
     await on.run.command({ type: 'cut', links: [{ from: 1, to: 2 }] });
     await on.run.command({ type: 'link', from: 3, to: 1, settings: { loss: { probability: 0.4 } } });
     await settled();
-    expect(cell(1, 2).getAttribute('aria-label')).toBe('n1 to n2: cut, loses nothing, about 550 ms');
-    expect(cell(2, 1).getAttribute('aria-label')).not.toContain('cut');
-    expect(cell(3, 1).getAttribute('aria-label')).toBe('n3 to n1: loses 40 %, about 550 ms, own settings');
+    expect(listed('cut, loses nothing, about 550 ms')).toEqual(['n1 → n2']);
+    expect(listed('loses 40 %, about 550 ms, own settings')).toEqual(['n3 → n1']);
+    expect(listed('loses nothing, about 550 ms').slice(0, 3)).toEqual(['n2 → n1', 'n1 → n3', 'n1 ↔ n4']);
+    one<HTMLButtonElement>('button', 'Reset all links').click();
+    await settled();
+    expect(on.run.world!.links.size).toBe(0);
   });
 
-  it('arrow keys move through the link matrix, skipping the diagonal', SLOW, async () => {
-    await matrix();
-    const chosen = () =>
-      document.querySelector('[role="gridcell"][tabindex="0"]')!.getAttribute('aria-label')!.slice(0, 8);
-    cell(1, 2).focus();
-    expect(chosen()).toBe('n1 to n2');
-    press('ArrowDown');
-    await settled();
-    expect(chosen()).toBe('n3 to n2');
-    press('ArrowRight');
-    await settled();
-    expect(chosen()).toBe('n3 to n4');
-    expect(document.activeElement).toBe(cell(3, 4));
-    press('End');
-    await settled();
-    expect(chosen()).toBe('n3 to n5');
-    press('ArrowRight');
-    await settled();
-    expect(chosen()).toBe('n3 to n5');
+  it('the list takes the focus, and arrow keys move through it', SLOW, async () => {
+    await editor();
+    for (const [key, link] of [
+      ['ArrowDown', 'n1 ↔ n3'],
+      ['ArrowRight', 'n1 ↔ n4'],
+      ['End', 'n4 ↔ n5'],
+      ['ArrowRight', 'n4 ↔ n5'],
+    ] as const) {
+      press(key);
+      await settled();
+      expect(document.activeElement!.textContent).toBe(link);
+    }
   });
 
-  it('the link matrix includes links between clients and servers, but none between clients', SLOW, async () => {
-    await scene({ us: 1000, protocol: 'multipaxos', nodes: 3 });
-    useStage().openMatrix();
-    show(LinkMatrix);
-    await settled();
-    // Five actors have 20 directions; the two between the clients are omitted.
-    expect(document.querySelectorAll('button[role="gridcell"]')).toHaveLength(18);
-    one<HTMLButtonElement>('[role="gridcell"][aria-label^="n3 to c1:"]').click();
-    await settled();
-    expect(one('section[aria-label="Link n3 to c1"] > h3').textContent).toMatch(/^n3 . c1$/);
-    one('[role="gridcell"][tabindex="0"]').focus();
-    press('ArrowDown');
-    await settled();
-    expect(one('section[aria-label="Link n3 to c1"]')).not.toBeNull();
-    press('ArrowUp');
-    await settled();
-    expect(one('section[aria-label="Link n2 to c1"]')).not.toBeNull();
+  it('the list includes links between clients and servers, but none between clients', SLOW, async () => {
+    await editor(undefined, { protocol: 'multipaxos', nodes: 3 });
+    expect(listed()).toHaveLength(9);
     expect(document.body.textContent).not.toMatch(/\bn1[6-9]\b/);
+    one<HTMLButtonElement>('.links button', 'n3 ↔ c1').click();
+    await settled();
+    expect(document.activeElement).toBe(one('[aria-label="Link n3 ↔ c1"]'));
   });
 
-  it('the link matrix sets a fault for one or both directions, and resets it to the network default', async () => {
-    const on = await matrix();
-    const loss = () => one<HTMLInputElement>('[aria-label^="Link n1"] [data-fault="loss"] input');
+  it('a setting that Find names is that of the whole network', SLOW, async () => {
+    const on = await editor({ from: 1, to: 2 });
+    on.ui.wantedSetting = { name: 'Loss', within: undefined };
+    await settled();
+    expect(useStage().scope).toBe('network');
+    expect(document.activeElement).toBe(one('[data-fault="loss"] input'));
+  });
+
+  it('a challenge offers only its moves, and tells the other values', SLOW, async () => {
+    const on = await editor({ from: 1, to: 2 });
+    const session = on.run.session!;
+    on.run.session = { ...session, header: { ...session.header, challenge: { moves: ['link'] } as never } };
+    await settled();
+    const loss = () => one<HTMLFieldSetElement>('[data-fault="loss"]');
+    expect([loss().disabled, document.querySelector('.state button')]).toEqual([false, null]);
+    one<HTMLButtonElement>('button', 'Whole network').click();
+    await settled();
+    expect(document.querySelector('fieldset:not([disabled]), [aria-label="Presets"]')).toBeNull();
+    expect(loss().querySelector('input')!.value).toBe('0');
+  });
+
+  it('the editor sets a fault for one or both directions, and resets it to the network default', async () => {
+    const on = await editor({ from: 1, to: 2 });
+    const loss = () => one<HTMLInputElement>('[data-fault="loss"] input');
     type(loss(), '40');
     await advanceClock(200);
     expect(on.run.world!.links.get(directionKey(1, 2))!.loss).toEqual({ probability: 0.4 });
     expect(on.run.world!.links.has(directionKey(2, 1))).toBe(false);
     one<HTMLButtonElement>('[aria-label="Direction"] button', 'Both ways').click();
     await settled();
-    expect(one('.editor .foot').textContent).toContain('The two directions differ.');
+    expect(one('.link-scope .origin').textContent).toContain('The two directions differ.');
     type(loss(), '70');
     await advanceClock(200);
     expect(on.run.world!.links.get(directionKey(2, 1))!.loss).toEqual({ probability: 0.7 });
-    one<HTMLButtonElement>('.editor .foot button').click();
+    one<HTMLButtonElement>('.link-scope .origin button').click();
     await settled();
     expect(on.run.world!.links.size).toBe(0);
     expect(loss().value).toBe('0');
   });
 
-  it('the link matrix cuts and heals a link', async () => {
-    const on = await matrix();
-    one<HTMLButtonElement>('.editor .state button', 'Cut').click();
+  it('the editor cuts and heals a link', async () => {
+    const on = await editor({ from: 1, to: 2 });
+    one<HTMLButtonElement>('.link-scope .state button', 'Cut').click();
     await settled();
     expect([...on.run.world!.cuts]).toEqual([directionKey(1, 2)]);
-    one<HTMLButtonElement>('.editor .state button', 'Heal').click();
+    one<HTMLButtonElement>('.link-scope .state button', 'Heal').click();
     await settled();
     expect(on.run.world!.cuts.size).toBe(0);
   });

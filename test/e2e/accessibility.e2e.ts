@@ -88,7 +88,7 @@ for (const { size, theme } of APPEARANCES) {
     await menuOfLink(person, 1, 3);
     await expectPopupAccessible(person, 'the menu of a link');
     await page.getByRole('menuitem', { name: /^Loss, latency/ }).click();
-    await expect(page.getByRole('dialog', { name: /^Link n\d/ })).toBeVisible();
+    await expect(page.getByRole('group', { name: /^Link n\d/ })).toBeVisible();
     await expectAccessible(person, 'the particulars of a link');
     await page.keyboard.press('Escape');
 
@@ -99,8 +99,8 @@ for (const { size, theme } of APPEARANCES) {
 
     await person.app.node(1).focus();
     await page.keyboard.press('m');
-    await expect(page.getByRole('grid')).toBeVisible();
-    await expectAccessible(person, 'the table of links');
+    await expect(page.getByRole('toolbar', { name: 'Links' })).toBeVisible();
+    await expectAccessible(person, 'the list of links');
     await page.keyboard.press('Escape');
     await person.app.node(1).focus();
     await page.keyboard.press('k');
@@ -133,8 +133,8 @@ for (const { size, theme } of APPEARANCES) {
 
     await person.app.node(1).focus();
     await page.keyboard.press('m');
-    await expect(page.getByRole('gridcell', { name: /^n1 to c1/ })).toBeVisible();
-    await expectAccessible(person, 'the table of links, clients among them');
+    await expect(page.getByRole('button', { name: 'n1 ↔ c1' })).toBeVisible();
+    await expectAccessible(person, 'the list of links, clients among them');
     await page.keyboard.press('Escape');
     await person.menu('new-run');
     await expect(page.getByRole('dialog', { name: 'New run' })).toBeVisible();

@@ -223,19 +223,18 @@ test('a frozen node misses a decision, and learns it after thawing @long', async
   expect((await app.log()).at(-1)).toContain('n3 learned');
 });
 
-test('clicking a link sets loss in one direction, and the link matrix shows it @slow', async ({ person }) => {
+test('clicking a link sets loss in one direction, and the list of links shows it @slow', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 31 });
   await person.waitForStillStage();
   const at = await onLink(person, 1, 2);
   await page.mouse.click(at.x, at.y);
-  const popover = page.getByRole('dialog', { name: /^Link n1/ });
-  await popover
+  await person.settings
     .getByRole('radio', { name: 'n1 → n2' })
-    .or(popover.getByRole('button', { name: 'n1 → n2' }))
+    .or(person.settings.getByRole('button', { name: 'n1 → n2' }))
     .click();
-  await popover.getByRole('textbox', { name: 'Loss' }).fill('100');
-  await popover.getByRole('textbox', { name: 'Loss' }).press('Enter');
+  await person.settings.getByRole('textbox', { name: 'Loss' }).fill('100');
+  await person.settings.getByRole('textbox', { name: 'Loss' }).press('Enter');
   await person.expectLogged('the link n1 → n2 was changed');
   await page.keyboard.press('Escape');
   await person.propose(1, 'around');
@@ -243,10 +242,10 @@ test('clicking a link sets loss in one direction, and the link matrix shows it @
   await person.expectLogged("lost on the link: n1's prepare to n2");
   await person.app.advanceToChosen(1);
   await person.openSettings();
-  await person.settings.getByRole('button', { name: 'Links' }).click();
-  const grid = page.getByRole('grid', { name: /^Links/ });
-  await expect(grid.getByRole('gridcell', { name: /^n1 to n2: loses 100 %/ })).toBeVisible();
-  await expect(grid.getByRole('gridcell', { name: /^n2 to n1: loses nothing/ })).toBeVisible();
+  await person.settings.getByText('One link').click();
+  const links = (name: RegExp) => person.settings.getByRole('group', { name }).getByRole('button');
+  await expect(links(/^loses 100 %/)).toHaveText(['n1 → n2']);
+  await expect(links(/^loses nothing/).first()).toHaveText('n2 → n1');
   await page.keyboard.press('Escape');
 });
 

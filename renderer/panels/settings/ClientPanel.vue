@@ -35,7 +35,7 @@ function toggle(node: NodeId): void {
 
 <template>
   <UiSection title="Client">
-    <RunFieldset>
+    <RunFieldset move="client">
       <UiSwitch
         :label="CLIENT_SWITCH"
         :meaning="`A client proposes a new word, at each ${run.face.words.proposer} in turn.`"
@@ -82,10 +82,10 @@ function toggle(node: NodeId): void {
 
 .proposer {
   min-width: 36px;
-  height: 24px;
+  height: calc(var(--control) - 4px);
   padding: 0 6px;
   border: 1px solid var(--line-strong);
-  border-radius: 12px;
+  border-radius: 16px;
   background: transparent;
   color: var(--text-3);
   font-size: var(--size-s);

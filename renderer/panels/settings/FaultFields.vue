@@ -9,7 +9,7 @@ import ListSetting from './ListSetting.vue';
 import NumberSetting from './NumberSetting.vue';
 import RunFieldset from './RunFieldset.vue';
 
-const props = defineProps<{ fault: Fault }>();
+const props = defineProps<{ fault: Fault; move: 'network' | 'link' | 'fault' }>();
 const settings = defineModel<FaultSettings>({ required: true });
 
 const fields = computed(() => shownFields(props.fault, settings.value));
@@ -21,7 +21,7 @@ function set(name: string, value: FieldValue): void {
 </script>
 
 <template>
-  <RunFieldset class="fault" :data-fault="fault.name" :data-setting="fault.label">
+  <RunFieldset class="fault" :move="move" :data-fault="fault.name" :data-setting="fault.label">
     <template v-for="([name, field], i) in fields" :key="name">
       <template v-if="field.type === 'choice'">
         <ChoiceSetting

@@ -4,17 +4,20 @@ import { ChevronRight } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import type { LinkFault } from '#engine/network/faults/fault.ts';
 import { defaultNetwork, everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
+import type { Direction } from '#engine/network/topology.ts';
 import UiTip from '../../components/UiTip.vue';
+import { useRun } from '../../stores/run.ts';
 import { sameSettings } from './fault-fields.ts';
+import FaultSetting from './FaultSetting.vue';
 
 const props = defineProps<{
   faults: readonly LinkFault[];
   settings: NetworkSettings;
-  /** Identifies the run or link. A change resets the order of the faults. */
-  of: string;
+  /** The directions of a link to change; `null` for the whole network. */
+  ways: readonly Direction[] | null;
 }>();
-defineSlots<{ default(props: { fault: LinkFault }): unknown }>();
 
+const run = useRun();
 const id = useId();
 const isOpen = ref(false);
 /** Faults that a preset changes are always visible. */
@@ -49,7 +52,7 @@ function hasHeading({ label, fields }: LinkFault): boolean {
 
 watch([() => props.settings, isOpen], promote, { immediate: true });
 watch(
-  () => props.of,
+  () => run.session?.run,
   () => {
     promoted.value = new Set();
     promote();
@@ -59,24 +62,25 @@ watch(
 
 <template>
   <div class="faults">
-    <template v-for="fault in first" :key="fault.name"><slot :fault="fault" /></template>
+    <FaultSetting
+      v-for="fault in first"
+      :key="fault.name"
+      :fault="fault"
+      :current="settings[fault.name]!"
+      :ways="ways"
+    />
   </div>
   <template v-if="more.length > 0">
     <button type="button" class="more disclosure" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
       <ChevronRight class="icon" aria-hidden="true" />More faults
-      <span
-        v-if="!isOpen"
-        class="which truncate grow"
-        :title="more.map(({ label }) => label.toLowerCase()).join(', ')"
-        >{{ more.map(({ label }) => label.toLowerCase()).join(', ') }}</span
-      >
+      <span v-if="!isOpen" class="which grow">{{ more.map(({ label }) => label.toLowerCase()).join(', ') }}</span>
     </button>
     <div v-if="isOpen" :id="id" class="rest">
       <section v-for="fault in more" :key="fault.name" :aria-label="fault.label">
         <UiTip v-if="hasHeading(fault)" :text="fault.meaning" side="right">
           <h3>{{ fault.label }}</h3>
         </UiTip>
-        <slot :fault="fault" />
+        <FaultSetting :fault="fault" :current="settings[fault.name]!" :ways="ways" />
       </section>
     </div>
   </template>
@@ -92,7 +96,6 @@ watch(
 }
 
 .more {
-  height: 28px;
   margin-top: var(--space-1);
   font-size: var(--size-m);
 }

@@ -75,7 +75,8 @@ function revert(event: Event): void {
 .field {
   display: block;
   width: 100%;
-  height: 44px;
+  min-height: 44px;
+  field-sizing: content;
   padding: 4px 8px;
   line-height: 17px;
   resize: none;

@@ -1,25 +1,38 @@
 <script setup lang="ts">
-import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
+/** The one editor of the network, for all of it or for one link. */
 import { computed } from 'vue';
 import type { LinkFault } from '#engine/network/faults/fault.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import { everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
+import { directionsOf, settingsOf } from '#view/model/links.ts';
+import { roundTripsText } from '#view/model/regions.ts';
 import { choosePreset } from '../../actions/link-actions.ts';
-import ActionButton from '../../components/ActionButton.vue';
 import UiSection from '../../components/UiSection.vue';
-import UiTip from '../../components/UiTip.vue';
+import UiSegments from '../../components/UiSegments.vue';
 import { useRun } from '../../stores/run.ts';
+import { useStage } from '../../stores/stage.ts';
 import { sameSettings } from './fault-fields.ts';
 import FaultGroups from './FaultGroups.vue';
-import FaultSetting from './FaultSetting.vue';
+import LinkList from './LinkList.vue';
+import LinkScope from './LinkScope.vue';
 import RunFieldset from './RunFieldset.vue';
 import { faultAppliesTo } from './setting-names.ts';
-import { roundTripsText } from '#view/model/regions.ts';
+
+const SCOPES = [
+  { value: 'network', label: 'Whole network' },
+  { value: 'links', label: 'One link' },
+] as const;
+const PRESETS = presets.map(({ name, label, meaning }) => ({ value: name as string, label, meaning }));
 
 const { faults = linkFaults } = defineProps<{ faults?: readonly LinkFault[] }>();
 
 const run = useRun();
+const stage = useStage();
 
+const ways = computed(() => stage.link && directionsOf([stage.link.from, stage.link.to], stage.link.both));
+const settings = computed(() =>
+  stage.link === null ? everyFault(run.world!.network) : settingsOf(run.world!, stage.link.from, stage.link.to),
+);
 const roundTrips = computed(() => roundTripsText(run.session?.header.regions ?? []));
 const shown = computed(() => faults.filter((fault) => faultAppliesTo(run.protocol, run.session?.header ?? {}, fault)));
 
@@ -32,7 +45,7 @@ function isSame(a: NetworkSettings, b: NetworkSettings): boolean {
   return linkFaults.every((fault) => sameSettings(fault, everyFault(a)[fault.name]!, everyFault(b)[fault.name]!));
 }
 
-function choose(name: unknown): void {
+function choose(name: string): void {
   const preset = presets.find((candidate) => candidate.name === name);
   if (preset !== undefined) void choosePreset(run, preset);
 }
@@ -40,36 +53,28 @@ function choose(name: unknown): void {
 
 <template>
   <UiSection title="Network">
-    <template #aside><ActionButton name="link-matrix" look="ghost">Links</ActionButton></template>
-    <RunFieldset>
-      <ToggleGroupRoot
-        class="segments"
-        type="single"
-        aria-label="Presets"
-        :model-value="active"
-        @update:model-value="choose"
-      >
-        <UiTip v-for="preset in presets" :key="preset.name" :text="preset.meaning">
-          <ToggleGroupItem class="segment" :value="preset.name" :data-state="active === preset.name ? 'on' : 'off'">
-            {{ preset.label }}
-          </ToggleGroupItem>
-        </UiTip>
-      </ToggleGroupRoot>
-    </RunFieldset>
-    <p v-if="roundTrips !== ''" class="round-trips small-print">
-      {{ roundTrips }}. Half of each is added to the latency below.
-    </p>
-    <p v-if="run.world?.transport === 'tcp'" class="round-trips small-print">
-      Over TCP, lost packets are resent, and none is duplicated or reordered. Congestion control is not modelled.
-    </p>
-    <FaultGroups
-      v-slot="{ fault }"
-      :faults="shown"
-      :settings="everyFault(run.world!.network)"
-      :of="String(run.session?.run)"
-    >
-      <FaultSetting :fault="fault" />
-    </FaultGroups>
+    <UiSegments
+      v-if="run.actors.length > 1"
+      class="scope"
+      label="Scope"
+      :choices="SCOPES"
+      :model-value="stage.scope === 'network' ? 'network' : 'links'"
+      @update:model-value="(next) => (stage.scope = next)"
+    />
+    <LinkList v-if="stage.scope === 'links'" />
+    <template v-else>
+      <LinkScope v-if="stage.link !== null" :link="stage.link" :ways="ways!" />
+      <RunFieldset v-else-if="run.allows('network')" move="network">
+        <UiSegments label="Presets" :choices="PRESETS" :model-value="active" @update:model-value="choose" />
+      </RunFieldset>
+      <p v-if="roundTrips !== ''" class="round-trips small-print">
+        {{ roundTrips }}. Half of each is added to the latency below.
+      </p>
+      <p v-if="run.world?.transport === 'tcp'" class="round-trips small-print">
+        Over TCP, lost packets are resent, and none is duplicated or reordered. Congestion control is not modelled.
+      </p>
+      <FaultGroups :key="JSON.stringify(ways)" :faults="shown" :settings="settings" :ways="ways" />
+    </template>
   </UiSection>
 </template>
 
@@ -78,7 +83,7 @@ function choose(name: unknown): void {
   margin: var(--space-2) 0;
 }
 
-.segment {
-  padding: 0 5px;
+.scope {
+  margin-bottom: var(--space-2);
 }
 </style>

@@ -33,9 +33,9 @@ function trigger(): void {
 </script>
 
 <template>
-  <div class="setting">
+  <div v-if="!once || run.allows('fault')" class="setting">
     <template v-if="once">
-      <FaultFields v-model="prepared" :fault="fault" />
+      <FaultFields v-model="prepared" :fault="fault" move="fault" />
       <button
         type="button"
         class="button"
@@ -46,7 +46,7 @@ function trigger(): void {
         {{ fault.label }} {{ nameOf(node) }} now
       </button>
     </template>
-    <FaultFields v-else v-model="acting" :fault="fault" />
+    <FaultFields v-else v-model="acting" :fault="fault" move="fault" />
     <p v-if="fault.unsafe" class="unsafe small-print" :class="{ acts }">Unsafe: {{ fault.meaning }}</p>
   </div>
 </template>

@@ -50,13 +50,13 @@ function nodeNow(): NodeWorld | undefined {
   <section class="faults" aria-label="Clock, disk and timers">
     <button
       type="button"
-      class="head bare-button flex-row hover-tint"
+      class="head disclosure hover-tint"
       :aria-expanded="isOpen"
       :aria-controls="id"
       @click="isOpen = !isOpen"
     >
       <ChevronRight class="icon" aria-hidden="true" />Clock, disk and timers
-      <span class="summary truncate" :class="{ bad: acting.length > 0, frozen }" :title="summary">{{ summary }}</span>
+      <span class="summary" :class="{ bad: acting.length > 0, frozen }">{{ summary }}</span>
     </button>
     <p v-if="isOpen && lacking !== null" :id="id" class="body faint-text">{{ lacking }}</p>
     <div v-else-if="isOpen" :id="id" class="body">
@@ -65,9 +65,10 @@ function nodeNow(): NodeWorld | undefined {
       <p v-if="timers.length === 0" class="faint-text">No timer is set.</p>
       <ul v-else>
         <li v-for="timer in timers" :key="timer.name" class="flex-row">
-          <span class="truncate" :title="timer.text">{{ timer.text }}</span>
+          <span class="grow">{{ timer.text }}</span>
           <span class="left muted-text">{{ timer.left }}</span>
           <button
+            v-if="run.allows('fire')"
             type="button"
             class="button ghost"
             :aria-label="`Fire timer: ${timer.text}`"
@@ -90,24 +91,9 @@ function nodeNow(): NodeWorld | undefined {
 }
 
 .head {
-  gap: 4px;
-  width: 100%;
-  height: 34px;
-  padding: 0 var(--space-4) 0 calc(var(--space-4) - 3px);
+  min-height: 36px;
+  padding: 0 var(--space-4);
   color: var(--text);
-  font-size: var(--size-m);
-  text-align: left;
-}
-
-.icon {
-  width: 14px;
-  height: 14px;
-  color: var(--text-2);
-  transition: transform var(--fast) var(--ease);
-}
-
-.head[aria-expanded='true'] .icon {
-  transform: rotate(90deg);
 }
 
 .summary {
@@ -127,9 +113,7 @@ function nodeNow(): NodeWorld | undefined {
 }
 
 .body {
-  max-height: min(46vh, 420px);
   padding: 0 var(--space-4) var(--space-3);
-  overflow-y: auto;
 }
 
 h3 {
@@ -139,16 +123,7 @@ h3 {
 
 li {
   gap: 6px;
-  height: 28px;
+  min-height: 28px;
   font-size: var(--size-s);
-}
-
-li .truncate {
-  flex: 1;
-}
-
-li .button {
-  height: 24px;
-  padding: 0 6px;
 }
 </style>

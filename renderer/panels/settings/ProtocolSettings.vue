@@ -63,9 +63,7 @@ function warning(field: Setting, name: string): string | undefined {
       @click="isOpen = !isOpen"
     >
       <ChevronRight class="icon" aria-hidden="true" />{{ group.title }}
-      <span v-if="!isOpen" class="which truncate" :title="groupSummaryText(group, config)">{{
-        groupSummaryText(group, config)
-      }}</span>
+      <span v-if="!isOpen" class="which">{{ groupSummaryText(group, config) }}</span>
     </button>
     <RunFieldset v-if="shown" :id="id" class="fields" :class="{ below: group.title !== '' }">
       <template v-for="[name, field] in fields" :key="name">

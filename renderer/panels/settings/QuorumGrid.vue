@@ -15,13 +15,16 @@ const grids = computed(() => [...gridsOf(props.voters.length)].sort((a, b) => a.
 /** The cell size and the node radius, px. */
 const CELL = 32;
 const RADIUS = 8.5;
+/** A long row is squeezed into this width, px. Scaling the picture would shrink its numbers. */
+const WIDTH_MAX = 255;
+const pitch = computed(() => Math.min(CELL, WIDTH_MAX / grid.value.columns));
 const inset = (by: number) => ({ at: by, length: CELL - 2 * by });
 const row = inset(1.5);
 const column = inset(5);
 const places = computed(() =>
   props.voters.slice(0, grid.value.rows * grid.value.columns).map((node, i) => ({
     node,
-    x: (i % grid.value.columns) * CELL + CELL / 2,
+    x: ((i % grid.value.columns) + 0.5) * pitch.value,
     y: Math.floor(i / grid.value.columns) * CELL + CELL / 2,
   })),
 );
@@ -52,20 +55,20 @@ const nameOf = ({ rows, columns }: GridQuorums) => `${rows} × ${columns}`;
     <svg
       role="img"
       :aria-label="drawing"
-      :viewBox="`0 0 ${grid.columns * CELL} ${grid.rows * CELL}`"
-      :style="{ maxWidth: `${grid.columns * CELL}px` }"
+      :viewBox="`0 0 ${grid.columns * pitch} ${grid.rows * CELL}`"
+      :style="{ maxWidth: `${grid.columns * pitch}px` }"
     >
       <rect
         class="row"
         :x="row.at"
         :y="row.at"
-        :width="grid.columns * CELL - 2 * row.at"
+        :width="grid.columns * pitch - 2 * row.at"
         :height="row.length"
         :rx="row.length / 2"
       />
       <rect
         class="column"
-        :x="column.at"
+        :x="(pitch - column.length) / 2"
         :y="column.at"
         :width="column.length"
         :height="grid.rows * CELL - 2 * column.at"
@@ -83,8 +86,8 @@ const nameOf = ({ rows, columns }: GridQuorums) => `${rows} × ${columns}`;
 svg {
   display: block;
   width: 100%;
-  max-height: 160px;
   margin: 0 auto;
+  overflow: visible;
 }
 
 rect {
@@ -105,7 +108,7 @@ circle {
 
 text {
   fill: var(--on-node);
-  font-size: 9.5px;
+  font-size: var(--size-s);
   font-weight: 650;
   text-anchor: middle;
   dominant-baseline: central;

@@ -13,7 +13,7 @@ const system = useDraft<QuorumSystem>(
   () => quorumsOf(run.world!),
   (quorum) => run.command({ type: 'configure', config: { quorum } }, 'Change the quorums'),
 );
-const locked = computed(() => run.locked !== null);
+const locked = computed(() => run.locked !== null || !run.allows('configure'));
 </script>
 
 <template>

@@ -92,9 +92,9 @@ li {
 .stepper {
   display: grid;
   flex: 1;
-  grid-template-columns: 20px 1fr 20px;
+  grid-template-columns: 24px 1fr 24px;
   align-items: center;
-  height: 24px;
+  height: var(--control);
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-2);
   font-size: var(--size-s);

@@ -1,12 +1,19 @@
 <script setup lang="ts">
-/** A fieldset that is disabled while the run is locked, with the reason as its tooltip. */
+/** Settings that `move` changes. They are disabled while the run is locked, and plain values if a challenge forbids it. */
+import type { ChallengeMove } from '#engine/cluster/commands/moves.ts';
 import { useRun } from '../../stores/run.ts';
+
+const { move = 'configure' } = defineProps<{ move?: ChallengeMove }>();
 
 const run = useRun();
 </script>
 
 <template>
-  <fieldset :disabled="run.locked !== null" :title="run.locked ?? undefined">
+  <fieldset
+    :class="{ forbidden: !run.allows(move) }"
+    :disabled="run.locked !== null || !run.allows(move)"
+    :title="run.locked ?? undefined"
+  >
     <slot />
   </fieldset>
 </template>
@@ -19,12 +26,28 @@ fieldset {
   border: 0;
 }
 
-fieldset:disabled :deep(:is(.segment, .field, .unit, .switch, .slider, .proposer)) {
+fieldset:disabled:not(.forbidden) :deep(:is(.segment, .field, .unit, .switch, .slider, .proposer)) {
   opacity: 0.55;
   pointer-events: none;
 }
 
 fieldset:disabled {
   cursor: not-allowed;
+}
+
+.forbidden :deep(:is(.slider, .segment[data-state='off'], .stepper svg, .add, .remove)) {
+  display: none;
+}
+
+fieldset.forbidden :deep(:is(.segments, .segment, .field)) {
+  justify-content: flex-end;
+  border-color: transparent;
+  background: none;
+  box-shadow: none;
+  color: var(--text);
+}
+
+.forbidden :deep(.switch) {
+  opacity: 0.55;
 }
 </style>

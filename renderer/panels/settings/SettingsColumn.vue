@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue';
+import { computed, nextTick, onUnmounted, ref, watch } from 'vue';
+import { moveFocus } from '../../lib/embedded.ts';
 import { useRun } from '../../stores/run.ts';
+import { useStage } from '../../stores/stage.ts';
 import { useUi } from '../../stores/ui.ts';
 import ClientPanel from './ClientPanel.vue';
 import LoadPanel from './LoadPanel.vue';
@@ -9,6 +11,7 @@ import ProtocolPanel from './ProtocolPanel.vue';
 import { revealSetting } from './reveal.ts';
 
 const run = useRun();
+const stage = useStage();
 const ui = useUi();
 const column = ref<HTMLElement | null>(null);
 const ready = computed(() => run.world !== null);
@@ -20,15 +23,29 @@ watch(
   ([element, wanted]) => {
     if (element === null || wanted === null) return;
     ui.wantedSetting = null;
-    void revealSetting(element, wanted.name, wanted.within);
+    stage.scope = 'network';
+    void nextTick(() => revealSetting(element, wanted.name, wanted.within));
   },
   { flush: 'post' },
 );
+watch(
+  [column, () => stage.linkRequests],
+  ([element]) => {
+    if (element === null || stage.scope === 'network') return;
+    element.scrollTop = 0;
+    moveFocus(element.querySelector<HTMLElement>('[data-link-focus]'));
+  },
+  { flush: 'post' },
+);
+onUnmounted(() => (stage.scope = 'network'));
 </script>
 
 <template>
   <div ref="column" class="column">
     <template v-if="ready">
+      <p v-if="run.session?.header.challenge" class="rules small-print">
+        You can change only what the challenge allows.
+      </p>
       <NetworkPanel />
       <LoadPanel v-if="hasLoad" />
       <ClientPanel v-else />
@@ -44,5 +61,9 @@ watch(
   background: var(--surface);
   overflow-x: hidden;
   overflow-y: auto;
+}
+
+.rules {
+  padding: var(--space-2) var(--space-4) 0;
 }
 </style>

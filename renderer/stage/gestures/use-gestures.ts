@@ -14,7 +14,6 @@ import { useStage, type WindowPoint } from '../../stores/stage.ts';
 import { useUi } from '../../stores/ui.ts';
 import { neighbour } from '../layout/neighbour.ts';
 import type { useArrangement } from '../layout/use-arrangement.ts';
-import { editorPlaceIn } from '../links/editor-place.ts';
 import type { useScene } from '../use-scene.ts';
 import type { DragOutcome } from './drag.ts';
 import { focusedNode, subjectAt, type StageSubject } from './subject.ts';
@@ -140,8 +139,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     if (pressed === null) return false;
     const { subject: at, place } = pressed;
     if (at.type === 'packet') stage.openPacket(at.packet, place);
-    else if (at.type === 'link')
-      stage.openLink({ from: at.link[0], to: at.link[1] }, editorPlaceIn(root.value!, at.link, place));
+    else if (at.type === 'link') stage.openLink({ from: at.link[0], to: at.link[1] });
     else return false;
     return true;
   }
@@ -218,7 +216,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     pointerLeave();
     const at = subjectUnder(event);
     subject.value = at;
-    stage.link = stage.packet = null;
+    stage.packet = null;
     pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
     if (at.type === 'node') selection.selectNode(at.node);
   }

@@ -135,7 +135,7 @@ function isCrashPoint(id: string): boolean {
       v-for="{ other } in links"
       :key="other"
       class="menu-item"
-      @select="stage.openMatrix({ from: node, to: other })"
+      @select="stage.openLink({ from: node, to: other }, false)"
     >
       {{ nameOf(other) }}
     </ContextMenuItem>

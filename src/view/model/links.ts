@@ -6,7 +6,7 @@ import { linkFaults } from '#engine/network/faults/registry.ts';
 import { regionDelay } from '#engine/network/regions.ts';
 import { everyFault, type NetworkSettings } from '#engine/network/settings.ts';
 import { connected, directionKey, type Direction } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 
 /** The two ends of a link within one island, lower number first. At most one is a client. */
@@ -34,10 +34,10 @@ function isCut(world: World, from: NodeId, to: NodeId): boolean {
   return world.cuts.has(directionKey(from, to));
 }
 
-/** Returns a direction's state at virtual time `at`, µs. */
-export function directionState(world: World, from: NodeId, to: NodeId, at: number): DirectionState {
+/** Returns a direction's state at virtual time `at`, µs. Without a time, flapping is ignored. */
+export function directionState(world: World, from: NodeId, to: NodeId, at?: number): DirectionState {
   if (isCut(world, from, to)) return 'cut';
-  if (isDown(world, from, to, at)) return 'down';
+  if (at !== undefined && isDown(world, from, to, at)) return 'down';
   return connected(world.groups, from, to) ? 'open' : 'parted';
 }
 
@@ -71,7 +71,7 @@ export function cutDirections(world: World, links: readonly Direction[]): Direct
   return links.filter(({ from, to }) => isCut(world, from, to));
 }
 
-export function directionTexts(world: World, from: NodeId, to: NodeId, at: number): string[] {
+export function directionTexts(world: World, from: NodeId, to: NodeId, at?: number): string[] {
   const settings = settingsOf(world, from, to);
   const state = directionState(world, from, to, at);
   const others = linkFaults.filter(
@@ -86,6 +86,25 @@ export function directionTexts(world: World, from: NodeId, to: NodeId, at: numbe
   ];
 }
 
+/** Returns `n1 → n2`, or `n1 ↔ n2` for both directions. */
+export function linkName({ from, to, both }: Direction & { readonly both?: boolean }): string {
+  return `${nameOf(from)} ${both ? '↔' : '→'} ${nameOf(to)}`;
+}
+
+/** Groups all links by their description, the rarest first. A link whose directions differ is listed once for each. */
+export function linkGroups(world: World, actors: readonly NodeId[]) {
+  const groups = new Map<string, (Direction & { readonly both: boolean })[]>();
+  for (const [i, a] of actors.entries()) {
+    for (const b of actors.slice(i + 1).filter((other) => isLinked(a, other))) {
+      const texts = directionsOf([a, b]).map(({ from, to }) => directionTexts(world, from, to).join(', '));
+      const both = texts[0] === texts[1];
+      for (const [way, direction] of directionsOf([a, b], !both).entries())
+        groups.set(texts[way]!, [...(groups.get(texts[way]!) ?? []), { ...direction, both }]);
+    }
+  }
+  return [...groups].map(([text, links]) => ({ text, links })).sort((a, b) => a.links.length - b.links.length);
+}
+
 const stateText: Record<Exclude<DirectionState, 'open'>, string> = {
   parted: 'partitioned',
   cut: 'cut',
@@ -96,7 +115,7 @@ function lossText({ probability }: FaultSettings): string {
   return probability === 0 ? 'loses nothing' : `loses ${Number(((probability as number) * 100).toPrecision(3))} %`;
 }
 
-export function medianLatencyText(world: World, from: NodeId, to: NodeId): string {
+function medianLatencyText(world: World, from: NodeId, to: NodeId): string {
   const us = latencyQuantile(settingsOf(world, from, to).latency!, 0.5) + regionDelay(world.regions, from, to);
   return latencyText(Number(us.toPrecision(2)));
 }

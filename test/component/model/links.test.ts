@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { directionState, directionTexts, isDown, settingsOf } from '#view/model/links.ts';
 import { linkAt } from '#renderer/stage/gestures/link-at.ts';
-import { editorPlace } from '#renderer/stage/links/editor-place.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
 import { clear, scene, settled } from '../mounting.ts';
 
@@ -19,28 +18,6 @@ describe('a link under the pointer', () => {
     expect(linkAt(world, places, { x: 152, y: 200 })).toEqual([1, 3]);
     world.groups = [[1, 2], [3]];
     expect(linkAt(world, places, { x: 152, y: 200 })).toBeNull();
-  });
-});
-
-describe('the editor of a link', () => {
-  const ends = { left: 400, top: 300, right: 660, bottom: 375 };
-  const cluster = { left: 350, top: 120, right: 720, bottom: 375 };
-
-  it.each([
-    [1366, cluster, { side: 'right', x: 840, y: 340 }],
-    [1000, cluster, { side: 'left', x: 350, y: 340 }],
-    [1000, { ...cluster, left: 100, right: 900 }, { side: 'right', x: 660, y: 340 }],
-  ])('stands beside both ends in a window %i px wide', (width, around, place) => {
-    expect(editorPlace(ends, around, { x: 530, y: 340 }, { width, height: 768 })).toEqual(place);
-  });
-
-  it('stands below a link that spans the window', () => {
-    const wide = { ...ends, left: 100, right: 700 };
-    expect(editorPlace(wide, wide, { x: 530, y: 340 }, { width: 800, height: 768 })).toEqual({
-      side: 'bottom',
-      x: 400,
-      y: 375,
-    });
   });
 });
 

@@ -1,8 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
+import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import { useStage } from '#renderer/stores/stage.ts';
 import { directionKey } from '#engine/network/topology.ts';
-import { one, play, press, settled, advanceClock } from '../mounting.ts';
+import { one, play, press, settled, show, advanceClock } from '../mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 
@@ -116,16 +117,18 @@ describe('the knife', () => {
 });
 
 describe('links', () => {
-  it('clicking a link opens a popover that cuts and heals it', async () => {
+  it('clicking a link opens it in the settings, which cut and heal it', async () => {
     const made = await stage();
     pointer('pointerdown', one('.stage'), between(1, 2));
     pointer('pointerup', one('.stage'), between(1, 2));
+    expect(made.ui.settingsOpen).toBe(true);
+    show(SettingsColumn);
     await settled();
-    expect(one('.popover h2').textContent).toBe('Link n1 ↔ n2');
-    one<HTMLButtonElement>('.popover .state button', 'Cut').click();
+    expect(one('.link-scope h3').textContent).toBe('Link n1 ↔ n2');
+    one<HTMLButtonElement>('.link-scope .state button', 'Cut').click();
     await settled();
     expect(made.run.world!.cuts.size).toBe(2);
-    one<HTMLButtonElement>('.popover .state button', 'Heal').click();
+    one<HTMLButtonElement>('.link-scope .state button', 'Heal').click();
     await settled();
     expect(made.run.world!.cuts.size).toBe(0);
   });
@@ -134,8 +137,9 @@ describe('links', () => {
     const made = await stage();
     pointer('pointerdown', one('.stage'), between(1, 2));
     pointer('pointerup', one('.stage'), between(1, 2));
+    show(SettingsColumn);
     await settled();
-    const field = document.querySelector<HTMLInputElement>('.popover .fault input')!;
+    const field = document.querySelector<HTMLInputElement>('.fault input')!;
     field.focus();
     field.value = '80';
     field.dispatchEvent(new Event('input', { bubbles: true }));
@@ -300,6 +304,6 @@ describe('a popup opened from a context menu', () => {
     await menuOf(one('.stage'), between(1, 2));
     menuItem('Loss, latency and other faults…').click();
     await advanceClock(100);
-    expect(one('.popover h2').textContent).toBe('Link n1 ↔ n2');
+    expect(useStage().link).toEqual({ from: 1, to: 2, both: true });
   });
 });
