@@ -49,7 +49,8 @@ export const useByHand = defineStore('by-hand', () => {
   const textOf = (step: TraceStep): string => stepText(step, run.session?.header.names, run.protocol);
 
   /** Whether a control may offer the step. A challenge allows only some. */
-  const allows = (step: TraceStep): boolean => isStepAllowed(run.session!.header, run.world!, step);
+  const allows = (step: TraceStep): boolean =>
+    run.session === null || run.world === null || isStepAllowed(run.session.header, run.world, step);
 
   async function enter(): Promise<void> {
     if (run.playing) await run.setPlayback({ playing: false });
@@ -61,7 +62,7 @@ export const useByHand = defineStore('by-hand', () => {
   }
 
   async function leave(): Promise<void> {
-    const notes = run.world === null ? [] : releaseNotes(run.world);
+    const notes = run.world === null ? [] : releaseNotes(run.world, run.session?.header.challenge?.moves);
     if ((await run.command({ type: 'by-hand', on: false }, 'Let it run')) === null) return;
     // The list of steps says so too, but the story now takes its place.
     if (notes.length > 0 && !ui.presenting)

@@ -4,7 +4,7 @@ import { pluralOf } from '#util/plural.ts';
 import type { AttemptFacts } from '#view/model/attempts.ts';
 import { readable } from '#view/model/words.ts';
 import { hasWords, type AttemptColumn } from '#view/stage/rows/attempts/block.ts';
-import { cellOffers, type CellOffers } from '#view/stage/rows/attempts/controls.ts';
+import { allowedOffers, cellOffers, type CellOffers } from '#view/stage/rows/attempts/controls.ts';
 import { attemptSentence, cellSentence } from '#view/stage/rows/attempts/words.ts';
 import type { RowsTable } from '#view/stage/rows/table.ts';
 import { controlAt } from './control-cells.ts';
@@ -76,5 +76,6 @@ export function offersAt(world: World, table: RowsTable, place: RowsPosition | n
   const found = attemptAtPlace(table, place);
   const voter = table.rows[place?.row ?? -1]?.node;
   if (found === null || voter === undefined || !hasWords(found.column)) return { click: null, menu: [] };
-  return cellOffers(world, place!.slot, { facts: found.facts, phase: place!.attempt!.phase, voter });
+  const offers = cellOffers(world, place!.slot, { facts: found.facts, phase: place!.attempt!.phase, voter });
+  return allowedOffers(offers, table.allows);
 }

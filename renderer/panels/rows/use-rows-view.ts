@@ -5,6 +5,7 @@ import { clamp } from '#view/stage/layout/geometry.ts';
 import type { PinnedAttempt } from '#view/stage/rows/attempts/unfold.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { useActing } from '../../stores/acting.ts';
+import { useByHand } from '../../stores/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useLecture } from '../../stores/lecture.ts';
@@ -29,6 +30,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   const column = useColumn();
   const lecture = useLecture();
   const acting = useActing();
+  const byHand = useByHand();
   const own = useOwnValue();
   /** The last slot in sight, or `null` to follow the end. It is fractional, so that small wheel movements add up. */
   const last = shallowRef<number | null>(null);
@@ -55,6 +57,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
       selected: selection.slot,
       attempt: attempt.value,
       picked: acting.picked,
+      allows: byHand.allows,
       own: lecture.isSlide ? null : own.current,
       violation: checks.undismissed[0] ?? column.missingEntry,
       last: last.value && Math.round(last.value),

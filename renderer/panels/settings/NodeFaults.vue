@@ -60,7 +60,9 @@ function nodeNow(): NodeWorld | undefined {
     </button>
     <p v-if="isOpen && lacking !== null" :id="id" class="body faint-text">{{ lacking }}</p>
     <div v-else-if="isOpen" :id="id" class="body">
-      <NodeFaultSetting v-for="fault in nodeFaults" :key="fault.name" :node="props.node" :fault="fault" />
+      <template v-if="run.allows('fault')">
+        <NodeFaultSetting v-for="fault in nodeFaults" :key="fault.name" :node="props.node" :fault="fault" />
+      </template>
       <h3>Timers</h3>
       <p v-if="timers.length === 0" class="faint-text">No timer is set.</p>
       <ul v-else>
@@ -68,6 +70,7 @@ function nodeNow(): NodeWorld | undefined {
           <span class="grow">{{ timer.text }}</span>
           <span class="left muted-text">{{ timer.left }}</span>
           <button
+            v-if="run.allows('fire')"
             v-if="run.allows('fire')"
             type="button"
             class="button ghost"

@@ -22,7 +22,7 @@ const typed = shallowRef('');
 const problem = shallowRef('');
 
 /** Counts up, so that the entries can be told apart. */
-const suggestion = computed(() => {
+const nextPut = computed(() => {
   const puts = run.world!.steps.filter(({ step }) => step.type === 'operate' && step.operation.type === 'put');
   return `put x = ${puts.length + 1}`;
 });
@@ -30,14 +30,13 @@ const examples = computed(() => {
   const member = run.nodes.findLast((one) => one !== node);
   const canTransfer = member !== undefined && whyNotStep(run.world!, { type: 'transfer', node, member }) === null;
   return [
-    suggestion.value,
-    'get x',
-    'begin',
-    members.spare !== null && `add ${nameOf(members.spare)}`,
-    member !== undefined && `remove ${nameOf(member)}`,
-    canTransfer && `transfer to ${nameOf(member)}`,
+    ...(run.allows('request') ? [nextPut.value, 'get x', 'begin'] : []),
+    run.allows('members') && members.spare !== null && `add ${nameOf(members.spare)}`,
+    run.allows('members') && member !== undefined && `remove ${nameOf(member)}`,
+    run.allows('request') && canTransfer && `transfer to ${nameOf(member)}`,
   ].filter((one) => one !== false);
 });
+const suggestion = computed(() => examples.value[0] ?? '');
 
 function fill(text: string): void {
   [typed.value, problem.value] = [text, ''];

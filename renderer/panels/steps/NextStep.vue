@@ -13,8 +13,17 @@ import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import AskServer from './AskServer.vue';
 import { moveFocus } from '../../lib/embedded.ts';
+import { isTouch } from '../../lib/pointer.ts';
 
 const SUGGESTIONS = ['red', 'blue', 'green', 'amber', 'violet', 'white', 'black', 'pink'];
+const MESSAGE_STEPS = [
+  {
+    label: 'all talk',
+    step: { type: 'talk' },
+    meaning: 'Delivers the messages that wait among the servers, and their replies.',
+  },
+  { label: 'drop all', step: { type: 'drop-all' }, meaning: 'Loses every waiting message.' },
+] as const;
 
 const run = useRun();
 const byHand = useByHand();
@@ -54,12 +63,39 @@ const suggestion = computed(() => {
   const used = taken.value.flatMap((step) => ('value' in step ? [step.value] : []));
   return wanted.value ?? SUGGESTIONS.find((one) => !used.includes(one)) ?? `v${used.length + 1}`;
 });
+/** Whether a challenge, if there is one, allows any request, or the step with the suggested value. */
+const hasField = computed(() =>
+  acting.hasLogs ? run.allows('request') || run.allows('members') : byHand.allows(stepWith(suggestion.value)),
+);
 const title = computed(() => {
+  if (!hasField.value) return 'Next step at';
   if (acting.hasLogs) return 'Ask a server';
   if (!byHand.hasPhases) return 'Next step at';
   return `New ${run.face.words.rank}${slot.value === 1 ? '' : ` in ${slotWord(run.face, run.protocol)} ${slot.value}`}`;
 });
 const inSlot = computed(() => (slot.value === 1 ? {} : { slot: slot.value }));
+const nodeSteps = computed(() => {
+  const nodes = [node.value];
+  const steps: [label: string, step: TraceStep][] = isUp.value
+    ? [
+        byHand.hasPhases
+          ? ['learns', { type: 'learn', nodes, ...inSlot.value }]
+          : ['times out', { type: 'timeout', node: node.value }],
+        ['crashes', { type: 'crash', nodes }],
+      ]
+    : [
+        ['restarts', { type: 'restart', nodes }],
+        [`${run.allows('restart') ? '' : 'restarts '}with an erased disk`, { type: 'restart', nodes, erased: true }],
+      ];
+  return steps.filter(([, step]) => byHand.allows(step));
+});
+const messageSteps = computed(() => MESSAGE_STEPS.filter(({ step }) => byHand.allows(step)));
+
+function stepWith(value: string): TraceStep {
+  const fields = { node: node.value, value, ...inSlot.value };
+  if (!byHand.hasPhases) return { type: 'propose', ...fields };
+  return { type: 'prepare', round: nextRound(run.world!, node.value, slot.value), to: [], ...fields };
+}
 
 watch(
   () => selection.node,
@@ -83,8 +119,8 @@ watch(
 
 function pick(one: NodeId, { detail }: MouseEvent): void {
   picked.value = one;
-  // After a click, the value can be typed at once. The keyboard keeps its place.
-  if (detail > 0 && byHand.hasPhases) void nextTick(() => field.value?.focus());
+  // After a click, the value can be typed at once. The keyboard keeps its place, and a tap opens no keyboard.
+  if (detail > 0 && !isTouch.value && byHand.hasPhases) void nextTick(() => field.value?.focus());
 }
 
 /** Keeps the node chosen, although a step may end the role for which it was offered. */
@@ -95,18 +131,7 @@ function take(step: TraceStep): Promise<boolean> {
 
 async function submit(): Promise<void> {
   if (request.value !== null) return request.value.submit();
-  const value = typed.value.trim() || suggestion.value;
-  const step: TraceStep = byHand.hasPhases
-    ? {
-        type: 'prepare',
-        node: node.value,
-        round: nextRound(run.world!, node.value, slot.value),
-        value,
-        to: [],
-        ...inSlot.value,
-      }
-    : { type: 'propose', node: node.value, value, ...inSlot.value };
-  if (!(await take(step))) return;
+  if (!(await take(stepWith(typed.value.trim() || suggestion.value)))) return;
   typed.value = '';
   // The next key is usually a shortcut, which the field would take as text.
   field.value?.blur();
@@ -130,13 +155,14 @@ async function submit(): Promise<void> {
         </button>
       </div>
     </div>
-    <div ref="valueRow" class="row" tabindex="-1">
+    <div v-if="hasField" ref="valueRow" class="row" tabindex="-1">
       <AskServer v-if="acting.hasLogs" ref="request" :node="node" />
       <p v-else-if="!proposes(node)" class="role muted-text">
         {{ nameOf(node) }} is not a {{ run.face.words.proposer }}.
       </p>
       <template v-else>
         <input
+          v-if="run.allows('propose')"
           ref="field"
           v-model="typed"
           class="field"
@@ -150,46 +176,23 @@ async function submit(): Promise<void> {
         <button type="submit" class="button">{{ byHand.hasPhases ? 'Prepare' : 'Propose' }}</button>
       </template>
     </div>
-    <div class="row others" role="group" :aria-label="`Other steps of ${nameOf(node)}`">
+    <div v-if="nodeSteps.length > 0" class="row others" role="group" :aria-label="`Other steps of ${nameOf(node)}`">
       <b :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
-      <template v-if="isUp">
-        <button
-          v-if="byHand.hasPhases"
-          type="button"
-          class="button"
-          @click="take({ type: 'learn', nodes: [node], ...inSlot })"
-        >
-          learns
-        </button>
-        <button v-if="!byHand.hasPhases" type="button" class="button" @click="take({ type: 'timeout', node })">
-          times out
-        </button>
-        <button type="button" class="button" @click="take({ type: 'crash', nodes: [node] })">crashes</button>
-      </template>
-      <template v-else>
-        <button type="button" class="button" @click="take({ type: 'restart', nodes: [node] })">restarts</button>
-        <button type="button" class="button" @click="take({ type: 'restart', nodes: [node], erased: true })">
-          with an erased disk
-        </button>
-      </template>
+      <button v-for="[label, step] in nodeSteps" :key="label" type="button" class="button" @click="take(step)">
+        {{ label }}
+      </button>
     </div>
-    <div class="row others" role="group" aria-label="Steps for all waiting messages">
+    <div v-if="messageSteps.length > 0" class="row others" role="group" aria-label="Steps for all waiting messages">
       <span>Messages</span>
       <button
+        v-for="{ label, step, meaning } in messageSteps"
+        :key="label"
         type="button"
         class="button"
-        data-explain="Delivers the messages that wait among the servers, and their replies."
-        @click="take({ type: 'talk' })"
+        :data-explain="meaning"
+        @click="take(step)"
       >
-        all talk
-      </button>
-      <button
-        type="button"
-        class="button"
-        data-explain="Loses every waiting message."
-        @click="take({ type: 'drop-all' })"
-      >
-        drop all
+        {{ label }}
       </button>
     </div>
   </form>
@@ -219,11 +222,11 @@ async function submit(): Promise<void> {
 }
 
 .nodes button {
-  min-width: 28px;
-  height: 26px;
+  min-width: var(--control);
+  height: var(--control);
   padding: 0 4px;
   border: 1px solid var(--line-strong);
-  border-radius: 13px;
+  border-radius: var(--control);
   background: none;
   color: var(--node);
   font-size: var(--size-m);

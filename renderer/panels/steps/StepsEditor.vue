@@ -109,14 +109,13 @@ const example = computed(() => {
 .editor {
   flex: 1 1 0;
   min-height: 0;
-  padding: 0 var(--space-3) var(--space-3);
-  overflow: hidden auto;
+  padding: 0 var(--space-3) var(--space-2);
 }
 
 textarea {
   flex: 1 1 0;
   width: 100%;
-  min-height: 80px;
+  min-height: 44px;
   padding: var(--space-2);
   line-height: 1.6;
   text-align: left;
@@ -125,7 +124,6 @@ textarea {
 
 .remarks {
   display: grid;
-  flex: none;
   gap: var(--space-1);
   max-height: 35%;
   overflow: hidden auto;

@@ -15,14 +15,28 @@ import StepsEditor from './StepsEditor.vue';
 import { useStepBlocks } from './use-step-blocks.ts';
 import { scrollToShow } from '../../lib/embedded.ts';
 
+/** In a lower panel, the controls scroll with the steps instead of staying below them, px. */
+const PINNED_HEIGHT_MIN = 320;
+
 const run = useRun();
 const byHand = useByHand();
 const acting = useActing();
 const editor = useStepEditor();
 const ui = useUi();
 const list = useTemplateRef<HTMLElement>('list');
+const panel = useTemplateRef<HTMLElement>('panel');
+const size = useSize(panel);
+const listSize = useSize(list);
+const isLow = computed(() => size.value.height > 0 && size.value.height < PINNED_HEIGHT_MIN);
+const advice = computed(() => {
+  if (run.session?.header.challenge !== undefined) return '';
+  if (byHand.hasPhases) return 'Choose a node and a value, and then Prepare. Deliver its messages in the table.';
+  return acting.hasLogs
+    ? 'In the logs, let a server Stand, and Ask the others for their votes. Then Copy its entries.'
+    : 'Let a node time out, or open the count beside a node to deliver what waits there.';
+});
 const { blocks, drawInSight } = useStepBlocks(
-  list,
+  computed(() => (isLow.value ? panel.value : list.value)),
   () => byHand.steps.length,
   () => byHand.count - 1,
 );
@@ -45,10 +59,12 @@ watch(
     () => ui.tab,
     () => editor.draft === null,
     list,
-    useSize(list),
+    size,
+    () => isLow.value || listSize.value,
   ],
   async () => {
     await nextTick();
+    if (isLow.value && run.past === null) scrollToShow(panel.value?.lastElementChild);
     scrollToShow(list.value?.querySelector('[aria-current]')?.parentElement);
   },
   { immediate: true },
@@ -70,16 +86,16 @@ onUnmounted(() => document.removeEventListener('paste', paste));
 
 <template>
   <StepsEditor v-if="editor.draft !== null" />
-  <section v-show="editor.draft === null" class="steps flex-column" aria-label="Steps">
+  <section
+    v-show="editor.draft === null"
+    ref="panel"
+    class="steps flex-column"
+    :class="{ low: isLow }"
+    aria-label="Steps"
+    @scroll.passive="drawInSight"
+  >
     <p v-if="blocks.length === 0" class="none">
-      {{
-        byHand.hasPhases
-          ? 'Choose a node and a value, and click Prepare. Then deliver its messages in the table.'
-          : acting.hasLogs
-            ? 'In the logs, click Stand at a server, and Ask the others for their votes. Then Copy its entries.'
-            : 'Let a node time out, or click the count beside a node to deliver what waits there.'
-      }}
-      Each step is written here. You can also type or paste a trace.
+      {{ advice }} Each step is written here. You can also type or paste a trace.
       <ActionButton v-if="run.frameNow > 0" name="start-by-hand" word />
     </p>
     <ol v-else ref="list" aria-label="Steps" @scroll.passive="drawInSight">
@@ -118,16 +134,24 @@ onUnmounted(() => document.removeEventListener('paste', paste));
 .steps {
   flex: 1 1 0;
   min-height: 0;
-  overflow: hidden auto;
   font-size: var(--size-frame);
 }
 
 .none,
 ol {
   flex: 1 1 0;
-  min-height: 56px;
+  min-height: 0;
   margin: 0;
   overflow: hidden auto;
+}
+
+.low {
+  overflow: hidden auto;
+}
+
+.low > :is(.none, ol) {
+  flex: 1 0 auto;
+  overflow: visible;
 }
 
 .none {

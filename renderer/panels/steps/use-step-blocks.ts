@@ -32,7 +32,7 @@ export function useStepBlocks(list: Readonly<Ref<HTMLElement | null>>, length: (
   function drawInSight(): void {
     if (list.value === null) return;
     const view = elementBounds(list.value);
-    for (const placeholder of list.value.querySelectorAll<HTMLElement>(':scope > [data-block]')) {
+    for (const placeholder of list.value.querySelectorAll<HTMLElement>('[data-block]')) {
       const { top, height } = elementBounds(placeholder);
       if (top < view.top + 2 * view.height && top + height > view.top - view.height)
         drawn.add(Number(placeholder.dataset.block));

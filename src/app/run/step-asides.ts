@@ -62,7 +62,9 @@ async function textsOf(session: RunSession, { entry, command, isByHand }: HandLi
   const holdsAgain = (later: HandLine): boolean =>
     later.command.type === 'hold' && later.command.on && later.entry.at === entry.at && later.entry.seq > entry.seq;
   if (command.type === 'by-hand' && !command.on && !all.some(holdsAgain))
-    texts = await toldAt(session, entry.seq, (world) => releaseNotes(world).map((note) => `${note}.`));
+    texts = await toldAt(session, entry.seq, (world) =>
+      releaseNotes(world, session.header.challenge?.moves).map((note) => `${note}.`),
+    );
   return texts.length > 0 ? texts : [withNames(session.header.names, () => commandText(command))];
 }
 

@@ -196,7 +196,7 @@ export class RunReport {
       if (event.type === 'byHand' && !event.on) {
         text += this.#traceTable();
         if (!this.#options.json && this.#world.steps.length > 0) text += TRACE_ENDED;
-        this.#releaseNotes = releaseNotes(this.#world);
+        this.#releaseNotes = releaseNotes(this.#world, this.#header.challenge?.moves);
       }
       const isPrinted = this.#isPrinted(event, row.group);
       const changes = isPrinted ? newValuesText(this.#world, event) : '';

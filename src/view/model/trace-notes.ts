@@ -1,5 +1,6 @@
 /** Says what follows a trace, where its author may expect otherwise. These are no warnings: the run is as specified. */
 import { isHandCommand } from '#engine/cluster/commands/commands.ts';
+import { moveNames, type ChallengeMove } from '#engine/cluster/commands/moves.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { arrivalsOf } from '#engine/cluster/world/arrivals.ts';
 import type { World } from '#engine/cluster/world/world.ts';
@@ -18,26 +19,31 @@ export function lateCommandNotes({ script = [] }: RunHeader): string[] {
   ];
 }
 
-/** Says what leaving By hand sets in motion. Call before that event is applied. */
-export const releaseNotes = (world: World): string[] => [...messageNotes(world), ...retryNotes(world)];
+/**
+ * Says what leaving By hand sets in motion. Call before that event is applied.
+ * @param moves those that the notes may advise
+ */
+export function releaseNotes(world: World, moves: readonly ChallengeMove[] = moveNames): string[] {
+  return [...messageNotes(world, moves.includes('drop')), ...retryNotes(world, moves.includes('crash'))];
+}
 
-function retryNotes({ operations, steps }: World): string[] {
+function retryNotes({ operations, steps }: World, mayCrash: boolean): string[] {
   const open = [...operations.values()].filter(({ result, lost }) => result === null && !lost);
   const [first, ...others] = new Set(open.map(({ client }) => nameOf(client)));
   if (first === undefined || steps.length === 0) return [];
   return [
-    `After step ${steps.length}, ${listText([first, ...others])} will retry what is unanswered, so it can still take effect. ` +
-      `To stop a client, end the trace with "${first} crashes"`,
+    `After step ${steps.length}, ${listText([first, ...others])} will retry what is unanswered, so it can still take effect` +
+      (mayCrash ? `. To stop a client, end the trace with "${first} crashes"` : ''),
   ];
 }
 
-function messageNotes(world: World): string[] {
+function messageNotes(world: World, mayDrop: boolean): string[] {
   const { steps, holding } = world;
   const count = arrivalsOf(world, ({ held }) => held).length;
   if (count === 0 || steps.length === 0 || holding) return [];
   const [messages, them] = count === 1 ? ['1 waiting message', 'it'] : [`${count} waiting messages`, 'them'];
   return [
-    `After step ${steps.length} the cluster runs by itself, so ${messages} can now arrive. ` +
-      `To lose ${them}, end the trace with "drop all"`,
+    `After step ${steps.length} the cluster runs by itself, so ${messages} can now arrive` +
+      (mayDrop ? `. To lose ${them}, end the trace with "drop all"` : ''),
   ];
 }

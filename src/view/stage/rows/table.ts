@@ -10,7 +10,7 @@ import { logExtent } from '../../model/server-rows.ts';
 import { clamp } from '../layout/geometry.ts';
 import { hasWords, type AttemptBlock, type AttemptColumn } from './attempts/block.ts';
 import { captionsOf } from './attempts/caption.ts';
-import { unsentPhases, type UnsentPhase } from './attempts/controls.ts';
+import { unsentPhases, type StepFilter, type UnsentPhase } from './attempts/controls.ts';
 import { unfoldSlots, type PinnedAttempt } from './attempts/unfold.ts';
 import type { Wording } from './attempts/words.ts';
 import { foldContents, hasLog, slotContents, type Cell, type CellSource, type ColumnContents } from './cells.ts';
@@ -51,6 +51,8 @@ export interface RowsRequest {
   readonly attempt?: PinnedAttempt | null;
   /** By hand, the leader or candidate that the user has selected. */
   readonly picked?: PickedServer | null;
+  /** By hand, the steps that cells may offer. @default all */
+  readonly allows?: StepFilter;
   /** The violation to mark, once it has happened. @default the first that concerns a slot */
   readonly violation?: (Pick<ViolationWorld, 'slot' | 'seq'> & { readonly note?: string }) | undefined;
   /** The last slot in sight, if the user has scrolled back. */
@@ -100,6 +102,7 @@ export interface RowsTable {
   readonly left: number;
   /** `null` unless a replicated log is played by hand. */
   readonly controls: LogControls | null;
+  readonly allows: StepFilter;
   readonly heading: string;
   readonly isLog: boolean;
   readonly isThin: boolean;
@@ -112,8 +115,10 @@ export interface RowsTable {
   readonly notes: readonly ColumnNote[];
 }
 
+const allowsAll: StepFilter = () => true;
+
 export function rowsTable(world: World, request: RowsRequest): RowsTable {
-  const { width, height, withholds = false, showsMarks = false, step = 1 } = request;
+  const { width, height, withholds = false, showsMarks = false, step = 1, allows = allowsAll } = request;
   const face = faceIn(world);
   const { words, isOpaque = false } = face;
   const isLog = hasLog(world);
@@ -134,7 +139,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const marked = [...notes.map(({ slot }) => slot), ...rows.map(({ next = 0 }) => next)];
   const begun = isLog ? [] : (world.attempts?.slots.keys() ?? []);
   const last = Math.max(isOpaque ? 0 : 1, highest, ...marked, ...begun, ...(withholds ? [] : world.chosen.keys()));
-  const controls = hasLogSteps(world) ? logControls(world, rows, width - MARGIN, request.picked ?? null) : null;
+  const controls = hasLogSteps(world) ? logControls(world, rows, width - MARGIN, request.picked ?? null, allows) : null;
   const { left, right } = controls ?? { left: NAMES_WIDTH, right: width - MARGIN };
   const end = controls ? Math.max(last, Math.floor((right - left) / ENTRY_BY_HAND)) : Math.ceil(last / step) * step;
   const source = { world, rows, withholds, colourOf: rankColours(ledRanks(world)) };
@@ -143,7 +148,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
     const { slot, attempts, wording, brief } = block;
     const placed = block.columns(x);
     const worded = placed.filter(hasWords).map(({ from }) => attempts.at(from)!);
-    const unsent = unsentPhases(world, slot, attempts, worded);
+    const unsent = unsentPhases(world, slot, attempts, worded, allows);
     const own = columns.find(({ from }) => from === slot)!;
     const noted = notes.flatMap((note) => (note.slot === slot ? note.text : [])).join('; ');
     const room = own.x + own.width - placed[0]!.x - (noted === '' ? 0 : 13 * emsOf(noted) + 14);
@@ -163,6 +168,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
     headHeight,
     left,
     controls,
+    allows,
     width,
     height: Math.max(0, ...rows.map((row) => row.y + row.height)),
     heading: withholds || end === 0 || unfolded[0]?.slot === 1 ? '' : capital(words.chosen),

@@ -23,6 +23,12 @@ export interface CellOffers {
   readonly menu: readonly CellOffer[];
 }
 
+export type StepFilter = (step: TraceStep) => boolean;
+
+export function allowedOffers({ click, menu }: CellOffers, allows: StepFilter): CellOffers {
+  return { click: click !== null && allows(click.step) ? click : null, menu: menu.filter(({ step }) => allows(step)) };
+}
+
 /** An attempt whose phase 2 the user can begin by a click on one of these voters, at once or once it is `isReady`. */
 export interface UnsentPhase {
   readonly id: number;
@@ -51,12 +57,15 @@ export function unsentPhases(
   slot: number,
   attempts: AttemptList,
   shown: readonly AttemptFacts[],
+  allows: StepFilter,
 ): UnsentPhase[] {
   if (!isControl(world)) return [];
   const voters = votersOf(world);
   return shown.flatMap((facts) => {
     if (facts.value !== null || facts.isGiven || isSuperseded(attempts, facts)) return [];
-    const isReady = whyNotStep(world, phaseStep(slot, { facts, phase: 2, voter: voters[0]! }, false)) === null;
+    const step = phaseStep(slot, { facts, phase: 2, voter: voters[0]! }, false);
+    if (!allows(step)) return [];
+    const isReady = whyNotStep(world, step) === null;
     return isReady || latestOf(attempts, facts.rank.node) === facts ? { id: facts.id, voters, isReady } : [];
   });
 }

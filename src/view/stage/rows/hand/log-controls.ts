@@ -6,6 +6,7 @@ import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { actingServer, answersTo, candidateWord, type PickedServer } from '#view/model/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { clamp } from '../../layout/geometry.ts';
+import { allowedOffers, type StepFilter } from '../attempts/controls.ts';
 import type { Cell, ColumnContents } from '../cells.ts';
 import type { Span } from '../folding.ts';
 import { abridger, emsOf } from '../labels.ts';
@@ -54,9 +55,11 @@ export function logControls(
   placed: readonly PlacedRow[],
   width: number,
   picked: PickedServer | null,
+  allows: StepFilter,
 ): LogControls {
   const acting = actingServer(world, picked);
   const answers = acting === null ? null : answersTo(world, acting);
+  const entryAt = entryControls(world, acting);
   const logs = serverLogs(world);
   const names = placed.map(({ node }) => nameOf(node));
   const abridge = abridger(names);
@@ -68,9 +71,9 @@ export function logControls(
       name: abridge(names[i]!, NAME_EMS_MAX),
       status: statusOf(world, row, log),
       answer,
-      vote: answer === null ? NO_CONTROL : voteControl(world, acting!, node, answer),
-      stand: standControl(world, acting, node),
-      power: powerControl(row),
+      vote: answer === null ? NO_CONTROL : allowedControl(voteControl(world, acting!, node, answer), allows),
+      stand: allowedControl(standControl(world, acting, node), allows),
+      power: allowedControl(powerControl(row), allows),
     };
   });
   const statusLeft = NAME_LEFT + Math.ceil(NAME_SIZE * Math.max(...rows.map(({ name }) => emsOf(name)))) + 8;
@@ -89,8 +92,17 @@ export function logControls(
     },
     rows,
     changes: changesOfStep(world),
-    entry: entryControls(world, acting),
+    entry(row, slot) {
+      const control = entryAt(row, slot);
+      return control && allowedControl(control, allows);
+    },
   };
+}
+
+/** Leaves out the steps that are not allowed, and the button of such a step. */
+function allowedControl<Control extends CellControl>(control: Control, allows: StepFilter): Control {
+  const offers = allowedOffers(control, allows);
+  return { ...control, ...offers, label: offers.click === control.click ? control.label : '' };
 }
 
 function statusOf(world: World, { leading, memberStatus, isCutOff }: PlacedRow, { role, rank }: ServerLog): string[] {
