@@ -4,6 +4,7 @@ import { Pencil, Play, X } from '@lucide/vue';
 import { onMounted, onUnmounted, useTemplateRef } from 'vue';
 import { plural } from '#util/plural.ts';
 import { isTakingKeys } from '../actions/keys.ts';
+import { isTouch } from '../lib/pointer.ts';
 import type { Notes } from '../stores/notebook.ts';
 import IconButton from './IconButton.vue';
 
@@ -43,7 +44,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
           :aria-label="`${answer}: ${notes.votes[i]}`"
           @click="notes.vote(i)"
         >
-          <kbd v-if="notes.isWaiting" class="kbd" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
+          <kbd v-if="notes.isWaiting && !isTouch" class="kbd" aria-hidden="true">{{ i + 1 }}</kbd>{{ answer
           }}<b v-if="notes.votes[i]! > 0">{{ plural(notes.votes[i]!, 'vote') }}</b>
         </button>
       </li>

@@ -1,6 +1,9 @@
 /** The pointer in use. A laptop may have both a mouse and a touch screen, so the latest press decides. */
 import { shallowRef } from 'vue';
 
+/** Half the width of a finger's target, px. */
+export const FINGER_REACH = 22;
+
 export const isTouch = shallowRef(globalThis.matchMedia?.('(pointer: coarse)').matches ?? false);
 
 globalThis.addEventListener?.('pointerdown', ({ pointerType }) => (isTouch.value = pointerType === 'touch'), true);

@@ -43,6 +43,7 @@ const offersByHand = computed(() => run.whyNot('step') === null && !ui.compared)
 }
 
 .footer :deep(button) {
+  max-height: 30px;
   pointer-events: auto;
 }
 

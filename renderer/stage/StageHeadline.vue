@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The stage's headline: the situation or a failure in one line. Below it is the phase or, while paused, the detail. */
+/** The stage's headline: the situation or a failure in one sentence. Below it is the phase or, while paused, the detail. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
 import { violationText } from '#kit/proofs/violation-text.ts';
@@ -23,6 +23,9 @@ import { useSituation } from './use-situation.ts';
 
 /** A generous mean width of a character in the second line, px. */
 const LETTER_PX = 6.9;
+/** In a narrower box the headline wraps, in lines of this height, px. */
+const ONE_LINE_WIDTH = 576;
+const WRAPPED_LINE = 18;
 
 const ProgramVerdict = onDemand(() => import('../panels/program/ProgramVerdict.vue'));
 
@@ -30,6 +33,8 @@ const props = defineProps<{
   slotNumber: number;
   /** The values as the nodes' cards show them, one per line. */
   values?: string | undefined;
+  /** The islands start where the second line would be. */
+  low?: boolean;
 }>();
 
 const run = useRun();
@@ -41,6 +46,9 @@ const ui = useUi();
 const why = useWhy();
 const box = ref<HTMLElement | null>(null);
 const size = useSize(box);
+const title = ref<HTMLElement | null>(null);
+const titleSize = useSize(title);
+const wraps = computed(() => size.value.width > 0 && size.value.width < ONE_LINE_WIDTH);
 const isMoving = computed(() => run.playing || timeline.replaying);
 const { situation, progress } = useSituation(isMoving);
 const recovery = useRecovery(isMoving);
@@ -73,8 +81,8 @@ const failure = computed(() => {
   const incident = run.playing ? null : timeline.shownIncident;
   if (incident === null) return null;
   const { headline, steps } = incident;
-  const title = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0];
-  return { title, facts: steps.map(({ text }) => text) };
+  const brief = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0];
+  return { title: brief, facts: steps.map(({ text }) => text) };
 });
 const text = computed(() =>
   run.withholds
@@ -106,13 +114,19 @@ function detailSentences(): readonly string[] {
   );
 }
 
+/** The length of the lines that the headline leaves, px. */
+const detailRoom = computed(() => {
+  const width = size.value.width || Infinity;
+  if (wraps.value) return width * ((props.low ? 2 : 3) - Math.round(titleSize.value.height / WRAPPED_LINE));
+  return props.low ? width - titleSize.value.width : width;
+});
+
 /** As many whole sentences as fit. */
 const detail = computed(() => {
   const said = isMoving.value || stepping.said === '' ? [] : [stepping.said];
   const sentences = [...said, ...detailSentences()];
-  const kept = isMoving.value ? 1 : said.length;
-  while (sentences.length > kept && sentences.join(' ').length * LETTER_PX > (size.value.width || Infinity))
-    sentences.pop();
+  const kept = wraps.value || props.low ? 0 : isMoving.value ? 1 : said.length;
+  while (sentences.length > kept && sentences.join(' ').length * LETTER_PX > detailRoom.value) sentences.pop();
   return sentences.join(' ');
 });
 const asks = computed(
@@ -128,9 +142,9 @@ const asks = computed(
   <div
     ref="box"
     class="headline"
-    :class="{ alone: !asks, moving: isMoving, asking: run.withholds, judged: run.program !== null }"
+    :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.program !== null }"
   >
-    <p class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
+    <p ref="title" class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
     <p class="why"><NodeText :text="detail" /></p>
   </div>
 </template>
@@ -183,20 +197,46 @@ const asks = computed(
   line-height: 18px;
 }
 
-/* On a low stage the islands start where the second line would be, so the phase stands beside the headline. */
+.low:not(.wraps) {
+  display: flex;
+  align-items: baseline;
+  gap: 12px;
+}
+
+.wraps {
+  top: 6px;
+  white-space: normal;
+}
+
+.wraps .now {
+  font-size: clamp(14px, (100cqw - 12px - var(--right)) / 19.5, 17px);
+  line-height: 18px;
+}
+
+.wraps .why {
+  margin: 0;
+  font-size: var(--size-m);
+}
+
+@container (max-width: 559px) {
+  .headline {
+    --right: 72px;
+
+    left: 12px;
+  }
+
+  .judged {
+    --right: 164px;
+  }
+
+  .questions {
+    right: 8px;
+  }
+}
+
 @container (max-height: 279px) {
   .questions {
     top: 6px;
-  }
-
-  .headline:not(.moving) .why {
-    display: none;
-  }
-
-  .moving {
-    display: flex;
-    align-items: baseline;
-    gap: 12px;
   }
 }
 </style>

@@ -79,7 +79,13 @@ const whole = computed(() =>
 
 <template>
   <ContextMenuPortal>
-    <ContextMenuContent class="menu" :collision-padding="8" @close-auto-focus="closed">
+    <ContextMenuContent
+      class="menu"
+      :collision-padding="8"
+      prioritize-position
+      sticky="always"
+      @close-auto-focus="closed"
+    >
       <PacketItems v-if="subject.type === 'packet'" :packet="subject.packet" />
       <LinkItems v-else-if="subject.type === 'link'" :link="subject.link" @settings="then = () => emit('settings')" />
       <template v-else>

@@ -67,7 +67,7 @@ useCardBounds(
 }
 
 /* A low stage has room for the islands only beside the note. */
-@container (max-height: 339px) {
+@container (max-height: 339px) and (min-width: 560px) {
   .note:not(.docked) {
     right: 12px;
     bottom: 36px;
@@ -108,5 +108,42 @@ useCardBounds(
 
 .docked {
   max-width: min(560px, calc(100% - 156px));
+}
+
+/* On a narrow stage, the note takes the headline's place, and leaves room for a row of nodes. */
+@container (max-width: 559px) {
+  section.note[role] {
+    inset: 4px 8px auto;
+    gap: var(--space-2);
+    align-items: start;
+    width: auto;
+    max-width: none;
+    max-height: calc(100% - 112px);
+    padding: var(--space-2);
+    overflow-y: auto;
+    transform: none;
+  }
+
+  section.note.docked {
+    right: 70px;
+  }
+
+  .note :deep(.text) {
+    font-size: 14px;
+    line-height: 18px;
+  }
+
+  .note :deep(:is(.text, .answers)[class]) {
+    grid-column: 1;
+  }
+
+  .note :deep(.buttons) {
+    position: sticky;
+    top: 0;
+    grid-area: 1 / 2 / 3;
+    flex-wrap: wrap;
+    justify-content: end;
+    width: min-content;
+  }
 }
 </style>

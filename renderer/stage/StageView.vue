@@ -5,6 +5,7 @@ import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
 import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import type { NodeId } from '#kit/protocol.ts';
 import { heldCount } from '../actions/packet-actions.ts';
+import { isTouch } from '../lib/pointer.ts';
 import { stableList } from '../lib/stable.ts';
 import { useByHand } from '../stores/by-hand.ts';
 import { useLecture } from '../stores/lecture.ts';
@@ -17,7 +18,10 @@ import { useUi } from '../stores/ui.ts';
 import { presented } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
 import IslandCaption from './islands/IslandCaption.vue';
-import { roomOf, slideRoom } from '#view/stage/layout/layout.ts';
+import { LOW_STAGE, NARROW_STAGE, roomOf, slideRoom } from '#view/stage/layout/layout.ts';
+import { spotBeside, spotInFooter } from '#view/stage/layout/water.ts';
+import NodeActions from './nodes/NodeActions.vue';
+import StageCast from './StageCast.vue';
 import StageDock from './gestures/StageDock.vue';
 import StageFooter from './StageFooter.vue';
 import StageGhost from './gestures/StageGhost.vue';
@@ -56,6 +60,9 @@ const LinkLabels = onDemand(() => import('./links/LinkLabels.vue'));
 const RegionBar = onDemand(() => import('./regions/RegionBar.vue'));
 const SlideHeading = onDemand(() => import('./step/SlideHeading.vue'));
 const StepMessages = onDemand(() => import('./step/StepMessages.vue'));
+
+/** Turns off the menu's own long press, which knows no subject and ends at the slightest move. */
+const NEVER_MS = 2 ** 31 - 1;
 
 defineOptions({ inheritAttrs: false });
 
@@ -96,7 +103,7 @@ const scene = useScene({
   knife: () => stage.knife !== 'away',
 });
 const gestures = useGestures({ root, size, arrangement, scene, hovered });
-const { drag, knife, dock, together, subject, hasDragged } = gestures;
+const { drag, knife, dock, together, tapped, subject, hasDragged } = gestures;
 const { quorums, marks } = useQuorumsOnStage(scene.showQuorums);
 const { cards, slot, focus } = useCards(
   () => members.leaving,
@@ -109,7 +116,7 @@ const { islands, memberChange } = useIslands({ shown, layout, preview, held: dra
 const roving = computed(() => (run.actors.includes(last.value) ? last.value : run.actors[0]));
 const isInspected = computed(() => ui.tab === 'node' && selection.node === hovered.value);
 const hoveredCard = computed(() =>
-  isInspected.value ? null : (cards.value.find((card) => card.node === hovered.value) ?? null),
+  isInspected.value || tapped.value !== null ? null : (cards.value.find((card) => card.node === hovered.value) ?? null),
 );
 const hoveredPlace = computed(() => (hovered.value === null ? null : (layout.value?.nodes.get(hovered.value) ?? null)));
 const isReady = computed(() => run.world !== null && [...run.world.nodes.values()].some((node) => node.view !== null));
@@ -125,17 +132,32 @@ const isParted = computed(() => shown.value.length > 1);
 const step = computed(() =>
   byHand.active && isReady.value && layout.value !== null ? stepPicture(run.world!, layout.value, cards.value) : null,
 );
-const cast = computed(() => {
+const heal = computed(() => {
+  if (layout.value === null) return null;
+  const { heal, islands, look, room, width } = layout.value;
+  if (heal !== null || !hasCuts.value) return heal;
+  return width < NARROW_STAGE
+    ? spotInFooter(layout.value)
+    : spotBeside(islands[0]!.box, look, room, [...stage.cards.values()]);
+});
+const isHealInFooter = computed(() => heal.value !== null && heal.value.y > room.value.bottom);
+const cast = stableList((): string[] => {
+  if (isHealInFooter.value) return [];
   if (byHand.active) {
     const roles = run.world && layout.value ? unequalRolesLine(run.world, hasRoomForRoles(layout.value.look)) : '';
-    return step.value?.tally || (lecture.isSlide ? roles : 'By hand: nothing arrives until you deliver it');
+    return [
+      step.value?.tally || (lecture.isSlide ? roles : 'By hand: nothing arrives until you deliver it'),
+      'By hand',
+    ];
   }
   // The controls of held packets take this line's place.
-  if (run.world === null || layout.value === null || run.world.holding || held.value > 0) return '';
+  if (run.world === null || layout.value === null || run.world.holding || held.value > 0) return [];
+  if (showsHint.value && isTouch.value && size.value.width < NARROW_STAGE)
+    return ['Tap a node, or drag it off its island'];
   const place = slotLine(run.world, slot.value);
   // Roles that all nodes share have been read by the time of the second slot.
   const roles = (place ? unequalRolesLine : rolesLine)(run.world, hasRoomForRoles(layout.value.look));
-  return memberChange.value || [place, roles].filter(Boolean).join(' · ');
+  return [memberChange.value || [place, roles].filter(Boolean).join(' · '), place];
 });
 /** The hint is for a first drag, on a stage where nothing else is going on. */
 const showsHint = computed(() => {
@@ -178,7 +200,7 @@ function sideOf(node: NodeId): Side {
 </script>
 
 <template>
-  <ContextMenuRoot :modal="false">
+  <ContextMenuRoot :modal="false" :press-open-delay="NEVER_MS">
     <ContextMenuTrigger as-child>
       <section
         ref="root"
@@ -196,6 +218,7 @@ function sideOf(node: NodeId): Side {
             slide: lecture.isSlide,
             hulled: quorums !== null,
             picked: selection.slot !== null,
+            noted: stage.cards.has('note'),
             pointing,
           },
         ]"
@@ -257,7 +280,7 @@ function sideOf(node: NodeId): Side {
         <div class="air" aria-hidden="true" />
         <StageSkeleton v-if="!isReady && (!hasWorld || run.playing || run.program !== null)" :nodes="hasWorld" />
         <SlideHeading v-else-if="lecture.isSlide" />
-        <StageHeadline v-else :slot-number="slot" :values="cards[0]?.values" />
+        <StageHeadline v-else :slot-number="slot" :values="cards[0]?.values" :low="size.height < LOW_STAGE" />
         <template v-if="hasWorld && layout !== null">
           <IslandCaption
             v-for="island in islands"
@@ -272,7 +295,7 @@ function sideOf(node: NodeId): Side {
             :class="{ away: drag.held.value.length > 0 }"
             :picture="step"
             :width="size.width"
-            :hovered="hovered"
+            :hovered="hovered ?? tapped"
           />
           <div class="nodes" role="group" aria-label="Nodes">
             <StageNode
@@ -293,10 +316,18 @@ function sideOf(node: NodeId): Side {
           </div>
           <PartitionActions
             v-if="isReady"
-            :class="{ away: drag.held.value.length > 0 }"
+            :class="{ away: drag.held.value.length > 0 || (isHealInFooter && knife.isOut.value) }"
             :layout="layout"
             :cards="cards"
-            :has-cuts="hasCuts"
+            :heal="heal"
+          />
+          <NodeActions
+            v-if="tapped !== null && layout.nodes.has(tapped)"
+            :node="tapped"
+            :layout="layout"
+            :stage="root!"
+            @inspect="gestures.inspect"
+            @close="tapped = null"
           />
           <StageGhost
             v-if="dock.ghost.value !== null"
@@ -326,10 +357,16 @@ function sideOf(node: NodeId): Side {
         </p>
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
           {{ knife.text.value }}
+          <button v-if="isTouch" type="button" class="button primary" data-no-drag @click="stage.knife = 'away'">
+            Done
+          </button>
         </p>
-        <p v-else-if="cast !== '' && isReady" class="cast" :class="{ 'by-hand': byHand.active }">
-          {{ cast }}
-        </p>
+        <StageCast
+          v-else-if="isReady && look !== null"
+          :wordings="cast"
+          :width="size.width"
+          :font-size="look.fontSize"
+        />
         <StageTip
           :packet="scene.tip.value"
           :link="scene.linkTip.value"

@@ -43,7 +43,7 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
   z-index: var(--layer-drawer);
   top: min(100px, 24%);
   left: var(--space-4);
-  width: 15em;
+  width: min(15em, 42%);
   max-height: 55%;
   padding: var(--space-2) var(--space-3) var(--space-3);
   overflow-y: auto;

@@ -23,7 +23,7 @@ interface Box {
   readonly bottom: number;
 }
 
-export type CardName = 'tally' | 'note' | 'legend' | 'quorums';
+export type CardName = 'tally' | 'note' | 'legend' | 'quorums' | 'held';
 
 export const useStage = defineStore('stage', () => {
   const run = useRun();

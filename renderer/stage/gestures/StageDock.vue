@@ -198,7 +198,7 @@ const membersTip = computed(() => {
 }
 
 /* On a short stage, the member count would overlap the tools. */
-@container (max-height: 279px) {
+@container (max-height: 319px) {
   .members {
     display: none;
   }

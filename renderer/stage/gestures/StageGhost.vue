@@ -28,7 +28,7 @@ defineProps<{ node: NodeId }>();
   background: var(--island);
   box-shadow: var(--shadow-3);
   color: var(--node);
-  font-size: clamp(11px, calc(var(--r) * 0.46), 18px);
+  font-size: clamp(12px, calc(var(--r) * 0.46), 18px);
   font-weight: 650;
   letter-spacing: -0.02em;
   pointer-events: none;

@@ -4,19 +4,21 @@ import { isClient, type NodeId } from '#kit/protocol.ts';
 import { isLinked, type LinkPair } from '#view/model/links.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
+import { isTouch } from '../../lib/pointer.ts';
 
 type NodeDiscs = Pick<NodeMotion, 'x' | 'y' | 'reach'>;
 
-/** Hit tolerances, px. Links between servers take precedence over links to clients. */
+/** Hit tolerances, px; twice as much for a finger. Links between servers take precedence over links to clients. */
 const REACH = 7;
 const CLIENT_REACH = 4;
 
 /** Returns the nearest link within tolerance of a point, or `null`. The parts of a link under a node do not count. */
 export function linkAt(world: World, motion: NodeDiscs, at: Point): LinkPair | null {
   let nearest: LinkPair | null = null;
-  let least = REACH;
+  const slack = isTouch.value ? 2 : 1;
+  let least = slack * REACH;
   let toClient: LinkPair | null = null;
-  let leastToClient = CLIENT_REACH;
+  let leastToClient = slack * CLIENT_REACH;
   for (const group of shownIslands(world)) {
     for (let i = 0; i < group.length; i++) {
       for (let j = i + 1; j < group.length; j++) {

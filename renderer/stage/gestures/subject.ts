@@ -20,6 +20,13 @@ export function subjectAt(target: EventTarget | null): StageSubject {
   return target.closest('[data-no-drag]') === null ? { type: 'sea' } : { type: 'control' };
 }
 
+/** Opens the stage's menu as a right-click on `element` would, by default below it. */
+export function openMenuOf(element: Element, at?: { readonly x: number; readonly y: number }): void {
+  const { left, width, bottom } = element.getBoundingClientRect();
+  const { x: clientX, y: clientY } = at ?? { x: left + width / 2, y: bottom };
+  element.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX, clientY }));
+}
+
 /** Returns the node with keyboard focus, which gets the same tooltip as a hovered one. */
 export function focusedNode(target: EventTarget | null): NodeId | null {
   const at = subjectAt(target);

@@ -15,12 +15,13 @@ import {
   type DragOutcome,
   type DropTarget,
 } from './drag.ts';
-import { isWithin, rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
+import { isWithin, rectBetween, squareAround, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import { contains, shoreAround } from '#view/stage/layout/shore.ts';
 import { movedTo } from '#view/model/island-moves.ts';
 import { straitAt } from './strait.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { elementBounds, unscaled } from '../../lib/scale.ts';
 
 interface DragOptions {
@@ -42,6 +43,8 @@ interface DragOptions {
 const DROP_TOLERANCE_PX = 10;
 /** A node stays on its island until dragged this many radii, which tolerates an unsteady hand. */
 const LEAVE_DISTANCE_RADII = 1.6;
+/** A finger that moves no further than this still taps or presses, px. */
+const TREMBLE_PX = 10;
 
 export function useDrag(options: DragOptions) {
   const { root, groups, layout } = options;
@@ -82,9 +85,9 @@ export function useDrag(options: DragOptions) {
     return { x: unscaled(event.clientX - (box?.left ?? 0)), y: unscaled(event.clientY - (box?.top ?? 0)) };
   }
 
-  function down(event: PointerEvent): void {
+  function down(event: PointerEvent, target: Element): void {
     if (event.button !== 0 || pointer !== null) return;
-    const grip = gripOf(event.target);
+    const grip = gripOf(target);
     if (grip === null) return;
     pointer = event.pointerId;
     hasLeft = false;
@@ -118,7 +121,9 @@ export function useDrag(options: DragOptions) {
   }
 
   function finish(outcome: DragOutcome): void {
-    if (pointer !== null && root.value?.hasPointerCapture(pointer)) root.value.releasePointerCapture(pointer);
+    // A finger stays captured until it lifts, or it would choose from the menu that a long press opens under it.
+    if (pointer !== null && !isTouch.value && root.value?.hasPointerCapture(pointer))
+      root.value.releasePointerCapture(pointer);
     window.removeEventListener('keydown', escape, true);
     const at = middleOfHeld();
     pointer = latest = null;
@@ -133,6 +138,7 @@ export function useDrag(options: DragOptions) {
     const at = latest;
     latest = null;
     const before = drag.value;
+    if (before.phase === 'pressed' && isTouch.value && isWithin(squareAround(before.from, TREMBLE_PX), at)) return;
     const after = move(before, at, groups.value, hit);
     if (after === before || after.phase !== 'dragging') return;
     const motion = options.motion();
@@ -188,8 +194,7 @@ export function useDrag(options: DragOptions) {
     return movedTo(groups.value, moving, pair) === null ? null : pair;
   }
 
-  function gripOf(target: EventTarget | null): Grip | null {
-    if (!(target instanceof Element)) return null;
+  function gripOf(target: Element): Grip | null {
     const spare = Number(target.closest<HTMLElement>('[data-spare]')?.dataset.spare ?? 0);
     if (spare > 0) return { type: 'spare', node: spare };
     if (target.closest('[data-no-drag]') !== null) return null;

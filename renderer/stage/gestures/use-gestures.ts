@@ -5,6 +5,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { islandKey } from '#view/stage/layout/layout.ts';
 import { allowsBridge, plannedTopology, rearrange, withCompanions } from '../../actions/partition.ts';
+import { FINGER_REACH, isTouch } from '../../lib/pointer.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
 import { useMembers } from '../../stores/members.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';
@@ -16,7 +17,7 @@ import { neighbour } from '../layout/neighbour.ts';
 import type { useArrangement } from '../layout/use-arrangement.ts';
 import type { useScene } from '../use-scene.ts';
 import type { DragOutcome } from './drag.ts';
-import { focusedNode, subjectAt, type StageSubject } from './subject.ts';
+import { focusedNode, openMenuOf, subjectAt, type StageSubject } from './subject.ts';
 import { useDock } from './use-dock.ts';
 import { useDrag } from './use-drag.ts';
 import { useKnife } from './use-knife.ts';
@@ -29,6 +30,8 @@ interface GestureOptions {
   /** Receives the node that is under the pointer, or has the focus. */
   readonly hovered: Ref<NodeId | null>;
 }
+
+const LONG_PRESS_MS = 600;
 
 export function useGestures({ root, size, arrangement, scene, hovered }: GestureOptions) {
   const run = useRun();
@@ -44,6 +47,14 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   const hasDragged = persistedRef<boolean>('hint-drag', false, (given) => typeof given === 'boolean');
   /** What the latest press or menu was about, and where. */
   let pressed: { readonly subject: StageSubject; readonly place: WindowPoint } | null = null;
+  /** The node whose actions stand beside it. */
+  const tapped = shallowRef<NodeId | null>(null);
+  /** Whether the current touch began beside something open, which it only closes. */
+  let isDismissing = false;
+  /** Whether the current press has opened a menu or an editor. */
+  let hasOpened = false;
+  /** Whether the current press is a finger's or a pen's. */
+  let isHeldOnScreen = false;
 
   const drag = useDrag({
     root,
@@ -64,9 +75,20 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     () => run.session?.run,
     () => {
       together.value = new Set();
+      tapped.value = null;
       drag.cancel();
     },
   );
+  watch(
+    () => selection.node,
+    (node) => node !== tapped.value && (tapped.value = null),
+  );
+  // Not every browser reports a long press as a `contextmenu` event.
+  watch(drag.drag, ({ phase }, _, onCleanup) => {
+    if (phase !== 'pressed' || !isHeldOnScreen) return;
+    const timer = setTimeout(() => openMenuOf(root.value!, pressed!.place), LONG_PRESS_MS);
+    onCleanup(() => clearTimeout(timer));
+  });
   scene.beforeFrame(drag.step);
 
   function finishDrag(outcome: DragOutcome, at: Point): void {
@@ -113,14 +135,17 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   function click({ grip, adding }: Extract<DragOutcome, { type: 'click' }>): void {
     if (grip.type === 'spare') return void members.add();
     if (grip.type !== 'nodes') {
-      if (!openPressed() && grip.type === 'sea') together.value = new Set();
+      hasOpened = !isDismissing && openPressed();
+      if (!hasOpened && grip.type === 'sea') together.value = new Set();
       return;
     }
     // Pressing one node of a multi-selection grips them all, but a click applies to that node only.
     const node = pressed?.subject.type === 'node' ? pressed.subject.node : grip.nodes[0]!;
     if (!adding) {
       together.value = new Set();
-      inspect(node);
+      if (!isTouch.value && !ui.compact) return inspect(node);
+      selection.selectNode(node);
+      tapped.value = node;
       return;
     }
     const next = new Set(together.value);
@@ -129,10 +154,29 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   }
 
   function pointerDown(event: PointerEvent): void {
-    const at = subjectUnder(event);
-    pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
+    const target = targetOf(event);
+    pressed = { subject: subjectUnder(event, target), place: { x: event.clientX, y: event.clientY } };
+    isHeldOnScreen = event.pointerType === 'touch' || event.pointerType === 'pen';
+    isDismissing = isTouch.value && document.querySelector('.menu, .popover, .node-actions') !== null;
+    hasOpened = false;
     scene.lookAt(null);
-    if (!knife.down(event)) drag.down(event);
+    if (!knife.down(event)) drag.down(event, target);
+  }
+
+  /** Returns the pressed element. A finger also hits a small node that it narrowly misses. */
+  function targetOf(event: PointerEvent): Element {
+    const target = event.target as Element;
+    if (!isTouch.value || target.closest('[data-node], [data-no-drag]') !== null) return target;
+    const at = drag.pointOf(event);
+    const [nearest] = [...(layout.value?.nodes ?? [])]
+      .map(([node, { x, y }]) => ({ node, distance: Math.hypot(x - at.x, y - at.y) }))
+      .filter(({ distance }) => distance <= FINGER_REACH)
+      .sort((a, b) => a.distance - b.distance);
+    return (nearest && elementOf(nearest.node)) ?? target;
+  }
+
+  function elementOf(node: NodeId): HTMLElement | null {
+    return root.value?.querySelector(`[data-node="${node}"]`) ?? null;
   }
 
   function openPressed(): boolean {
@@ -145,14 +189,9 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   }
 
   /** Hit-tests the stage. Nodes and controls come first, then packets, links, and islands or the background. */
-  function subjectUnder(event: MouseEvent): StageSubject {
-    const at = subjectAt(event.target);
-    const covered =
-      at.type === 'node' ||
-      at.type === 'control' ||
-      at.type === 'link' ||
-      (event.target as Element).closest?.('button') != null;
-    if (covered) return at;
+  function subjectUnder(event: MouseEvent, target = event.target as Element): StageSubject {
+    const at = subjectAt(target);
+    if (at.type === 'control' || at.type === 'link' || target.closest('button') !== null) return at;
     const { packet, link } = scene.find(drag.pointOf(event));
     if (packet !== null) return { type: 'packet', packet: packet.packet.packet };
     return link === null ? at : { type: 'link', link };
@@ -172,7 +211,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     knife.moved(event);
     drag.moved(event);
     const at = subjectAt(event.target);
-    const free = drag.drag.value.phase === 'idle' && !knife.isOut.value;
+    const free = drag.drag.value.phase === 'idle' && !knife.isOut.value && event.pointerType !== 'touch';
     scene.lookAt(free && at.type !== 'node' && at.type !== 'control' ? drag.pointOf(event) : null);
     hover(free && at.type === 'node' ? at.node : null);
   }
@@ -200,7 +239,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   }
 
   function keyDown(event: KeyboardEvent): void {
-    if (event.key === 'Escape') together.value = new Set();
+    if (event.key === 'Escape') [together.value, tapped.value] = [new Set(), null];
     const at = subjectAt(event.target);
     const places = layout.value?.nodes;
     if (at.type !== 'node' || places === undefined) return;
@@ -208,13 +247,16 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     if (next === null) return;
     event.preventDefault();
     selection.selectNode(next);
-    void nextTick(() => root.value?.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus());
+    void nextTick(() => elementOf(next)?.focus());
   }
 
   function showMenuFor(event: MouseEvent): void {
+    // During a long press the stage has captured the pointer, and a pressed packet has moved on.
+    const isLongPress = isHeldOnScreen && event.target === root.value;
+    const at = isLongPress ? pressed!.subject : subjectUnder(event);
     drag.cancel();
     pointerLeave();
-    const at = subjectUnder(event);
+    hasOpened = true;
     subject.value = at;
     stage.packet = null;
     pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
@@ -229,10 +271,25 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     pointerleave: pointerLeave,
     focusin: (event: FocusEvent) => hover(focusedNode(event.target)),
     focusout: () => hover(null),
+    // The click that follows a touch would land on what the touch has just opened, or close it.
+    touchend: (event: TouchEvent) => hasOpened && event.cancelable && event.preventDefault(),
     click: keyClick,
     keydown: keyDown,
   };
   const openPacket = (packet: number): void => stage.openPacket(packet, pressed!.place);
 
-  return { drag, knife, dock, together, subject, hasDragged, listeners, showMenuFor, inspect, openPressed, openPacket };
+  return {
+    drag,
+    knife,
+    dock,
+    together,
+    tapped,
+    subject,
+    hasDragged,
+    listeners,
+    showMenuFor,
+    inspect,
+    openPressed,
+    openPacket,
+  };
 }

@@ -3,6 +3,7 @@ import { computed, onMounted, onUnmounted, shallowRef, watch, type Ref } from 'v
 import type { Direction, Groups } from '#engine/network/topology.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { cut } from '../../actions/link-actions.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
@@ -40,7 +41,7 @@ export function useKnife({ root, groups, motion, pointOf, show }: KnifeOptions) 
   const text = computed(() => {
     if (!isOut.value) return '';
     if (!isDrawing.value || crossed.value.length === 0)
-      return 'Draw across links to cut them · Shift: one way only · Esc: put the knife away';
+      return `Draw across links to cut them${isTouch.value ? '' : ' · Shift: one way only · Esc: put the knife away'}`;
     if (directions.value.length === 0) return 'these links are already cut';
     if (oneWay.value)
       return `cuts ${directions.value.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ')}`;

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { nodeList } from '#kit/face/listing.ts';
 import { countTexts } from '#view/model/islands.ts';
 import { captionOf } from '#view/stage/captions.ts';
+import { openMenuOf } from '../gestures/subject.ts';
 import type { IslandView } from '../scene.ts';
 
 const props = defineProps<{ island: IslandView; fontSize: number }>();
@@ -17,16 +18,7 @@ const caption = computed(() => captionOf(props.island.status, props.fontSize, pr
 
 /** Opens the island's context menu on Enter or Space. Pointer clicks are ignored. */
 function openMenu(event: MouseEvent): void {
-  if (event.detail !== 0) return;
-  const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
-  event.currentTarget?.dispatchEvent(
-    new MouseEvent('contextmenu', {
-      bubbles: true,
-      cancelable: true,
-      clientX: box.left + box.width / 2,
-      clientY: box.bottom,
-    }),
-  );
+  if (event.detail === 0) openMenuOf(event.currentTarget as Element);
 }
 </script>
 
@@ -38,7 +30,7 @@ function openMenu(event: MouseEvent): void {
     :data-island="island.key"
     :aria-label="name"
     aria-haspopup="menu"
-    @click.stop="openMenu"
+    @click="openMenu"
   >
     <b>{{ caption.verdict }}</b>{{ ' ' }}<span class="count">{{ caption.count }}</span>
   </button>
@@ -48,10 +40,10 @@ function openMenu(event: MouseEvent): void {
 /* The animation loop moves the caption to its island's foot, at `--x`. It stays on the stage near an edge. */
 .caption {
   position: absolute;
-  top: 8px;
+  top: 7px;
   left: 0;
   width: max-content;
-  padding: 4px 0;
+  padding: 5px 0;
   border: 0;
   border-radius: var(--radius-1);
   background: none;
@@ -65,6 +57,11 @@ function openMenu(event: MouseEvent): void {
   cursor: grab;
   translate: calc(clamp(50% + 12px, var(--x, 0px), 100cqw - 50% - 12px) - 50%) 0;
   touch-action: none;
+}
+
+/* Where islands stand close, the caption keeps to the strip that the layout reserves. */
+.form-tiny .caption {
+  top: 2px;
 }
 
 .caption:hover {

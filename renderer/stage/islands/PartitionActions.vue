@@ -7,23 +7,16 @@ import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
 import { offerRect } from '#view/stage/layout/offer.ts';
-import { spotBeside } from '#view/stage/layout/water.ts';
 import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useActing } from '../../stores/acting.ts';
 import { useLesson } from '../../stores/lesson.ts';
-import { useStage } from '../../stores/stage.ts';
 
-const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; hasCuts: boolean }>();
+const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; heal: Point | null }>();
 
 const acting = useActing();
 const lesson = useLesson();
-const stage = useStage();
-const heal = computed(() => {
-  const { heal, islands, look, room } = props.layout;
-  return heal ?? (props.hasCuts ? spotBeside(islands[0]!.box, look, room, [...stage.cards.values()]) : null);
-});
 const { leader, send } = useStaleWrite();
 const hasWords = computed(() =>
   props.cards.some((card) => card.node === leader.value && figureOf(card, props.layout.look).lines.length > 0),
@@ -75,6 +68,14 @@ div :deep(.button) {
   height: auto;
   padding: 0;
   font-size: 14px;
+}
+
+@media (pointer: coarse) {
+  .heal :deep(.button)::after {
+    content: '';
+    position: absolute;
+    inset: -7px -7px 0;
+  }
 }
 
 .heal :deep(svg) {

@@ -104,13 +104,14 @@ function placeText({ index, count, more }: PhaseShown): string {
 
 .short {
   gap: 3px;
-  width: 184px;
+  width: 200px;
   padding: 2px 4px 5px 8px;
   background: color-mix(in srgb, var(--sea) 72%, transparent);
 }
 
 .short .phase > div {
   display: flex;
+  align-items: start;
   justify-content: space-between;
   gap: 6px;
 }
@@ -124,14 +125,10 @@ function placeText({ index, count, more }: PhaseShown): string {
   margin: 0;
 }
 
-header {
-  min-height: 22px;
-}
-
 .close {
   flex: none;
-  width: 22px;
-  height: 22px;
+  width: 24px;
+  height: 24px;
 }
 
 .phase {
@@ -166,7 +163,7 @@ svg path {
 .members {
   display: flex;
   flex-wrap: wrap;
-  align-items: flex-start;
+  align-items: center;
   justify-content: space-between;
   gap: 2px 6px;
   margin-top: 3px;
@@ -179,7 +176,6 @@ svg path {
 .presenting .dots > .dot {
   width: 20px;
   height: 20px;
-  font-size: var(--size-s);
 }
 
 .step {
@@ -193,7 +189,7 @@ svg path {
 
 .step button {
   display: flex;
-  padding: 1px;
+  padding: 5px;
   border-radius: var(--radius-1);
   color: var(--text-2);
 }
@@ -229,5 +225,20 @@ svg path {
 .unsafe .meeting {
   color: var(--danger);
   font-weight: 550;
+}
+
+/* On a narrow stage, the card is a strip above the islands. */
+@container (max-width: 559px) {
+  .card {
+    grid-template-columns: 1fr 1fr;
+    gap: 0 4px;
+    width: calc(100% - 24px - var(--dock));
+    padding: 0;
+  }
+
+  header,
+  .meeting {
+    grid-column: 1 / -1;
+  }
 }
 </style>

@@ -6,7 +6,7 @@ import { overlaps, type Rect } from '#view/stage/layout/geometry.ts';
 import { layOut, lookScore, roomOf, type StageLayout, type LayoutRequest } from '#view/stage/layout/layout.ts';
 
 /** The smallest usable area: a height in px, and a fraction of the width. */
-const HEIGHT_MIN = 110;
+const HEIGHT_MIN = 68;
 const WIDTH_SHARE_MIN = 0.5;
 const GAP = 8;
 /** The range and step of the minimum height that a short stage can request. */

@@ -54,7 +54,7 @@ const up = computed(() => run.world?.nodes.get(props.node)?.up === true);
 .letter {
   width: 15px;
   color: var(--text-3);
-  font-size: 10px;
+  font-size: var(--size-s);
   font-weight: 650;
   text-align: center;
 }

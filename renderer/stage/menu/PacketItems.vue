@@ -72,14 +72,11 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
 }
 
 .what span {
-  max-height: 240px;
-  overflow-y: auto;
   color: var(--text-2);
 }
 
 .what .when {
   color: var(--text-3);
-  font-size: var(--size-s);
 }
 
 .why {

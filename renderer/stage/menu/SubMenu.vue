@@ -12,7 +12,9 @@ defineProps<{ label: string; icon: Component; tone?: 'danger'; disabled?: boolea
       <component :is="icon" aria-hidden="true" />{{ label }}<ChevronRight class="more" aria-hidden="true" />
     </ContextMenuSubTrigger>
     <ContextMenuPortal>
-      <ContextMenuSubContent class="menu" :collision-padding="8" :aria-label="label"><slot /></ContextMenuSubContent>
+      <ContextMenuSubContent class="menu" :collision-padding="8" prioritize-position sticky="always" :aria-label="label"
+        ><slot
+      /></ContextMenuSubContent>
     </ContextMenuPortal>
   </ContextMenuSub>
 </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
+import { useCardBounds } from '../layout/use-card-bounds.ts';
 
 const props = defineProps<{ held: number }>();
 
@@ -14,6 +15,7 @@ const meaning = computed(() =>
     ? 'Every packet is held; time keeps running. Choose a packet to deliver it.'
     : 'Other packets keep moving. Choose a packet to release or deliver it.',
 );
+useCardBounds('held', useTemplateRef<HTMLElement>('bar'));
 
 function releaseAll(): void {
   void run.command({ type: 'hold', on: false }, 'Release all packets');
@@ -21,7 +23,7 @@ function releaseAll(): void {
 </script>
 
 <template>
-  <div class="bar flex-row" role="group" aria-label="Held packets">
+  <div ref="bar" class="bar flex-row" role="group" aria-label="Held packets">
     <UiTip :text="meaning" side="top">
       <button type="button" class="text bare-button" :aria-label="`${count}. ${meaning}`">{{ count }}</button>
     </UiTip>
@@ -52,6 +54,7 @@ function releaseAll(): void {
 }
 
 .text {
+  height: 26px;
   padding: 0 4px 0 8px;
   color: var(--accent-text);
   font-weight: 600;
@@ -61,5 +64,17 @@ function releaseAll(): void {
   height: 26px;
   padding: 0 8px;
   border-radius: 13px;
+}
+
+/* A narrow footer has no room between its buttons. */
+@container (max-width: 559px) {
+  .bar {
+    position: absolute;
+    bottom: 100%;
+  }
+
+  .region-bar ~ * .bar {
+    bottom: calc(100% + 32px);
+  }
 }
 </style>

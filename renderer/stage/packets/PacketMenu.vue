@@ -29,6 +29,8 @@ function shut(open: boolean): void {
         align="start"
         :side-offset="14"
         :collision-padding="8"
+        prioritize-position
+        sticky="always"
         :reference="reference"
       >
         <PacketItems :packet="stage.packet.packet" :text="stage.packet.text" />

@@ -2,6 +2,7 @@
  * Draws packets in flight. Each is painted once on a `Sticker` (a small canvas) that the compositor moves. When there
  * are too many, they are drawn on one shared canvas instead.
  */
+import { FINGER_REACH, isTouch } from '../../lib/pointer.ts';
 import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
 import { directionKey } from '#engine/network/topology.ts';
 import type { MessageKind, NodeId } from '#kit/protocol.ts';
@@ -58,7 +59,7 @@ const LAG_MAX = 0.5;
 /** The gap between a marked packet and its ring, px. */
 const MARK = 6;
 /** The height of the badge on a waiting or resent packet, px. */
-const BADGE = 13;
+const BADGE = 14;
 
 /** The number of keyframes in a packet's animation. With this many, the path is accurate to a pixel. */
 const GLIDE_KEYFRAMES = 5;
@@ -200,7 +201,7 @@ export class Packets {
     if (pill !== undefined) return { packet: pill.packet, ...pillCentre(pill, moment.now) };
     const { packets, x, y } = this.findVisible(moment, pills).seen;
     let nearest = -1;
-    let least = HIT_TOLERANCE_PX * HIT_TOLERANCE_PX;
+    let least = (isTouch.value ? FINGER_REACH : HIT_TOLERANCE_PX) ** 2;
     for (let i = 0; i < packets.length; i++) {
       const distance = (x[i]! - at.x) ** 2 + (y[i]! - at.y) ** 2;
       if (distance > least) continue;
@@ -333,14 +334,14 @@ export class Packets {
 
   private drawBadge(c: CanvasRenderingContext2D, text: string, x: number, y: number): void {
     if (text === '') return;
-    const width = BADGE + (text.length - 1) * 0.45 * BADGE;
+    const width = BADGE + (text.length - 1) * 0.5 * BADGE;
     const [right, bottom] = [x + this.radius + MARK, y + this.radius + MARK];
     c.beginPath();
     c.roundRect(right - width, bottom - BADGE, width, BADGE, BADGE / 2);
     c.fillStyle = this.palette.text;
     c.fill();
     c.fillStyle = this.palette.island;
-    c.font = `600 ${BADGE - 3}px ${this.palette.font}`;
+    c.font = `600 ${BADGE - 2}px ${this.palette.font}`;
     c.textAlign = 'center';
     c.textBaseline = 'middle';
     c.fillText(text, right - width / 2, bottom - BADGE / 2 + 0.5);

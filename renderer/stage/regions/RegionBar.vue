@@ -118,6 +118,10 @@ const isImpaired = computed(() => props.regions.some((region) => region.isImpair
 }
 
 @container (max-width: 760px) {
+  .region {
+    flex: none;
+  }
+
   .trips {
     display: none;
   }

@@ -96,7 +96,7 @@ function take(packet: number, type: 'drop' | 'duplicate'): void {
 .inbox {
   width: max-content;
   min-width: 180px;
-  max-width: 360px;
+  max-width: min(360px, 100vw - 16px);
   padding: var(--space-1);
   font-size: var(--size-m);
 }
@@ -120,7 +120,8 @@ button {
 
 button {
   gap: 6px;
-  min-height: 26px;
+  min-width: calc(var(--control) - 2px);
+  min-height: calc(var(--control) - 2px);
   padding: 0 6px;
   border: 0;
   border-radius: var(--radius-1);

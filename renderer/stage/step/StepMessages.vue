@@ -61,7 +61,14 @@ watch(
         >{{ text }}</PopoverTrigger
       >
       <PopoverPortal>
-        <PopoverContent as-child :side="side" :side-offset="6" :collision-padding="8">
+        <PopoverContent
+          as-child
+          :side="side"
+          :side-offset="6"
+          :collision-padding="8"
+          prioritize-position
+          sticky="always"
+        >
           <NodeInbox :name="name" :inbox="byHand.inboxes.find((one) => one.node === node) ?? null" />
         </PopoverContent>
       </PopoverPortal>

@@ -12,8 +12,8 @@ import { boundingBox, isWithin, middleOf, overlaps, rectAround, shifted, type Po
 import { looks, slideLooks, type NodeForm, type NodeLook } from './look.ts';
 import { keptIn, setInRows, type Parcel } from './pack.ts';
 import type { Side } from './plate.ts';
-import { inRingOrder, ringOf, turnOf, type Ring, type RingStyle } from './ring.ts';
-import { captionHeight, captionsUnder, HEAL_SIZE, spotBetween } from './water.ts';
+import { blockOf, inRingOrder, ringOf, shrunk, turnOf, type Ring, type RingStyle } from './ring.ts';
+import { captionHeight, captionsUnder, HEAL_SIZE, spotBetween, spotInFooter } from './water.ts';
 
 export interface NodePlace {
   readonly x: number;
@@ -42,7 +42,7 @@ export interface StageLayout {
   readonly islands: readonly Island[];
   /** The centre of the button that heals the network; `null` for a single island. */
   readonly heal: Point | null;
-  /** The area is too small, so islands exceed it or overlap. */
+  /** The area is too small, so nodes stand in rows instead of rings, and islands may overlap. */
   readonly overflows?: true;
   readonly isSlide?: true;
 }
@@ -77,7 +77,9 @@ export interface LayoutRequest {
 
 /** The stage's margins, px. The headline is at the top, and takes less of a stage lower than `LOW_STAGE`. */
 const MARGIN = { side: 12, top: 62, lowTop: 44, slideTop: 94, bottom: 30 };
-const LOW_STAGE = 280;
+export const LOW_STAGE = 280;
+/** On a stage narrower than this, px, the islands need all the water, so *Heal* stands in the footer. */
+export const NARROW_STAGE = 480;
 /** The least gap between islands, px. */
 const ISLAND_GAP = 16;
 /** The largest disc radius, as a share of the stage's height and of its width. */
@@ -98,6 +100,8 @@ const spreadScores = new Map([
 const formScores: Record<NodeForm, number> = { full: 40, medium: 35, small: 24, tiny: 0 };
 /** A dropped island yields only to the edges of the stage. */
 const DROP_WEIGHT = 1e6;
+/** The numbers of rows that are tried where no rings fit. */
+const BLOCK_ROWS = [2, 3, 4, 5, 1];
 
 /** All ways to draw a ring, best first. */
 const stageStyles = lazy((): readonly RingStyle[] =>
@@ -151,7 +155,7 @@ export function slideRoom(room: Rect): Rect {
 
 /**
  * Lays out the stage. Nothing overlaps with up to 15 servers in any partition from 480×360 px up, with 8 clients from
- * 640×480.
+ * 640×480, and with 5 servers and 3 clients from 360×240. On a smaller stage, every node is still in sight.
  */
 export function layOut(request: LayoutRequest): StageLayout {
   const { width, height, room = roomOf(width, height) } = request;
@@ -180,7 +184,9 @@ export function layOut(request: LayoutRequest): StageLayout {
 
   const isSteady = home.size <= STEADY_MAX;
   const radiusMax = Math.min(RADIUS_SHARE[request.isSlide ? 'slide' : 'height'] * height, RADIUS_SHARE.width * width);
-  const share = WHOLE_SHARE[isSteady && !request.isSlide && all.length < CROWDED_FROM ? 'steady' : 'crowded'];
+  const isNarrow = width < NARROW_STAGE;
+  const share =
+    WHOLE_SHARE[isSteady && !isNarrow && !request.isSlide && all.length < CROWDED_FROM ? 'steady' : 'crowded'];
   const widthMax = Math.min(room.right - room.left, share * (request.fullWidth ?? room.right - room.left));
   const [wholeOrder, ...orders] = [all, ...groups].map((nodes) => inRingOrder(nodes, home));
   const whole =
@@ -209,25 +215,41 @@ export function layOut(request: LayoutRequest): StageLayout {
       if (ring === null) break;
       rings.push(ring);
     }
-    const placement = rings.length < groups.length ? null : place(rings, preferences, style.look, room);
+    const placement = rings.length < groups.length ? null : place(rings, preferences, style.look, room, !isNarrow);
     if (placement === null) continue;
     const found = finish(request, groups, room, style.look, rings, placement);
     if (best === null || displacement(found) < displacement(best) - 1) best = found;
   }
   if (best !== null) return best;
-  // The stage is below the minimum size: use the preferred positions even if they overlap.
   const least = styles.at(-1)!;
   const site = { regions, width: Infinity, height: Infinity, loneSide: 'below' } as const;
   // In the tightest ring of four, two discs stand too near above each other, however wide it is.
-  const rings = orders.map((nodes, i) => {
-    const ring = (style: RingStyle) => (bridges[i] ? bridgeRing(bridges[i], style, site) : ringOf(nodes, style, site));
-    return ring(least) ?? ring({ ...least, spread: 1.2 })!;
-  });
-  const placement = {
-    centres: preferences.map(({ wanted }) => wanted),
-    heal: groups.length > 1 ? middleOf(room) : null,
-  };
-  return { ...finish(request, groups, room, least.look, rings, placement), overflows: true };
+  const bridged = bridges.map(
+    (bridge) => bridge && (bridgeRing(bridge, least, site) ?? bridgeRing(bridge, { ...least, spread: 1.2 }, site)),
+  );
+  const choices = BLOCK_ROWS.map((rows) => orders.map((nodes, i) => bridged[i] ?? blockOf(nodes, least.look, rows)));
+  const { rings, centres } = squeeze(choices, preferences, least.look, room);
+  return { ...finish(request, groups, room, least.look, rings, { centres, heal: null }), overflows: true };
+}
+
+/** Places the first choice of islands that fits. If none does, all distances shrink until one does. */
+function squeeze(choices: readonly Ring[][], preferences: readonly PreferredPosition[], look: NodeLook, room: Rect) {
+  const { left, top, right, bottom } = room;
+  for (let scale = 1; ; scale *= 0.95) {
+    const larger = {
+      ...room,
+      right: left + Math.max(1, right - left) / scale,
+      bottom: top + Math.max(1, bottom - top) / scale,
+    };
+    for (const rings of choices) {
+      const placement = place(rings, preferences, look, larger, false);
+      if (placement === null) continue;
+      return {
+        rings: rings.map((ring) => shrunk(ring, scale)),
+        centres: placement.centres.map(({ x, y }) => ({ x: left + (x - left) * scale, y: top + (y - top) * scale })),
+      };
+    }
+  }
 }
 
 /** Returns a group's bridge, if it has one. The side whose nodes stood further left comes first. */
@@ -276,12 +298,16 @@ interface Placement {
   readonly heal: Point | null;
 }
 
-/** Places the islands, with room for *Heal* between two of them; `null` if they do not fit. */
+/**
+ * Places the islands; `null` if they do not fit.
+ * @param hasHeal whether *Heal* must stand between two of them
+ */
 function place(
   rings: readonly Ring[],
   preferences: readonly PreferredPosition[],
   look: NodeLook,
   room: Rect,
+  hasHeal: boolean,
 ): Placement | null {
   const parcels = rings.map(({ box }, i) => {
     const { wanted, weight, byRing } = preferences[i]!;
@@ -290,31 +316,32 @@ function place(
     const middle = byRing ? { x: wanted.x + offset.x, y: wanted.y + offset.y } : wanted;
     return { width: plot.right - plot.left, height: plot.bottom - plot.top, wanted: middle, weight, offset };
   });
+  const [width, height] = [room.right - room.left, room.bottom - room.top];
+  if (parcels.some((parcel) => parcel.width > width + 0.1 || parcel.height > height + 0.1)) return null;
   const placedAt = (middles: readonly Point[]): Placement => {
     const centres = middles.map(({ x, y }, i) => ({ x: x - parcels[i]!.offset.x, y: y - parcels[i]!.offset.y }));
-    return { centres, heal: spotBetween(boxesAt(rings, centres), look, room) };
+    return { centres, heal: hasHeal ? spotBetween(boxesAt(rings, centres), look, room) : null };
   };
 
   const plots = parcels.map((parcel) => rectAround(keptIn(parcel, room), parcel));
   if (!plots.some((a, i) => plots.some((b, j) => j < i && overlaps(a, b, ISLAND_GAP)))) {
     const unmoved = placedAt(plots.map(middleOf));
-    if (unmoved.heal !== null || rings.length === 1) return unmoved;
+    if (unmoved.heal !== null || rings.length === 1 || !hasHeal) return unmoved;
   }
 
   // On a wide stage, up to three islands always stand in one row.
-  const isWide = room.right - room.left > 1.6 * (room.bottom - room.top);
-  const rowsMax = isWide && rings.length <= 3 ? 1 : Infinity;
+  const rowsMax = hasHeal && width > 1.6 * height && rings.length <= 3 ? 1 : Infinity;
   const orders: Parcel[][] = [
     parcels.toSorted((a, b) => a.wanted.x - b.wanted.x),
     parcels.toSorted((a, b) => b.height - a.height),
   ];
   for (const order of orders) {
     const at = Math.floor(order.length / 2);
-    order.splice(at, 0, { ...HEAL_SIZE, wanted: middleOf(room), weight: 1 / DROP_WEIGHT });
+    if (hasHeal) order.splice(at, 0, { ...HEAL_SIZE, wanted: middleOf(room), weight: 1 / DROP_WEIGHT });
     const middles = setInRows(order, room, ISLAND_GAP, rowsMax);
     if (middles === null) continue;
     const { centres, heal } = placedAt(parcels.map((parcel) => middles[order.indexOf(parcel)]!));
-    return { centres, heal: heal ?? middles[at]! };
+    return { centres, heal: hasHeal ? (heal ?? middles[at]!) : null };
   }
   return null;
 }
@@ -344,7 +371,9 @@ function finish(
     return { group: groups[i]!, centre, own, shared: bridge && placed(bridge.shared) };
   });
   const shared = plots[0]?.shared;
-  const heal = between ?? (shared ? { x: middleOf(shared).x, y: shared.bottom + HEAL_SIZE.height / 2 + 6 } : null);
+  const underBridge = shared && { x: middleOf(shared).x, y: shared.bottom + HEAL_SIZE.height / 2 + 6 };
+  const isRoomy = groups.length === 1 && width >= NARROW_STAGE;
+  const heal = shown.length === 1 ? null : (between ?? (isRoomy ? underBridge! : spotInFooter({ width, height })));
   const captions = captionsUnder(
     plots.map(({ own }) => own),
     look,

@@ -1,11 +1,15 @@
 import type { NodeId } from '#kit/protocol.ts';
-import { overlaps, rectAround, type Rect } from './geometry.ts';
+import { clamp, overlaps, rectAround, type Rect } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { keptIn } from './pack.ts';
 import { discRect, rectsOf, type Side } from './plate.ts';
 import { HEAL_SIZE } from './water.ts';
 
 const OFFER_SIZE = { width: 112, height: 28 };
+/** A node's actions keep this far from the stage's edge and from the node, and are tried at these steps, px. */
+const ACTIONS = { margin: 4, gap: 12, step: 4 };
+/** What it costs the actions to cover something, in px of distance from their node. */
+const COVER_COST = { own: 1e4, node: 160, control: 70, headline: 20 };
 const WAYS: Record<Side, readonly [number, number]> = { below: [0, 1], above: [0, -1], right: [1, 0], left: [-1, 0] };
 
 /**
@@ -34,4 +38,31 @@ export function offerRect(layout: StageLayout, node: NodeId, hasWords: boolean):
       return rectAround(keptIn({ ...OFFER_SIZE, wanted, weight: 1 }, room), OFFER_SIZE);
     })
     .reduce((best, rect) => (cost(rect) < cost(best) ? rect : best));
+}
+
+/** Returns the place of a node's actions: on the stage, near the node, and clear of nodes and `controls` if possible. */
+export function actionsRect(
+  { look, nodes, width, height, room }: StageLayout,
+  node: NodeId,
+  size: { readonly width: number; readonly height: number },
+  controls: readonly Rect[],
+): Rect {
+  const { margin, gap, step } = ACTIONS;
+  const { x, y } = nodes.get(node)!;
+  const own = discRect(look, { node, x, y });
+  const discs = [...nodes].map(([one, at]) => discRect(look, { node: one, ...at }));
+  const costOf = (rect: Rect): number =>
+    Math.hypot(x - clamp(x, rect.left, rect.right), y - clamp(y, rect.top, rect.bottom)) +
+    Math.hypot(x - rect.left - size.width / 2, y - rect.top - size.height / 2) / 10 +
+    COVER_COST.own * Number(overlaps(rect, own, gap)) +
+    COVER_COST.node * discs.filter((disc) => overlaps(rect, disc, 2)).length +
+    COVER_COST.control * controls.filter((control) => overlaps(rect, control)).length +
+    COVER_COST.headline * Number(rect.top < room.top);
+  const area = { left: margin, top: margin, right: width - margin, bottom: height - margin };
+  const offsets = Array.from({ length: 101 }, (_, i) => (i - 50) * step);
+  return offsets
+    .flatMap((dx) => offsets.map((dy) => keptIn({ ...size, wanted: { x: x + dx, y: y + dy }, weight: 1 }, area)))
+    .map((centre) => rectAround(centre, size))
+    .map((rect) => ({ rect, cost: costOf(rect) }))
+    .reduce((best, spot) => (spot.cost < best.cost ? spot : best)).rect;
 }

@@ -8,7 +8,7 @@ export type Side = 'above' | 'below' | 'left' | 'right';
 
 /** Half the side of a client's square, as a share of the disc radius, and its minimum in px. */
 const CLIENT_SHARE = 0.54;
-const CLIENT_LEAST = 11;
+const CLIENT_LEAST = 12;
 
 /** The width of the line below a client, in font sizes. */
 const CLIENT_EMS = 6.2;

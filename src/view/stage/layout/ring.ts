@@ -59,6 +59,35 @@ export function ringOf(nodes: readonly NodeId[], style: RingStyle, site: RingSit
   return box.right - box.left > site.width || box.bottom - box.top > site.height + 0.01 ? null : { places, box };
 }
 
+/** Lays out an island without plates in at most `rowsMax` rows, which takes less room than a ring. */
+export function blockOf(nodes: readonly NodeId[], look: NodeLook, rowsMax: number): Ring {
+  const step = (2 + DISC_GAP) * look.radius;
+  const columns = Math.ceil(nodes.length / rowsMax);
+  const rows = Math.ceil(nodes.length / columns);
+  const places = nodes.map((node, i): Resident => {
+    const [column, row] = [i % columns, Math.floor(i / columns)];
+    return { node, x: (column - (columns - 1) / 2) * step, y: (row - (rows - 1) / 2) * step, side: 'below' };
+  });
+  return { places, box: padded(boundingBox(places.map((place) => discRect(look, place))), look) };
+}
+
+/** Multiplies an island's distances by `scale`. Its discs keep their size. */
+export function shrunk({ places, box, bridge }: Ring, scale: number): Ring {
+  const scaled = ({ left, top, right, bottom }: Rect): Rect => ({
+    left: left * scale,
+    top: top * scale,
+    right: right * scale,
+    bottom: bottom * scale,
+  });
+  return {
+    places: places.map((place) => ({ ...place, x: place.x * scale, y: place.y * scale })),
+    box: scaled(box),
+    ...(bridge && {
+      bridge: { sides: [scaled(bridge.sides[0]), scaled(bridge.sides[1])], shared: scaled(bridge.shared) },
+    }),
+  };
+}
+
 /** Returns the place of a ring's node in turns. An even ring has a flat top, which makes it lower. */
 export function turnOf(index: number, count: number): number {
   return (index - (count % 2 === 0 && count > 2 ? 0.5 : 0)) / count;

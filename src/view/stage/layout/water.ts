@@ -1,9 +1,11 @@
 /** Places what stands on the water: the islands' captions, and the button that heals the partition. Sizes are in px. */
-import { middleOf, overlaps, rectAround, type Point, type Rect } from './geometry.ts';
+import { clamp, middleOf, overlaps, rectAround, type Point, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 
 export const HEAL_SIZE = { width: 60, height: 30 };
 const CAPTION_GAP = 6;
+/** How far the middle of *Heal* stays from the right edge, to clear the footer's buttons. */
+const FOOTER_BUTTONS = 216;
 /** The widest caption, in font sizes. */
 const CAPTION_EMS = 36;
 
@@ -27,6 +29,11 @@ export function captionsUnder(boxes: readonly Rect[], look: NodeLook, room: Rect
     const reach = Math.min((CAPTION_EMS * look.fontSize) / 2, ...limits.map((at) => Math.abs(at - x) - CAPTION_GAP));
     return { ...strip, left: Math.max(room.left, x - reach), right: Math.min(room.right, x + reach) };
   });
+}
+
+/** Returns the spot for *Heal* under the islands: in the middle, as far as the footer's buttons allow. */
+export function spotInFooter({ width, height }: { readonly width: number; readonly height: number }): Point {
+  return { x: clamp(width - FOOTER_BUTTONS, width / 3, width / 2), y: height - HEAL_SIZE.height / 2 };
 }
 
 /** Returns the spot beside a single island, for the button that heals its cuts. It avoids `cards` if it can. */

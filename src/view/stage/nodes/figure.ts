@@ -20,14 +20,11 @@ interface Line {
 /** One thing to say about a node, in wordings from longest to shortest. It is left out if the first is empty. */
 type Remark = readonly [tone: Tone, ...wordings: string[]];
 
-/** The smallest font for a rank with its noun, and for the bare number, px. */
-const NAMED_SIZE_MIN = 12;
-const RANK_SIZE_MIN = 9;
+/** The smallest font, px. Text that would need a smaller one is left out. */
+const SIZE_MIN = 12;
 /** The width of a disc at its second line, in radii. */
 const RANK_WIDTH = 1.62;
-const NAME_SIZE_MIN = 11;
 const ALIAS_MAX = 12;
-export const TAG_SIZE = 11;
 
 /** @param standalone no rows stand below the stage, so a node also says what it holds */
 export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
@@ -59,12 +56,12 @@ export type Figure = ReturnType<typeof figureOf>;
 
 /** A disc bears its node's name if that fits. Otherwise it bears the initials, and the name stands on the rim as `alias`. */
 function namesOn({ node, title: name }: NodeCard, radius: number, look: NodeLook) {
-  const least = look.fontMin ?? (radius < 16 ? 11 : 13);
+  const least = look.fontMin ?? (radius < 16 ? SIZE_MIN : 13);
   const nameSize = Math.round(clamp(radius * (isClient(node) ? 0.7 : 0.52), least, 26));
   const fitted = Math.min(nameSize, Math.floor((RANK_WIDTH * radius) / widthOf(name, 1, true)));
   const initials = initialsOf(node) ?? name;
   if (initials === name) return { name, nameSize, alias: '' };
-  return fitted < NAME_SIZE_MIN
+  return fitted < SIZE_MIN
     ? { name: initials, nameSize, alias: shortened(name, ALIAS_MAX) }
     : { name, nameSize: fitted, alias: '' };
 }
@@ -72,19 +69,19 @@ function namesOn({ node, title: name }: NodeCard, radius: number, look: NodeLook
 function rankOn(
   { promise, promiseName }: NodeCard,
   radius: number,
-  fontMin?: number,
+  fontMin = SIZE_MIN,
 ): { text: string; size: number } | null {
   if (promise === '' || radius < 16) return null;
   const sizeOf = (text: string): number =>
     Math.floor(
       Math.min(
-        clamp(radius * 0.44, radius < 20 ? 10 : 13, Math.max(14, radius / 2.8)),
+        clamp(radius * 0.44, radius < 20 ? SIZE_MIN : 13, Math.max(14, radius / 2.8)),
         (RANK_WIDTH * radius) / widthOf(text, 1, true),
       ),
     );
   const brief = promise.replace(/(?<=\.)\D.*/, (owner) => initialsOf(nodeCalled(owner) ?? Infinity) ?? owner);
-  const text = sizeOf(promiseName) >= (fontMin ?? NAMED_SIZE_MIN) ? promiseName : brief;
-  return sizeOf(text) < (fontMin ?? RANK_SIZE_MIN) ? null : { text, size: sizeOf(text) };
+  const text = sizeOf(promiseName) >= fontMin ? promiseName : brief;
+  return sizeOf(text) < fontMin ? null : { text, size: sizeOf(text) };
 }
 
 function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly Line[] {
@@ -148,13 +145,13 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
 /** On the smallest discs, a role would cover the neighbours, and is left to the line under the stage. */
 function roleTagOf({ mainRole }: NodeCard, radius: number, lines: readonly Line[]): Line | null {
   const isOnPlate = lines.some(({ text, tone }) => tone === 'quiet' && text.includes(mainRole));
-  const fits = widthOf(mainRole, TAG_SIZE, true) <= 2 * radius + 24;
+  const fits = widthOf(mainRole, SIZE_MIN, true) <= 2 * radius + 29;
   return mainRole === '' || isOnPlate || !fits ? null : { text: mainRole, tone: 'quiet' };
 }
 
 function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null {
   const short = (value: string): string =>
-    fittedValue(value, card.values ?? '', (text) => widthOf(text, TAG_SIZE, true) <= 2 * radius + 12);
+    fittedValue(value, card.values ?? '', (text) => widthOf(text, SIZE_MIN, true) <= 2 * radius + 16);
   if (card.rival !== '') return { text: short(card.chosenBrief), tone: 'danger' };
   if (card.proposal !== '') return { text: short(card.instead || card.proposal), tone: 'proposal' };
   if (card.campaignTally !== '') return { text: `${card.have} of ${card.goal}`, tone: 'quiet' };
