@@ -11,17 +11,21 @@ import SubMenu from './SubMenu.vue';
 const props = defineProps<{ nodes: readonly NodeId[] }>();
 
 const run = useRun();
-const patterns = computed(() => patternsFor(props.nodes, run.nodes.length));
+const patterns = computed(() => (run.allows('cut') ? patternsFor(props.nodes, run.nodes.length) : []));
 const label = computed(() => (props.nodes.length === 0 ? 'Cut in a pattern' : `Cut around ${nodeList(props.nodes)}`));
 </script>
 
 <template>
-  <SubMenu
-    v-if="patterns.length > 0 && run.allows('cut')"
-    :label="label"
-    :icon="Network"
+  <ContextMenuItem
+    v-if="patterns.length === 1"
+    class="menu-item"
+    :title="patterns[0]!.meaning"
     :disabled="run.locked !== null"
+    @select="cutPattern(run, patterns[0]!, nodes)"
   >
+    <Network aria-hidden="true" />{{ label }}: {{ patterns[0]!.label }}
+  </ContextMenuItem>
+  <SubMenu v-else-if="patterns.length > 1" :label="label" :icon="Network" :disabled="run.locked !== null">
     <ContextMenuItem
       v-for="pattern in patterns"
       :key="pattern.name"

@@ -14,6 +14,7 @@ import { packetTitle } from '../packets/packet-text.ts';
 import AllLinksItems from './AllLinksItems.vue';
 import CutItems from './CutItems.vue';
 import FaultItems from './FaultItems.vue';
+import PeerItems from './PeerItems.vue';
 import SubMenu from './SubMenu.vue';
 
 const props = defineProps<{
@@ -108,38 +109,31 @@ function isCrashPoint(id: string): boolean {
     </ContextMenuItem>
   </SubMenu>
   <ContextMenuSeparator class="menu-line" />
-  <SubMenu v-if="cuttable.length > 0" label="Cut link to" :icon="Unlink" :disabled="locked">
-    <ContextMenuItem
-      v-for="{ other, open } in cuttable"
-      :key="other"
-      class="menu-item danger"
-      @select="cut(run, open, `Cut ${nameOf(node)} ↔ ${nameOf(other)}`)"
-    >
-      {{ nameOf(other) }}
-    </ContextMenuItem>
-  </SubMenu>
+  <PeerItems
+    label="Cut link to"
+    :icon="Unlink"
+    :links="cuttable"
+    :disabled="locked"
+    danger
+    @choose="cut(run, $event.open, `Cut ${nameOf(node)} ↔ ${nameOf($event.other)}`)"
+  />
   <CutItems :nodes="together" />
-  <SubMenu v-if="healable.length > 0" label="Heal link to" :icon="Link" :disabled="locked">
-    <ContextMenuItem
-      v-for="{ other, closed } in healable"
-      :key="other"
-      class="menu-item"
-      @select="healLinks(run, closed, `Heal ${nameOf(node)} ↔ ${nameOf(other)}`)"
-    >
-      {{ nameOf(other) }}
-    </ContextMenuItem>
-  </SubMenu>
-  <AllLinksItems v-if="links.length > 0 && run.allows('link')" :node="node" />
-  <SubMenu v-if="links.length > 0 && run.allows('link')" label="Settings of link to" :icon="SlidersHorizontal">
-    <ContextMenuItem
-      v-for="{ other } in links"
-      :key="other"
-      class="menu-item"
-      @select="stage.openLink({ from: node, to: other }, false)"
-    >
-      {{ nameOf(other) }}
-    </ContextMenuItem>
-  </SubMenu>
+  <PeerItems
+    label="Heal link to"
+    :icon="Link"
+    :links="healable"
+    :disabled="locked"
+    @choose="healLinks(run, $event.closed, `Heal ${nameOf(node)} ↔ ${nameOf($event.other)}`)"
+  />
+  <template v-if="links.length > 0 && run.allows('link')">
+    <AllLinksItems :node="node" />
+    <PeerItems
+      label="Settings of link to"
+      :icon="SlidersHorizontal"
+      :links="links"
+      @choose="stage.openLink({ from: node, to: $event.other }, false)"
+    />
+  </template>
 </template>
 
 <style scoped>

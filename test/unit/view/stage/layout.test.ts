@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { partnerOf } from '#engine/network/bridges.ts';
 import { isolate, normalise, unpartitioned, type Groups } from '#engine/network/topology.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
-import { boundingBox, overlaps, rectAround, type Rect } from '#view/stage/layout/geometry.ts';
+import { boundingBox, isWithin, overlaps, rectAround, type Rect } from '#view/stage/layout/geometry.ts';
 import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '#view/stage/layout/layout.ts';
 import { layOutAroundCards } from '#renderer/stage/layout/make-room.ts';
+import { actionsRect } from '#view/stage/layout/offer.ts';
 import { discRect, plateRect, reachOf } from '#view/stage/layout/plate.ts';
 import { contains, DIRECTIONS, outline, shoreAround } from '#view/stage/layout/shore.ts';
 import { HEAL_SIZE } from '#view/stage/layout/water.ts';
@@ -296,6 +297,40 @@ it("clients are placed outside the hull of their island's servers", () => {
     }),
     { numRuns: breadth(6, 30) },
   );
+});
+
+describe('on a phone', () => {
+  const phone = { width: 360, height: 240, memory: null, drop: null };
+
+  it('five servers and three clients do not overlap in any partition', () => {
+    const nodes = [...nodesUpTo(5), 16, 17, 18];
+    fc.assert(
+      fc.property(fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 8, maxLength: 8 }), (islands) => {
+        const groups = normalise(islands.map((_, island) => nodes.filter((_, i) => islands[i] === island)));
+        expectNothingOverlaps(layOut({ groups, ...phone }));
+      }),
+      { numRuns: breadth(20, 300) },
+    );
+  });
+
+  it('every node of the largest cluster is in sight', () => {
+    fc.assert(
+      fc.property(withClients, (groups) => {
+        const { nodes, room } = layOut({ groups, ...phone });
+        expect([...nodes.values()].filter((place) => !isWithin(room, place))).toEqual([]);
+      }),
+      { numRuns: breadth(10, 150) },
+    );
+  });
+
+  it('the actions of a node are on the stage, and cover no node', () => {
+    const layout = layOut({ groups: [nodesUpTo(5)], ...phone });
+    for (const node of layout.nodes.keys()) {
+      const bar = actionsRect(layout, node, { width: 200, height: 44 }, []);
+      expect(Math.min(bar.left, bar.top, phone.width - bar.right, phone.height - bar.bottom)).toBeGreaterThan(0);
+      for (const place of layout.nodes.values()) expect(isWithin(bar, place, layout.look.radius)).toBe(false);
+    }
+  });
 });
 
 it('an island of any size is laid out on a stage that is too small for it', () => {
