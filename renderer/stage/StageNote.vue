@@ -120,6 +120,7 @@ useCardBounds(
     max-width: none;
     max-height: calc(100% - 112px);
     padding: var(--space-2);
+    box-shadow: 0 0 0 1px var(--line-strong);
     overflow-y: auto;
     transform: none;
   }

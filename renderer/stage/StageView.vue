@@ -152,8 +152,7 @@ const cast = stableList((): string[] => {
   }
   // The controls of held packets take this line's place.
   if (run.world === null || layout.value === null || run.world.holding || held.value > 0) return [];
-  if (showsHint.value && isTouch.value && size.value.width < NARROW_STAGE)
-    return ['Tap a node, or drag it off its island'];
+  if (showsHint.value && isTouch.value && size.value.width < NARROW_STAGE) return ['Tap a node, or drag it away'];
   const place = slotLine(run.world, slot.value);
   // Roles that all nodes share have been read by the time of the second slot.
   const roles = (place ? unequalRolesLine : rolesLine)(run.world, hasRoomForRoles(layout.value.look));
@@ -356,7 +355,7 @@ function sideOf(node: NodeId): Side {
           {{ previewText }}
         </p>
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
-          {{ knife.text.value }}
+          <span>{{ knife.text.value }}</span>
           <button v-if="isTouch" type="button" class="button primary" data-no-drag @click="stage.knife = 'away'">
             Done
           </button>

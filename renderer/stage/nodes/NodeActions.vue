@@ -7,6 +7,7 @@ import type { StageLayout } from '#view/stage/layout/layout.ts';
 import { actionsRect } from '#view/stage/layout/offer.ts';
 import { useActions } from '../../actions/actions.ts';
 import { isAlone } from '../../actions/partition.ts';
+import NodeText from '../../components/NodeText.vue';
 import { isTouch } from '../../lib/pointer.ts';
 import { elementBounds } from '../../lib/scale.ts';
 import { useSize } from '../../lib/use-size.ts';
@@ -18,6 +19,7 @@ const emit = defineEmits<{ inspect: [node: NodeId]; close: [] }>();
 
 const run = useRun();
 const { offered, bind, perform } = useActions();
+const isForFinger = isTouch.value;
 const bar = useTemplateRef<HTMLElement>('bar');
 const size = useSize(bar);
 const actions = computed(() =>
@@ -47,13 +49,14 @@ onUnmounted(() => document.removeEventListener('pointerdown', closeIfOutside));
   <div
     ref="bar"
     class="node-actions flex-row"
-    :class="{ touch: isTouch }"
+    :class="{ touch: isForFinger }"
     :style="position"
     role="group"
     :aria-label="`Actions of ${nameOf(node)}`"
     data-no-drag
     @click="emit('close')"
   >
+    <NodeText class="name semibold" :text="nameOf(node)" />
     <button
       v-for="[id, label] in actions"
       :key="id"
@@ -79,10 +82,17 @@ onUnmounted(() => document.removeEventListener('pointerdown', closeIfOutside));
 .node-actions {
   position: absolute;
   z-index: calc(var(--layer-drawer) + 1);
+  width: max-content;
   border-radius: var(--radius-2);
   outline: 1px solid var(--line-strong);
   background: var(--surface);
   box-shadow: var(--shadow-2);
+}
+
+.name {
+  max-width: 130px;
+  padding: 0 2px 0 10px;
+  overflow-wrap: anywhere;
 }
 
 .touch {

@@ -42,7 +42,10 @@ it('no word or number on a node is cut, at any size', async () => {
   for (const look of looks) {
     for (const card of cards) {
       const { rank, lines } = figureOf(card, look);
-      if (look.radius >= 20) expect(rank!.text).toContain(card.promise);
+      // Only a rank that would need less than 12 px is left out.
+      if (look.radius >= 20 && widthOf(card.promise, 12, true) <= 1.62 * look.radius)
+        expect(rank!.text).toContain(card.promise);
+      expect(rank?.size ?? 12).toBeGreaterThanOrEqual(12);
       expect(widthOf(rank?.text ?? '', rank?.size ?? 0)).toBeLessThan(1.7 * look.radius);
       expect(lines.length * look.lineHeight).toBeLessThanOrEqual(look.plateHeight);
       expect(lines.length > 0).toBe(look.form !== 'tiny');

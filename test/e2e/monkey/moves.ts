@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { Person } from '../person.ts';
+import { touch } from '../touch.ts';
 import type { WeightedChoice, Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
 import type { PageControl } from './probe.ts';
@@ -108,6 +109,11 @@ async function operate(driver: Driver, dice: Dice, control: PageControl): Promis
   }
   const gesture =
     kind === 'node' || kind === 'surface' ? dice.item('gesture', ['click', 'menu', 'menu', 'drag']) : 'click';
+  if (gesture === 'click' && kind === 'node' && dice.item('pointer', ['mouse', 'finger']) === 'finger') {
+    await driver.step(`tap ${called}`, () => touch(driver.page, [point]));
+    const actions = (await survey(driver)).filter(({ isNew }) => isNew);
+    return makeOne(dice, controlMoves(driver, dice, actions));
+  }
   if (gesture === 'click') return driver.step(`click ${called}`, click, { submits: kind === 'submit' });
   if (gesture === 'menu') return driver.step(`right-click ${called}`, () => click('right'));
   const [dx, dy] = ['dx', 'dy'].map((axis) => Math.round(400 * dice.share(axis)) - 200) as [number, number];

@@ -227,26 +227,28 @@ export function layOut(request: LayoutRequest): StageLayout {
   const bridged = bridges.map(
     (bridge) => bridge && (bridgeRing(bridge, least, site) ?? bridgeRing(bridge, { ...least, spread: 1.2 }, site)),
   );
-  const choices = BLOCK_ROWS.map((rows) => orders.map((nodes, i) => bridged[i] ?? blockOf(nodes, least.look, rows)));
+  const blocks = (rows: number, spread?: number): Ring[] =>
+    orders.map((nodes, i) => bridged[i] ?? blockOf(nodes, least.look, rows, spread));
+  const choices = BLOCK_ROWS.flatMap((rows) => [blocks(rows, 1.8), blocks(rows)]);
   const { rings, centres } = squeeze(choices, preferences, least.look, room);
   return { ...finish(request, groups, room, least.look, rings, { centres, heal: null }), overflows: true };
 }
 
 /** Places the first choice of islands that fits. If none does, all distances shrink until one does. */
 function squeeze(choices: readonly Ring[][], preferences: readonly PreferredPosition[], look: NodeLook, room: Rect) {
-  const { left, top, right, bottom } = room;
+  const middle = middleOf(room);
+  const [width, height] = [Math.max(1, room.right - room.left), Math.max(1, room.bottom - room.top)];
   for (let scale = 1; ; scale *= 0.95) {
-    const larger = {
-      ...room,
-      right: left + Math.max(1, right - left) / scale,
-      bottom: top + Math.max(1, bottom - top) / scale,
-    };
+    const larger = rectAround(middle, { width: width / scale, height: height / scale });
     for (const rings of choices) {
       const placement = place(rings, preferences, look, larger, false);
       if (placement === null) continue;
       return {
         rings: rings.map((ring) => shrunk(ring, scale)),
-        centres: placement.centres.map(({ x, y }) => ({ x: left + (x - left) * scale, y: top + (y - top) * scale })),
+        centres: placement.centres.map(({ x, y }) => ({
+          x: middle.x + (x - middle.x) * scale,
+          y: middle.y + (y - middle.y) * scale,
+        })),
       };
     }
   }

@@ -6,8 +6,8 @@ import { discRect, rectsOf, type Side } from './plate.ts';
 import { HEAL_SIZE } from './water.ts';
 
 const OFFER_SIZE = { width: 112, height: 28 };
-/** A node's actions keep this far from the stage's edge and from the node, and are tried at these steps, px. */
-const ACTIONS = { margin: 4, gap: 12, step: 4 };
+/** A node's actions keep this far from the stage's edge and from the node, and are tried on a grid around it, px. */
+const ACTIONS = { margin: 4, gap: 12, step: 6, steps: 30 };
 /** What it costs the actions to cover something, in px of distance from their node. */
 const COVER_COST = { own: 1e4, node: 160, control: 70, headline: 20 };
 const WAYS: Record<Side, readonly [number, number]> = { below: [0, 1], above: [0, -1], right: [1, 0], left: [-1, 0] };
@@ -47,7 +47,7 @@ export function actionsRect(
   size: { readonly width: number; readonly height: number },
   controls: readonly Rect[],
 ): Rect {
-  const { margin, gap, step } = ACTIONS;
+  const { margin, gap, step, steps } = ACTIONS;
   const { x, y } = nodes.get(node)!;
   const own = discRect(look, { node, x, y });
   const discs = [...nodes].map(([one, at]) => discRect(look, { node: one, ...at }));
@@ -59,7 +59,7 @@ export function actionsRect(
     COVER_COST.control * controls.filter((control) => overlaps(rect, control)).length +
     COVER_COST.headline * Number(rect.top < room.top);
   const area = { left: margin, top: margin, right: width - margin, bottom: height - margin };
-  const offsets = Array.from({ length: 101 }, (_, i) => (i - 50) * step);
+  const offsets = Array.from({ length: 2 * steps + 1 }, (_, i) => (i - steps) * step);
   return offsets
     .flatMap((dx) => offsets.map((dy) => keptIn({ ...size, wanted: { x: x + dx, y: y + dy }, weight: 1 }, area)))
     .map((centre) => rectAround(centre, size))

@@ -60,13 +60,18 @@ export function ringOf(nodes: readonly NodeId[], style: RingStyle, site: RingSit
 }
 
 /** Lays out an island without plates in at most `rowsMax` rows, which takes less room than a ring. */
-export function blockOf(nodes: readonly NodeId[], look: NodeLook, rowsMax: number): Ring {
+export function blockOf(nodes: readonly NodeId[], look: NodeLook, rowsMax: number, spread = DISC_GAP): Ring {
   const step = (2 + DISC_GAP) * look.radius;
   const columns = Math.ceil(nodes.length / rowsMax);
   const rows = Math.ceil(nodes.length / columns);
   const places = nodes.map((node, i): Resident => {
     const [column, row] = [i % columns, Math.floor(i / columns)];
-    return { node, x: (column - (columns - 1) / 2) * step, y: (row - (rows - 1) / 2) * step, side: 'below' };
+    return {
+      node,
+      x: (column - (columns - 1) / 2) * (2 + spread) * look.radius,
+      y: (row - (rows - 1) / 2) * step,
+      side: 'below',
+    };
   });
   return { places, box: padded(boundingBox(places.map((place) => discRect(look, place))), look) };
 }

@@ -12,7 +12,7 @@ import {
   type Point,
   type Rect,
 } from '../layout/geometry.ts';
-import type { StageLayout } from '../layout/layout.ts';
+import { NARROW_STAGE, type StageLayout } from '../layout/layout.ts';
 import { discRect, plateRect, reachOf } from '../layout/plate.ts';
 import { HEAL_SIZE } from '../layout/water.ts';
 import type { NodeCard } from '../nodes/cards.ts';
@@ -92,10 +92,14 @@ export function stepPicture(
     [...discs.values()],
     cards.flatMap((card) => wordRects(card, layout, standalone)),
   );
-  const counts = [...discs].map(([node, disc]) => {
-    const count = messagesIn(world).countTo(node);
-    return { node, count, ...placeCount(count, layout, node, disc, space, passed) };
-  });
+  const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: messagesIn(world).countTo(node) }));
+  // Where room is short, the empty counts, which are hidden, choose last.
+  if (layout.width < NARROW_STAGE) waiting.sort((a, b) => Number(a.count === 0) - Number(b.count === 0));
+  const counts = waiting.map(({ node, disc, count }) => ({
+    node,
+    count,
+    ...placeCount(count, layout, node, disc, space, passed),
+  }));
   const routed = all.map((arrow, i) => {
     const whole = links[i] ?? placeLoop(discs.get(arrow.from)!, space, passed);
     const curve = arrow.fate === 'lost' ? curveUpTo(whole, LOST_AT) : whole;
@@ -192,7 +196,8 @@ function placeCount(
     const ways = [...TURNS.map((turn) => ({ turn, beyond: 0 })), ...BEYOND.map((beyond) => ({ turn: 0, beyond }))];
     return ways.map(({ turn, beyond }) => {
       const way = polar({ x: 0, y: 0 }, outwards + turn, 1);
-      const scale = Math.max(Math.abs(way.x), Math.abs(way.y));
+      // On a narrow stage, a count at the corner of its disc would pass for a neighbour's.
+      const scale = layout.width < NARROW_STAGE && !hasPlates ? 0.92 : Math.max(Math.abs(way.x), Math.abs(way.y));
       const x = disc.x + (way.x / scale) * (disc.radius + 8 + beyond + size.width / 2);
       const y = disc.y + (way.y / scale) * (disc.radius + 4 + beyond + size.height / 2);
       const isInwards = distance({ x, y }, centre) < distance(disc, centre);
