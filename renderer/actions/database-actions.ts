@@ -26,6 +26,7 @@ export const databaseActions: readonly Action[] = [
     group: 'Window',
     title: 'Database',
     meaning: 'Opens the database panel, where you send requests as a client.',
+    keywords: 'tables, servers’ copies, yours, all requests, operations',
     icon: Database,
     chords: ['T'],
     offered: hasClients,
@@ -49,6 +50,7 @@ export const databaseActions: readonly Action[] = [
       context.run.program === null ? needsClient(context) : 'Programs serve lin-kv, which has no transactions.',
     perform: (context) => {
       showPanel(context);
+      context.database.view = 'mine';
       context.database.form = 'transaction';
       return context.database.operate({ type: 'begin' });
     },

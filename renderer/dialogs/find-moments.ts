@@ -72,7 +72,7 @@ export function sentenceEntries(
 /** Parses `0:35.4`, `00:35.418`, `35.4`, `35.4 s` or `1 min 40 s` into µs. */
 function typedMoment(typed: string): number | null {
   const text = typed.trim().replace(/^(\d+):/, '$1 min ');
-  return /^\d/.test(text) ? (timeUs(text) ?? timeUs(`${text} s`)) : null;
+  return /^\d/.test(text) ? (timeUs(text) ?? timeUs(`${text}s`)) : null;
 }
 
 export function timeEntries(typed: string, run: RunStore, timeline: TimelineStore): PaletteEntry[] {

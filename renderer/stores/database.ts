@@ -7,7 +7,7 @@ import { canSendOperation } from './can-send-operation.ts';
 import { useRun } from './run.ts';
 
 export type DatabaseFormName = 'get' | 'put' | 'cas' | 'transaction';
-/** The content that a narrow panel shows beside the form. */
+/** The servers' copies, the form with the user's requests, or the requests of all clients. */
 export type DatabaseViewName = 'tables' | 'mine' | 'all';
 /** The server that the client contacts first: the presumed leader, or a given one. */
 export type TargetServer = 'leader' | NodeId;
@@ -26,12 +26,7 @@ export const useDatabase = defineStore('database', () => {
   });
   /** The selected transaction; `null` means the latest open one. */
   const transaction = ref<number | null>(null);
-  const wantedView = ref<DatabaseViewName>('tables');
-  /** The selected view. Synod cannot see a program's tables, so it lists all operations instead. */
-  const view = computed<DatabaseViewName>({
-    get: () => (run.program !== null && wantedView.value === 'tables' ? 'all' : wantedView.value),
-    set: (next) => (wantedView.value = next),
-  });
+  const view = ref<DatabaseViewName>('tables');
   const wantsFocus = ref(false);
 
   /** The client that sends requests; `null` if the protocol has none. */
@@ -61,6 +56,7 @@ export const useDatabase = defineStore('database', () => {
   }
 
   function focusForm(): void {
+    view.value = 'mine';
     wantsFocus.value = true;
   }
 

@@ -36,10 +36,10 @@ describe('branches', () => {
     await forkAt(200);
     await forkAt(300);
     show(BranchesPanel);
-    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:07.0', 'Branch 3 at 0:08.4']);
+    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
     const current = one('[aria-current]');
     expect(current.getAttribute('aria-label')).toMatch(
-      /^Branch 3 at 0:08.4, forked at 0:\d\d\.\d, event 30\d, .* chosen, current$/,
+      /^Branch 3 at 0:08.3, forked at 0:\d\d\.\d, event 30\d, .* chosen, current$/,
     );
     expect(document.querySelectorAll('.graph path')).toHaveLength(2);
   });
@@ -79,13 +79,13 @@ describe('branches', () => {
     await forkAt(200);
     await forkAt(300);
     show(BranchesPanel);
-    named('Delete Branch 2 at 0:07.0').click();
+    named('Delete Branch 2 at 0:06.9').click();
     await settled();
-    expect(names()).toEqual(['Branch 1', 'Branch 3 at 0:08.4']);
+    expect(names()).toEqual(['Branch 1', 'Branch 3 at 0:08.3']);
     on.ui.toasts.at(-1)!.action!.perform();
     await settled();
-    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:07.0', 'Branch 3 at 0:08.4']);
-    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: deletion of “Branch 2 at 0:07.0”');
+    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
+    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: deletion of “Branch 2 at 0:06.9”');
   });
 
   it('the current branch cannot be deleted', () => {

@@ -13,6 +13,7 @@ import { SLOW } from '../support/tiers.ts';
 const SECOND = 1_000_000;
 /** Long enough for a request to be sent, too short for a reply. */
 const MOMENT = 1_000;
+const OPEN = '[aria-label="Open transactions"]';
 const QUIET = { load: { sessions: 0 } };
 
 afterEach(clear);
@@ -37,7 +38,7 @@ function latest(): string {
 }
 
 function cells(node: number): Record<string, HTMLElement> {
-  const heads = [...document.querySelectorAll('thead th')].map((head) => head.textContent.trim());
+  const heads = [...document.querySelectorAll('thead th')].map((head) => head.textContent.trim().replace(/\s/g, ' '));
   const row = [...document.querySelectorAll('tbody tr')][node - 1]!;
   return Object.fromEntries([...row.querySelectorAll<HTMLElement>('th, td')].map((cell, i) => [heads[i]!, cell]));
 }
@@ -68,23 +69,27 @@ describe('database panel', () => {
     click('Begin');
     await play(on, MOMENT);
     expect(document.body.textContent).toContain('Waiting for its ID…');
-    expect(latest()).toMatch(/^c1begin ?waits/);
+    expect(latest()).toMatch(/^c1: begin ?Waiting for the reply/);
     await play(on, 10 * SECOND);
-    expect(one('.chip').getAttribute('aria-label')).toBe('Transaction #1: 0 writes.');
+    expect(one(OPEN).textContent).toBe('#1: 0 writes');
     expect(latest()).toContain('#1');
 
     type(one('input[aria-label="Key to write"]'), 'colour');
     type(one('input[aria-label="Value to write"]'), 'deep blue');
     submit();
     await play(on, 10 * SECOND);
-    expect(one('.chip').getAttribute('aria-label')).toBe('Transaction #1: 1 write.');
+    expect(one(OPEN).textContent).toBe('#1: 1 write');
     expect(document.body.textContent).toContain('No key has a value yet');
     click('Commit');
     await play(on, 10 * SECOND);
-    expect(document.querySelector('.chip')).toBeNull();
-    expect(cells(1)['colour']!.textContent).toBe('deep blue');
-    expect(cells(1)['colour']!.title).toBe('colour = deep blue, written by transaction #1');
-    expect(cells(5)['Next ID']!.textContent).toBe('#2');
+    expect(document.querySelector(OPEN)).toBeNull();
+    expect(cells(1)['Key colour']!.textContent).toBe('deep blue');
+    expect(cells(1)['Key colour']!.title).toBe('colour = deep blue, written by transaction #1');
+    expect(cells(5)['Next transaction ID']!.textContent).toBe('#2');
+    expect(one('.fact').textContent).toBe('All agree that the next transaction ID is #2.');
+    cells(1)['Key colour']!.click();
+    await settled();
+    expect(one('.detail').textContent).toContain('written by transaction #1');
     expect(on.bridge.commands).toEqual([
       { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'begin' } } },
       {
@@ -100,10 +105,10 @@ describe('database panel', () => {
     const on = await quiet();
     click('Begin');
     await play(on, 10 * SECOND);
-    one<HTMLButtonElement>('button[aria-label="Abort"]').click();
+    click('Abort');
     await play(on, 10 * SECOND);
-    expect(latest()).toContain('abort #1done');
-    expect(document.querySelector('.chip')).toBeNull();
+    expect(latest()).toContain('abort #1Reply: done');
+    expect(document.querySelector(OPEN)).toBeNull();
   });
 
   it('the Database panel sends put, compare-and-swap, and a get with a chosen server and read mode', async () => {
@@ -120,7 +125,7 @@ describe('database panel', () => {
     type(one('input[aria-label="Value"]'), '2');
     one<HTMLFormElement>('form').requestSubmit();
     await play(on, 10 * SECOND);
-    expect(latest()).toContain('cas x: 1 → 2swapped');
+    expect(latest()).toContain('cas x: 1 → 2Reply: swapped');
     database.form = 'get';
     database.server = 4;
     database.reads = 'local';
@@ -128,7 +133,7 @@ describe('database panel', () => {
     expect(one('.warning').textContent).toContain('can be stale');
     submit();
     await play(on, 10 * SECOND);
-    expect(latest()).toContain('get x2');
+    expect(latest()).toContain('get xReply: 2');
     expect(on.bridge.commands.at(-1)).toEqual({
       type: 'request',
       node: 16,
@@ -176,7 +181,7 @@ describe('database panel', () => {
       expect(operationsOf(on.run.world!).filter(({ result }) => result === null)).toHaveLength(2);
       await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5, 16, 17]] });
       await play(on, 40 * SECOND);
-      expect(latest()).toContain('put x = minoritydone');
+      expect(latest()).toContain('put x = minorityReply: done');
     },
   );
 
@@ -204,14 +209,18 @@ describe('database panel', () => {
     database.client = 17;
     await ask({ type: 'get', key: 'x' }, 17);
     expect(latest()).toContain('get x');
-    expect(latest()).toContain('stalebefore');
+    expect(latest()).toContain('Stale reply: before');
     expect(latest()).toContain('Stale: after had been written before this read began.');
-    expect(cells(far[0]!)['x']!.textContent).toBe('before');
-    expect(cells(far[0]!)['x']!.classList).toContain('different');
-    expect(cells(near[0]!)['x']!.textContent).toBe('after');
-    expect(cells(near[0]!)['x']!.classList).not.toContain('different');
+    expect(cells(far[0]!)['Key x']!.textContent).toBe('before');
+    expect(cells(far[0]!)['Key x']!.classList).toContain('different');
+    expect(cells(near[0]!)['Key x']!.textContent).toBe('after');
+    expect(cells(near[0]!)['Key x']!.classList).not.toContain('different');
     expect(document.querySelectorAll('tr.late')).toHaveLength(2);
-    expect(one('.fact').textContent).toBe('2 behind');
+    expect(cells(far[0]!)['Server']!.textContent).toContain('1 entry behind');
+    database.server = 'leader';
+    await ask({ type: 'begin' });
+    await play(on, 30 * SECOND);
+    expect(one('.fact').textContent).toBe(`The next transaction ID is #2, except on n${far[0]} and n${far[1]}.`);
   });
 
   it(
@@ -228,10 +237,10 @@ describe('database panel', () => {
       await on.run.command({ type: 'crash', node: 16 });
       await settled();
       expect(document.querySelectorAll('tr.down')).toHaveLength(1);
-      expect(one('.fact').textContent).toBe('1 down');
+      expect(one('.fact').textContent).toContain('All running servers agree');
       // n2 had applied the write, but its disk holds only the vote.
-      expect(cells(2)['x']!.textContent).not.toContain('1');
-      expect(one('tr.down button').getAttribute('aria-label')).toContain('this is what its disk holds');
+      expect(cells(2)['Key x']!.textContent).not.toContain('1');
+      expect(one('tr.down button').textContent).toContain('down, as on its disk');
       expect(latest()).toContain('Whether the operation took effect is unknown');
       expect(throughput(on.run.world!).underWay).toBe(0);
     },
@@ -243,11 +252,11 @@ describe('database panel', () => {
     const before = on.run.world!.seq;
     await database.operate({ type: 'put', key: 'x', value: '1' });
     await play(on, 10 * SECOND);
-    expect(cells(1)['x']).toBeDefined();
+    expect(cells(1)['Key x']).toBeDefined();
     on.timeline.seek(before);
     await advanceClock(100);
     expect(on.run.past).not.toBeNull();
-    expect(cells(1)['x']).toBeUndefined();
+    expect(cells(1)['Key x']).toBeUndefined();
     expect(document.querySelector('.latest')).toBeNull();
   });
 
@@ -258,10 +267,11 @@ describe('database panel', () => {
       config: { load: { sessions: 2, pause: SECOND } },
       us: 40 * SECOND,
     });
-    useDatabase().view = 'all';
     show(DatabasePanel);
+    expect(document.body.textContent).toMatch(/(c\d)-(\d+) is write number \2 of client \1/);
+    click('All requests');
     await settled();
-    const rows = [...document.querySelectorAll('[role="listitem"]')];
+    const rows = [...document.querySelectorAll('[aria-label^="All requests"] li')];
     const all = operationsOf(on.run.world!);
     expect(all.length).toBeGreaterThan(10);
     expect(rows.length).toBeGreaterThan(5);

@@ -1,11 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
-import { globSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import OperationList from '#renderer/panels/database/OperationList.vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import RunClock from '#renderer/panels/timeline/RunClock.vue';
-import { useDatabase } from '#renderer/stores/database.ts';
 import { runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
 import { clear, flushThrottled, play, scene, settled, show } from './mounting.ts';
@@ -40,7 +39,6 @@ it.each([
 
 it('the views write moments in one way, and durations in one', SLOW, async () => {
   await played('500 ms', 100_000_000);
-  useDatabase().view = 'all';
   for (const [name, view] of Object.entries({ RunClock, StoryPanel, ResultsPanel, LogPanel, OperationList })) {
     const shown = show(view, { shown: true });
     await flushThrottled();
@@ -53,7 +51,9 @@ it('the views write moments in one way, and durations in one', SLOW, async () =>
 
 it('no view formats a time by itself, or as the terminal does', () => {
   const own = /\b(clockText|secondsText|timeText)\b|\} (µs|ms|s|min)\b/;
-  const files = globSync('renderer/**/*.{ts,vue}');
+  const files = readdirSync('renderer', { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /\.(ts|vue)$/.test(file),
+  );
   expect(files.length).toBeGreaterThan(100);
-  expect(files.filter((file) => own.test(readFileSync(file, 'utf8')))).toEqual([]);
+  expect(files.filter((file) => own.test(readFileSync(`renderer/${file}`, 'utf8')))).toEqual([]);
 });

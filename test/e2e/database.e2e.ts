@@ -20,12 +20,13 @@ async function begin(person: Person): Promise<void> {
 }
 
 async function leader(person: Person): Promise<number> {
+  await person.page.getByText('Servers’ copies').click();
   const rows = await panel(person).locator('tbody tr').allInnerTexts();
   return rows.findIndex((text) => text.includes('leads')) + 1;
 }
 
 async function put(person: Person, key: string, value: string): Promise<void> {
-  await panel(person).getByText('Put', { exact: true }).first().click();
+  await openForm(person, /^Put/);
   await panel(person).getByRole('textbox', { name: 'Key' }).fill(key);
   await panel(person).getByRole('textbox', { name: 'Value', exact: true }).fill(value);
   await person.page.keyboard.press('Enter');
@@ -33,8 +34,9 @@ async function put(person: Person, key: string, value: string): Promise<void> {
   await person.app.advance(REPLY_SECONDS);
 }
 
-async function selectClient(person: Person, client: 'c1' | 'c2'): Promise<void> {
-  await person.page.getByRole('group', { name: 'Client' }).getByText(client).click();
+async function openForm(person: Person, kind: RegExp): Promise<void> {
+  await person.page.locator('#lower').getByText('Send a request', { exact: true }).click();
+  await pick(person, 'Kind of request', kind);
 }
 
 async function pick(person: Person, list: string, choice: RegExp): Promise<void> {
@@ -58,12 +60,12 @@ test('a database run can be started from "Find or do" and used from the keyboard
   await expect(panel(person).getByText('leads', { exact: true })).toBeVisible();
   await page.keyboard.press('Shift+T');
   await person.app.advance(REPLY_SECONDS);
-  await expect(panel(person).getByLabel('Transaction #1: 0 writes.')).toBeVisible();
+  await expect(panel(person).getByText('#1: 0 writes')).toBeVisible();
   await page.keyboard.press('t');
   await expect(button(person, 'Begin')).toBeFocused();
   await page.keyboard.press('Enter');
   await person.app.advance(REPLY_SECONDS);
-  await expect(panel(person).getByLabel('Transaction #2: 0 writes.')).toBeVisible();
+  await expect(panel(person).getByText('#2: 0 writes')).toBeVisible();
 });
 
 for (const [theme, size] of [
@@ -91,20 +93,21 @@ for (const [theme, size] of [
     await put(person, 'x', '2');
     await expect(latest(person)).toContainText('done');
     await app.request('session:command', { type: 'crash', node: down });
-    await selectClient(person, 'c2');
-    await panel(person).getByText('Transaction', { exact: true }).first().click();
+    await pick(person, 'Client', /^c2/);
+    await openForm(person, /^Transaction/);
     await button(person, 'Begin').click();
     await person.app.advance(REPLY_SECONDS);
     await expect(latest(person)).toContainText('no quorum');
-    await expect(panel(person).getByText('1 behind')).toBeVisible();
+    await page.getByText('Servers’ copies').click();
+    await expect(panel(person).getByText('1 entry behind')).toBeVisible();
     await expectPanelsAccessible(person, 'tables: behind, down, waiting');
-    for (const view of ['Yours', 'All']) {
+    for (const view of ['Send a request', 'All requests']) {
       await page.getByText(view, { exact: true }).last().click();
       await expectPanelsAccessible(person, `operations: ${view}`);
     }
-    await panel(person).getByText('Swap', { exact: true }).first().click();
+    await openForm(person, /^Swap/);
     await expectPanelsAccessible(person, 'the form of a swap');
-    await panel(person).getByText('Get', { exact: true }).first().click();
+    await openForm(person, /^Get/);
     await pick(person, 'Read mode', /^by its own table/);
     await expectPanelsAccessible(person, 'the form of a read, with its warning');
     await person.openSettings();

@@ -1,118 +1,92 @@
 <script setup lang="ts">
-import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
+/** The form that sends a request, above the user's requests and their replies. */
 import { computed } from 'vue';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
-import UiTip from '../../components/UiTip.vue';
-import { stableList } from '../../lib/stable.ts';
+import UiSelect from '../../components/UiSelect.vue';
 import { useByHand } from '../../stores/by-hand.ts';
-import { useDatabase, type DatabaseFormName } from '../../stores/database.ts';
+import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import RunFieldset from '../settings/RunFieldset.vue';
-import OperationRow from './OperationRow.vue';
-import { isWaiting, operationsOf } from './operations.ts';
+import OperationList from './OperationList.vue';
 import RegisterForm from './RegisterForm.vue';
-import { valueMissedByRead } from '#service/stale-reads.ts';
 import TransactionForm from './TransactionForm.vue';
-import { explainWait } from './waiting.ts';
 
-const forms: readonly { readonly value: DatabaseFormName; readonly label: string; readonly meaning: string }[] = [
-  {
-    value: 'transaction',
-    label: 'Transaction',
-    meaning: 'Begin a transaction, add writes, then commit them all at once.',
-  },
-  { value: 'get', label: 'Get', meaning: 'Reads the value of a key.' },
-  { value: 'put', label: 'Put', meaning: 'Writes the value of a key outside a transaction.' },
-  { value: 'cas', label: 'Swap', meaning: 'Compare and swap: writes a value if the key still has the one you expect.' },
-];
+const forms = [
+  { value: 'transaction', label: 'Transaction', hint: 'commit several writes at once' },
+  { value: 'get', label: 'Get', hint: 'read a key' },
+  { value: 'put', label: 'Put', hint: 'write a key' },
+  { value: 'cas', label: 'Swap', hint: 'write a key if it has the expected value' },
+] as const;
 
 const run = useRun();
 const byHand = useByHand();
 const database = useDatabase();
 
+const choiceOf = (node: NodeId) => ({ value: String(node), label: nameOf(node) });
 const offered = computed(() => forms.filter(({ value }) => value !== 'transaction' || run.program === null));
-const up = stableList<NodeId>(() => run.clients.filter((node) => run.world?.nodes.get(node)?.up === true));
-const isDown = computed(() => database.client !== null && !up.value.includes(database.client));
-const latest = computed(() => {
-  if (run.world === null) return null;
-  const all = operationsOf(run.world);
-  const asked = all.find((one) => one.mine && one.client === database.client);
-  if (asked === undefined) return null;
-  return {
-    asked,
-    wait: isWaiting(asked) ? explainWait(run.world, asked) : null,
-    missed: valueMissedByRead(asked, all),
-  };
-});
-
-function show(next: unknown): void {
-  const form = forms.find(({ value }) => value === next);
-  if (form !== undefined) database.form = form.value;
-}
+const servers = computed(() => [
+  {
+    value: 'leader',
+    ...(run.program === null ? { label: 'the leader', hint: 'last known' } : { label: 'its server' }),
+  },
+  ...run.nodes.map(choiceOf),
+]);
+const isDown = computed(() => database.client !== null && run.world?.nodes.get(database.client)?.up !== true);
 </script>
 
 <template>
-  <section class="console grid-gap-2" aria-label="Send a request">
-    <ToggleGroupRoot
-      class="segments"
-      type="single"
-      aria-label="Kind of request"
-      :model-value="database.form"
-      @update:model-value="show"
-    >
-      <UiTip v-for="form in offered" :key="form.value" :text="form.meaning">
-        <ToggleGroupItem
-          class="segment"
-          :value="form.value"
-          :data-state="database.form === form.value ? 'on' : 'off'"
-          >{{ form.label }}</ToggleGroupItem
-        >
-      </UiTip>
-    </ToggleGroupRoot>
+  <section class="console small-text" aria-label="Send a request">
+    <slot />
+    <div class="line">
+      <UiSelect v-model="database.form" label="Kind of request" :choices="offered" />
+      from
+      <UiSelect
+        :model-value="String(database.client)"
+        label="Client"
+        :choices="run.clients.map(choiceOf)"
+        @update:model-value="database.client = Number($event)"
+      />
+      to
+      <UiSelect
+        :model-value="String(database.server)"
+        label="Server to ask first"
+        :choices="servers"
+        @update:model-value="database.server = $event === 'leader' ? 'leader' : Number($event)"
+      />
+    </div>
     <RunFieldset>
       <TransactionForm v-if="database.form === 'transaction'" :down="isDown" />
       <RegisterForm v-else :down="isDown" />
     </RunFieldset>
-    <OperationRow
-      v-if="latest !== null"
-      class="latest"
-      role="status"
-      :asked="latest.asked"
-      :wait="latest.wait"
-      :missed="latest.missed"
-      :start="latest.asked.from"
-      :end="run.frameNow"
-      full
-    />
-    <p v-if="isDown && database.client !== null" class="note warn-text small-text" role="status">
+    <p v-if="isDown && database.client !== null" class="warn-text" role="status">
       {{ nameOf(database.client) }} has crashed. Restart it, or use another client.
     </p>
-    <p v-else-if="byHand.active && run.locked === null" class="note paused small-text">
-      By hand, a request is sent at once. The cluster works on it only as you take steps.
+    <p v-else-if="byHand.active && run.locked === null" class="paused muted-text">
+      By hand, a request is sent at once. Take steps to get its reply.
     </p>
-    <p v-else-if="!run.playing && run.locked === null" class="note paused warn-text small-text">
-      The run is paused. Your request stays on its way until you press Play.
+    <p v-else-if="!run.playing && run.locked === null" class="paused muted-text">
+      The run is paused: press Play to get a reply.
     </p>
+    <OperationList mine />
   </section>
 </template>
 
 <style scoped>
-.console {
-  grid-template-columns: minmax(0, 1fr);
-  align-content: start;
+.console :deep(.line) {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-1);
+  margin-block: var(--space-1);
+}
+
+.console :deep(.trigger) {
+  gap: 2px;
+  padding-inline: 6px;
+}
+
+.console :deep(.field) {
+  flex: 1 1 0;
   min-width: 0;
-  padding: var(--space-3) var(--space-3) var(--space-2) var(--space-4);
-  overflow-x: hidden;
-  overflow-y: auto;
-}
-
-.latest {
-  margin: 0 calc(-1 * var(--space-3)) 0 calc(-1 * var(--space-4));
-  border-top: 1px solid var(--line);
-  border-bottom: 0;
-}
-
-.paused {
-  color: var(--text-2);
 }
 </style>

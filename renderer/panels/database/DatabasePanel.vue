@@ -1,63 +1,53 @@
 <script setup lang="ts">
-import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
-import { computed } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
+import UiSegments from '../../components/UiSegments.vue';
+import { useSize } from '../../lib/use-size.ts';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import ClientConsole from './ClientConsole.vue';
 import DatabaseTable from './DatabaseTable.vue';
 import OperationList from './OperationList.vue';
-import ClientPicker from './ClientPicker.vue';
 
 const { shown = true } = defineProps<{ shown?: boolean }>();
 
+/** From this width on, px, the form stays in sight beside the other parts. */
+const WIDE = 760;
+
 const run = useRun();
 const database = useDatabase();
-const hasClients = computed(() => run.clients.length > 0);
-const views = [
-  { value: 'tables', label: 'Tables' },
-  { value: 'mine', label: 'Yours' },
-  { value: 'all', label: 'All' },
-] as const;
-const offered = computed(() => views.filter(({ value }) => value !== 'tables' || run.program === null));
-
-function choose(next: unknown): void {
-  const view = views.find(({ value }) => value === next);
-  if (view !== undefined) database.view = view.value;
-}
+const size = useSize(useTemplateRef<HTMLElement>('panel'));
+const isWide = computed(() => size.value.width >= WIDE);
+const views = computed(() => [
+  // Synod cannot see a program's data.
+  ...(run.program === null ? [{ value: 'tables', label: 'Servers’ copies' } as const] : []),
+  ...(isWide.value ? [] : [{ value: 'mine', label: 'Send a request' } as const]),
+  { value: 'all', label: 'All requests' } as const,
+]);
+const view = computed({
+  get: () => (views.value.find(({ value }) => value === database.view) ?? views.value[0]!).value,
+  set: (next) => (database.view = next),
+});
 </script>
 
 <template>
-  <section class="panel" aria-label="Database">
-    <template v-if="hasClients">
-      <LowerTools v-if="shown">
-        <div class="tools flex-row grow gap-3 space-between">
-          <ClientPicker />
-          <ToggleGroupRoot
-            class="segments views"
-            type="single"
-            aria-label="What is shown"
-            :model-value="database.view"
-            @update:model-value="choose"
-          >
-            <ToggleGroupItem v-for="view in offered" :key="view.value" class="segment" :value="view.value">{{
-              view.label
-            }}</ToggleGroupItem>
-          </ToggleGroupRoot>
-        </div>
+  <section ref="panel" class="database" :class="{ wide: isWide }" aria-label="Database">
+    <template v-if="run.clients.length > 0">
+      <LowerTools v-if="shown && views.length > 1">
+        <UiSegments v-model="view" label="What is shown" :choices="views" />
       </LowerTools>
-      <div class="parts" :class="database.view">
-        <ClientConsole />
-        <OperationList />
-        <DatabaseTable v-if="run.program === null" />
-      </div>
+      <DatabaseTable v-if="view === 'tables'" class="grow" />
+      <OperationList v-else-if="view === 'all'" class="part grow inset-focus" tabindex="0" />
+      <ClientConsole v-show="isWide || view === 'mine'" class="part grow">
+        <h3 v-if="isWide" class="small-text semibold">Send a request</h3>
+      </ClientConsole>
     </template>
     <UiEmpty
       v-else
       title="No clients in this run"
-      text="Start a run with clients to send requests and to compare the tables of the servers."
+      text="Start a run with clients to send requests and to compare the servers’ copies of the data."
     >
       <div class="offer"><ActionButton name="new-database-run" look="primary" /></div>
     </UiEmpty>
@@ -65,43 +55,19 @@ function choose(next: unknown): void {
 </template>
 
 <style scoped>
-.panel {
-  height: 100%;
-  min-height: 0;
-  overflow: hidden;
-  container-type: inline-size;
-}
-
-.views .segment {
-  height: 22px;
-}
-
-.parts {
-  display: grid;
-  grid-template-columns: clamp(270px, 38%, 320px) minmax(0, 1fr);
-  grid-template-rows: minmax(0, 1fr);
+.database {
+  display: flex;
   height: 100%;
 }
 
-.parts > * + * {
+.part {
+  padding: 2px var(--space-3);
+  overflow: hidden auto;
+}
+
+.wide .console {
+  flex: 0 0 330px;
   border-left: 1px solid var(--line);
-}
-
-.parts.tables > :nth-child(2),
-.parts:not(.tables) > :nth-child(3) {
-  display: none;
-}
-
-/* Wide enough for all three parts. The view switch then only filters the operations. */
-@container (min-width: 1080px) {
-  .parts:has(> :nth-child(3)) {
-    grid-template-columns: 320px minmax(260px, 2fr) minmax(0, 3fr);
-  }
-
-  .parts.tables > :nth-child(2),
-  .parts:not(.tables) > :nth-child(3) {
-    display: flex;
-  }
 }
 
 .offer {

@@ -1,14 +1,12 @@
 <script setup lang="ts">
 /** Each server's database as a table row, highlighting differences from the most advanced server. */
-import { Crown } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
-import NodeDot from '../../components/NodeDot.vue';
-import UiTip from '../../components/UiTip.vue';
-import { slotWord } from '#view/model/words.ts';
+import { nodeList } from '#kit/face/listing.ts';
+import { plural } from '#util/plural.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import { tablesOf, type DatabaseCell, type ReplicaStatus, type DatabaseTables } from './tables.ts';
+import { tablesOf, type ReplicaStatus, type DatabaseTables } from './tables.ts';
 
 const run = useRun();
 const selection = useSelection();
@@ -33,281 +31,171 @@ watch(
     previousJson = '';
   },
 );
-const summary = computed(() => {
-  const seen = tables.value.servers.filter((server) => server.seen);
-  const behind = seen.filter(({ up, late }) => up && late).length;
-  const down = seen.filter(({ up }) => !up).length;
-  const lagging = seen.filter(({ lag }) => lag > 0).length;
-  if (behind > 0) return `${behind} behind`;
-  if (down > 0) return `${down} down`;
-  return lagging > 0 ? `${lagging} catching up` : 'all up to date';
+/** The next ID and the data come first, so that they are in sight in a narrow panel. */
+const columns = computed(() => tables.value.counters.toSpliced(1, 0, ...tables.value.keys));
+const agreement = computed(() => {
+  const { servers, counters } = tables.value;
+  const running = servers.flatMap(({ node, up }, i) => (up ? [{ node, ...counters[0]!.cells[i]! }] : []));
+  const next = running.find(({ state }) => state === 'same')?.text;
+  if (next === undefined) return '';
+  const others = running.filter(({ state }) => state !== 'same').map(({ node }) => node);
+  if (others.length > 0) return `The next transaction ID is ${next}, except on ${nodeList(others)}.`;
+  return `All ${running.length < servers.length ? 'running servers ' : ''}agree that the next transaction ID is ${next}.`;
 });
+const keysNote = computed(() => {
+  const { keys, hidden } = tables.value;
+  if (keys.length === 0) return 'No key has a value yet. Put one, or commit a transaction.';
+  const generated = keys.flatMap(({ cells }) => cells.map(({ text }) => /^(c\d+)-(\d+)$/.exec(text))).find(Boolean);
+  const [value, client, number] = generated ?? [];
+  return [
+    value ? `Clients make up keys and values: ${value} is write number ${number} of client ${client}.` : '',
+    hidden > 0 ? `Not shown: ${plural(hidden, 'key')} written earlier.` : '',
+  ].join(' ');
+});
+/** The cell whose tooltip is spelled out below the table, since a finger cannot hover. */
+const picked = shallowRef<{ label: string; row: number } | null>(null);
+const pickedCell = computed(
+  () => columns.value.find(({ label }) => label === picked.value?.label)?.cells[picked.value!.row],
+);
 
 function stateText({ up, seen, lag, memberStatus, leads, deposed }: ReplicaStatus): string {
-  if (!up) return seen ? 'down' : 'not started';
-  if (memberStatus !== 'member' && memberStatus !== 'non-voting') return memberStatus;
-  if (lag > 0) return `−${lag}`;
-  if (leads) return 'leads';
-  return deposed ? 'deposed' : '';
-}
-
-function tip(server: ReplicaStatus): string {
-  const { node, up, seen, lag, memberStatus, leads, deposed, applied } = server;
-  const name = nameOf(node);
-  const slots = `${lag} ${slotWord(run.protocol, lag)}`;
+  if (!seen) return 'not started';
+  if (!up) return 'down, as on its disk';
   const parts = [
-    seen ? `${name} has applied the log up to ${slotWord(run.protocol)} ${applied}` : `${name} has not reported yet`,
+    leads && 'leads',
+    deposed && 'deposed leader',
+    memberStatus !== 'member' && memberStatus,
+    lag > 0 && `${plural(lag, 'entry')} behind`,
   ];
-  if (lag > 0) parts.push(`${slots} behind the most advanced server`);
-  if (leads) parts.push('it leads');
-  if (deposed)
-    parts.push(`it believes that it leads, but a server with a higher ${run.face.words.rank} has taken over`);
-  if (memberStatus === 'non-voting') parts.push('it is a non-voting member');
-  else if (memberStatus !== 'member')
-    parts.push(
-      memberStatus === 'removed' ? 'it was removed from the cluster' : `it is ${memberStatus} and does not vote yet`,
-    );
-  if (!up) parts.push('it is down, and this is what its disk holds');
-  return `${parts.join('; ')}.`;
-}
-
-function cellTitle(cell: DatabaseCell): string {
-  return cell.state === 'different' ? `${cell.title} Differs from the most advanced server.` : cell.title;
+  return parts.filter(Boolean).join(', ') || 'up to date';
 }
 </script>
 
 <template>
-  <section class="tables" aria-label="Tables of the servers">
-    <div class="scroll" tabindex="0" role="region" aria-label="Tables of all servers">
+  <div class="flex-column small-text">
+    <section class="scroll inset-focus" tabindex="0" aria-label="Servers’ copies">
+      <p>Each row is one server’s copy of the data. <b class="fact semibold">{{ agreement }}</b></p>
       <table>
         <thead>
           <tr>
-            <th scope="col" class="corner">
-              <span class="fact">{{ summary }}</span>
-            </th>
-            <UiTip :text="`The last ${slotWord(run.protocol)} of the log that the server has applied.`"
-              ><th scope="col">Applied</th></UiTip
-            >
-            <UiTip v-for="field in tables.counters" :key="field.name" :text="field.meaning">
-              <th scope="col">{{ field.label }}</th>
-            </UiTip>
-            <th
-              v-for="(field, i) in tables.keys"
-              :key="field.name"
-              scope="col"
-              class="mono key"
-              :class="{ first: i === 0 }"
-              :title="`The key ${field.label}`"
-            >
-              {{ field.label }}
-            </th>
-            <th class="rest" aria-hidden="true" />
+            <th scope="col">Server</th>
+            <th v-for="{ label } in columns" :key="label" scope="col">{{ label }}</th>
+            <th scope="col">Log&nbsp;entries applied</th>
           </tr>
         </thead>
         <tbody>
           <tr
-            v-for="(server, i) in tables.servers"
+            v-for="(server, row) in tables.servers"
             :key="server.node"
-            :class="{ down: !server.up, late: server.seen && server.late }"
+            :class="{ down: !server.up, late: server.up && server.seen && server.late }"
           >
             <th scope="row">
-              <UiTip :text="tip(server)">
-                <button
-                  type="button"
-                  class="server"
-                  :aria-label="tip(server)"
-                  :aria-pressed="selection.node === server.node"
-                  @click="selection.selectNode(server.node)"
-                >
-                  <NodeDot :node="server.node" :hollow="!server.up" small />
-                  <Crown v-if="server.leads" class="icon" aria-hidden="true" />
-                  <span class="state truncate" :title="stateText(server)">{{ stateText(server) }}</span>
-                </button>
-              </UiTip>
+              <button
+                type="button"
+                class="bare-button hover-tint"
+                :aria-pressed="selection.node === server.node"
+                @click="selection.selectNode(server.node)"
+              >
+                <b :style="{ color: `var(--node-${server.node})` }">{{ nameOf(server.node) }}</b>
+                <span class="state">{{ stateText(server) }}</span>
+              </button>
             </th>
+            <td
+              v-for="{ label, cells } in columns"
+              :key="label"
+              :class="cells[row]!.state"
+              :title="cells[row]!.title"
+              @click="picked = cells[row] === pickedCell ? null : { label, row }"
+            >
+              {{ cells[row]!.text }}
+            </td>
             <td :class="{ different: server.seen && server.lag > 0 }">{{ server.seen ? server.applied : '' }}</td>
-            <td
-              v-for="field in tables.counters"
-              :key="field.name"
-              :class="field.cells[i]!.state"
-              :title="cellTitle(field.cells[i]!)"
-            >
-              {{ field.cells[i]!.text }}
-            </td>
-            <td
-              v-for="(field, k) in tables.keys"
-              :key="field.name"
-              class="mono key"
-              :class="[field.cells[i]!.state, { first: k === 0 }]"
-              :title="cellTitle(field.cells[i]!)"
-            >
-              {{ field.cells[i]!.text }}
-            </td>
-            <td class="rest" aria-hidden="true" />
           </tr>
         </tbody>
       </table>
-      <p v-if="tables.keys.length === 0" class="nothing">No key has a value yet. Put one, or commit a transaction.</p>
-      <p v-else-if="tables.hidden > 0" class="nothing">
-        and {{ tables.hidden }} more {{ tables.hidden === 1 ? 'key' : 'keys' }}, written earlier
-      </p>
-    </div>
-  </section>
+      <p class="muted-text">{{ keysNote }}</p>
+    </section>
+    <p v-if="pickedCell" class="detail wrap-anywhere" role="status">{{ pickedCell.title }}</p>
+  </div>
 </template>
 
 <style scoped>
-.tables {
-  display: grid;
-  min-width: 0;
-  min-height: 0;
-}
-
 .scroll {
-  min-height: 0;
+  flex: 1;
+  contain: strict;
   overflow: auto;
 }
 
-.scroll:focus-visible {
-  outline-offset: -2px;
+p {
+  position: sticky;
+  left: 0;
+  padding: 1px var(--space-3);
 }
 
 table {
-  min-width: 100%;
-  border-collapse: separate;
+  width: min-content;
   border-spacing: 0;
-  font-size: var(--size-s);
 }
 
 th,
 td {
-  min-width: 40px;
-  max-width: 96px;
-  height: 27px;
   padding: 0 6px;
   border-bottom: 1px solid var(--line);
+  background: var(--surface);
   font-weight: 400;
-  text-align: right;
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-thead th {
-  position: sticky;
-  z-index: 2;
-  top: 0;
-  background: var(--surface);
-  color: var(--text-2);
-}
-
-thead th.key {
-  color: var(--text);
-  font-weight: 600;
-}
-
-/* Takes the spare width, so that columns do not shift when a key is added. */
-.rest {
-  width: 100%;
-  min-width: 0;
-  padding: 0;
-}
-
-.key {
-  min-width: 56px;
-}
-
-.key.first {
-  border-left: 1px solid var(--line-strong);
-}
-
-th[scope='row'],
-.corner {
-  position: sticky;
-  z-index: 1;
-  left: 0;
-  min-width: 92px;
-  padding: 0 var(--space-1) 0 var(--space-3);
-  background: var(--surface);
   text-align: left;
 }
 
-thead .corner {
-  z-index: 3;
+thead {
+  position: sticky;
+  z-index: 1;
+  top: 0;
+  color: var(--text-2);
+  line-height: 15px;
+  vertical-align: bottom;
 }
 
-.fact {
-  font-size: var(--size-s);
+tbody {
+  white-space: nowrap;
 }
 
-.server {
+th:first-child {
+  position: sticky;
+  left: 0;
+  padding-left: var(--space-3);
+}
+
+/* Wide enough for the usual states, so that the columns do not shift as a server falls behind. */
+button {
   display: flex;
   align-items: center;
   gap: 6px;
-  width: 100%;
-  height: 22px;
-  padding: 0 2px;
-  border: 0;
-  border-radius: var(--radius-1);
-  background: transparent;
+  min-width: 120px;
+  height: 24px;
+  padding: 0;
+  font: inherit;
 }
 
-.server:hover,
-.server[aria-pressed='true'] {
+.detail,
+.different,
+[aria-pressed='true'] {
   background: var(--sunken);
 }
 
-.server .icon {
-  width: 13px;
-  height: 13px;
-  color: var(--accent);
-}
-
-.state {
+.state,
+.unseen,
+.down td {
   color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.late .state {
-  color: var(--warn);
-  font-weight: 600;
-}
-
-.different {
-  box-shadow: inset 2px 0 0 var(--line-strong);
-}
-
-/* Highlights a differing value on a server that should have caught up by now. */
-.late .different {
-  background: var(--warn-soft);
-  box-shadow: inset 2px 0 0 var(--warn);
-  color: var(--warn);
-  font-weight: 600;
-}
-
-.unseen {
-  color: var(--text-3);
 }
 
 .down td {
-  background: var(--surface-2);
-  color: var(--text-3);
   font-style: italic;
 }
 
-.down .state {
-  color: var(--text-2);
-  font-weight: 400;
-}
-
-.down .different {
-  box-shadow: inset 2px 0 0 var(--line-strong);
-}
-
-.nothing {
-  position: sticky;
-  left: 0;
-  padding: var(--space-3);
-  color: var(--text-2);
-  font-size: var(--size-s);
+/* A server that should have caught up by now. */
+.late :is(.state, .different) {
+  background: var(--warn-soft);
+  color: var(--warn);
+  font-weight: 600;
 }
 </style>

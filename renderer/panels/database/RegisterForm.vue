@@ -79,11 +79,11 @@ onMounted(takeFocus);
 
 <template>
   <form @submit.prevent="submit">
-    <div class="line flex-row">
+    <div class="line">
       <input
         ref="field"
         v-model="key"
-        class="field mono key"
+        class="field mono"
         aria-label="Key"
         placeholder="key"
         autocomplete="off"
@@ -115,13 +115,7 @@ onMounted(takeFocus);
         spellcheck="false"
         :maxlength="VALUE_LENGTH_MAX"
       />
-      <UiSelect
-        v-else-if="run.program === null"
-        v-model="database.reads"
-        class="modes"
-        label="Read mode"
-        :choices="modes"
-      />
+      <UiSelect v-else-if="run.program === null" v-model="database.reads" label="Read mode" :choices="modes" />
       <button type="submit" class="button primary" :aria-disabled="!isComplete">{{ button }}</button>
     </div>
     <p v-if="database.form === 'get' && run.program === null && warningOf(mode) !== ''" class="warning">
@@ -131,31 +125,6 @@ onMounted(takeFocus);
 </template>
 
 <style scoped>
-.line {
-  gap: 6px;
-  color: var(--text-2);
-}
-
-.field {
-  flex: 1 1 0;
-  min-width: 0;
-}
-
-.key {
-  flex: 0 0 72px;
-}
-
-.modes {
-  flex: 1 1 0;
-  min-width: 0;
-  overflow: hidden;
-}
-
-.button {
-  flex: none;
-  min-width: 56px;
-}
-
 .warning {
   display: flex;
   gap: 6px;

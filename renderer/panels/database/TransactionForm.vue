@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { X } from '@lucide/vue';
-import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, onMounted, ref, watch } from 'vue';
+import { plural } from '#util/plural.ts';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '#service/operation.ts';
-import IconButton from '../../components/IconButton.vue';
+import UiSegments from '../../components/UiSegments.vue';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useDatabase } from '../../stores/database.ts';
@@ -36,10 +35,6 @@ const current = computed(
 const canEnd = computed(() => !down && current.value !== null && current.value.ending === null);
 const canWrite = computed(() => canEnd.value && /^\S+$/u.test(key.value.trim()) && value.value !== '');
 
-function choose(next: unknown): void {
-  if (typeof next === 'string' && next !== '') database.transaction = Number(next);
-}
-
 /** Begins a transaction and clears the selection, so that the new one becomes current when its ID arrives. */
 async function beginOne(): Promise<void> {
   if (down) return;
@@ -56,9 +51,9 @@ function end(type: 'commit' | 'abort'): void {
   if (canEnd.value && current.value !== null) void database.operate({ type, transaction: current.value.transaction });
 }
 
-function tip({ transaction, writes, underWay, ending }: OpenTransaction): string {
-  const noted = `${writes} ${writes === 1 ? 'write' : 'writes'}${underWay > 0 ? `, ${underWay} pending` : ''}`;
-  return `Transaction #${transaction}: ${noted}${ending === null ? '' : `; ${ending} pending`}.`;
+function choiceOf({ transaction, writes, underWay, ending }: OpenTransaction) {
+  const pending = `${underWay > 0 ? `, ${underWay} pending` : ''}${ending === null ? '' : `; ${ending} pending`}`;
+  return { value: String(transaction), label: `#${transaction}: ${plural(writes, 'write')}${pending}` };
 }
 
 function takeFocus(): void {
@@ -71,64 +66,32 @@ onMounted(takeFocus);
 </script>
 
 <template>
-  <div class="transactions">
-    <div class="line flex-row">
-      <ToggleGroupRoot
-        v-if="open.length > 0"
-        class="chips"
-        type="single"
-        aria-label="Open transactions"
-        :model-value="String(current?.transaction)"
-        @update:model-value="choose"
-      >
-        <UiTip v-for="one in open" :key="one.transaction" :text="tip(one)">
-          <ToggleGroupItem
-            class="chip"
-            :class="{ ending: one.ending !== null }"
-            :value="String(one.transaction)"
-            :data-state="one === current ? 'on' : 'off'"
-            :aria-label="tip(one)"
-          >
-            #{{ one.transaction }}<span class="writes small-print">{{ one.writes }}</span>
-          </ToggleGroupItem>
-        </UiTip>
-      </ToggleGroupRoot>
-      <p v-if="beginning > 0" class="none truncate" role="status">Waiting for its ID…</p>
-      <p v-else-if="open.length === 0" class="none truncate" title="No open transaction">No open transaction</p>
-      <UiTip text="Makes all writes of the transaction visible at once.">
-        <button
-          type="button"
-          class="button"
-          :class="{ primary: open.length > 0 }"
-          :aria-disabled="!canEnd"
-          @click="end('commit')"
-        >
-          Commit
-        </button>
-      </UiTip>
-      <IconButton
-        :icon="X"
-        label="Abort"
-        tip="Abort: discards all writes of the transaction."
-        look="plain"
-        :aria-disabled="!canEnd"
-        @click="end('abort')"
-      />
+  <div>
+    <div class="line">
       <button
         ref="begin"
         type="button"
         class="button"
-        :class="{ primary: open.length === 0 }"
+        :class="{ primary: current === null }"
         :aria-disabled="down"
         @click="beginOne"
       >
         Begin
       </button>
+      <UiSegments
+        v-if="current !== null"
+        label="Open transactions"
+        :model-value="String(current.transaction)"
+        :choices="open.map(choiceOf)"
+        @update:model-value="database.transaction = Number($event)"
+      />
+      <p v-if="beginning > 0" class="muted-text" role="status">Waiting for its ID…</p>
+      <p v-else-if="current === null" class="muted-text">Get an ID, then write keys and commit.</p>
     </div>
-    <form class="line flex-row" @submit.prevent="write">
+    <form v-if="current !== null" class="line" @submit.prevent="write">
       <input
         v-model="key"
-        class="field mono key"
+        class="field mono"
         aria-label="Key to write"
         placeholder="key"
         autocomplete="off"
@@ -149,82 +112,18 @@ onMounted(takeFocus);
       <UiTip text="Adds a write to the transaction. It becomes visible with the commit.">
         <button type="submit" class="button" :aria-disabled="!canWrite">Write</button>
       </UiTip>
+      <UiTip text="Makes all writes of the transaction visible at once.">
+        <button type="button" class="button primary" :aria-disabled="!canEnd" @click="end('commit')">Commit</button>
+      </UiTip>
+      <UiTip text="Discards all writes of the transaction.">
+        <button type="button" class="button" :aria-disabled="!canEnd" @click="end('abort')">Abort</button>
+      </UiTip>
     </form>
   </div>
 </template>
 
 <style scoped>
-.transactions {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 6px;
-}
-
-.line {
-  gap: 6px;
-  min-height: 28px;
-  color: var(--text-2);
-}
-
-.chips {
-  display: flex;
-  flex: 1;
-  gap: 4px;
-  min-width: 0;
-  overflow-x: auto;
-  scrollbar-width: none;
-}
-
-.chip {
-  display: inline-flex;
-  flex: none;
-  align-items: center;
-  gap: 5px;
-  height: 24px;
-  padding: 0 4px 0 8px;
-  border: 1px solid var(--line-strong);
-  border-radius: 12px;
-  background: transparent;
-  color: var(--text);
-  font-size: var(--size-s);
-  font-weight: 600;
-}
-
-.chip[data-state='on'] {
-  border-color: var(--accent);
-  background: var(--accent-soft);
-  color: var(--accent-text);
-}
-
-.chip.ending {
-  border-style: dashed;
-}
-
-.writes {
-  min-width: 16px;
-  padding: 0 4px;
-  border-radius: 8px;
-  background: var(--surface);
-  font-weight: 500;
-  line-height: 16px;
-  text-align: center;
-}
-
-.none {
-  flex: 1;
-  font-size: var(--size-s);
-}
-
-.field {
-  flex: 1 1 0;
-  min-width: 0;
-}
-
-.key {
-  flex: 0 1 72px;
-}
-
-:deep(.button) {
-  flex: none;
+form :deep(.button) {
+  padding-inline: 6px;
 }
 </style>

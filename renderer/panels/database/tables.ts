@@ -1,5 +1,6 @@
 import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
 import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '#kit/protocol.ts';
+import { plural } from '#util/plural.ts';
 import { leadingOf } from '#view/model/leader.ts';
 
 export interface ReplicaStatus {
@@ -26,9 +27,7 @@ export interface DatabaseCell {
 }
 
 export interface DatabaseColumn {
-  readonly name: string;
   readonly label: string;
-  readonly meaning: string;
   readonly cells: readonly DatabaseCell[];
 }
 
@@ -44,8 +43,8 @@ const LATE_AFTER_HEARTBEATS = 2;
 /** The interval assumed for a protocol without heartbeats, µs. */
 const DEFAULT_HEARTBEAT_US = 1_000_000;
 
-const NOTHING = '–';
-const UNSEEN = '·';
+const NOTHING = '(none)';
+const UNSEEN = '(not shown)';
 
 export function serversOf(world: World): NodeWorld[] {
   return [...world.nodes.values()].filter(({ node }) => !isClient(node)).sort((a, b) => a.node - b.node);
@@ -106,15 +105,11 @@ function isLate(world: World, slot: number): boolean {
 
 function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseView | null): DatabaseColumn[] {
   const field = (
-    name: string,
     label: string,
-    meaning: string,
     text: (database: DatabaseView) => string,
-    title = text,
+    title: (database: DatabaseView) => string,
   ): DatabaseColumn => ({
-    name,
     label,
-    meaning,
     cells: databases.map((database) => {
       if (database === null) return { text: '', state: 'unseen', title: '' };
       const state = ours === null || text(database) === text(ours) ? 'same' : 'different';
@@ -122,23 +117,23 @@ function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseV
     }),
   });
   return [
-    field('next', 'Next ID', 'The number that the next transaction will get.', ({ next }) => `#${next}`),
     field(
-      'open',
-      'Open',
-      'Transactions that are neither committed nor aborted.',
-      ({ openCount }) => String(openCount),
-      openText,
+      'Next transaction\u00a0ID',
+      ({ next }) => `#${next}`,
+      ({ next }) => `The next transaction gets ID #${next}.`,
     ),
-    field('committed', 'Done', 'Transactions that were committed.', ({ committed }) => String(committed)),
+    field('Transactions in progress', ({ openCount }) => String(openCount), openText),
+    field(
+      'Transactions committed',
+      ({ committed }) => String(committed),
+      ({ committed }) => `${plural(committed, 'transaction')} committed.`,
+    ),
   ];
 }
 
 function openText({ open, openCount }: DatabaseView): string {
-  if (openCount === 0) return 'No transaction is open.';
-  const some = open.map(
-    ({ transaction, writes }) => `#${transaction} with ${writes} ${writes === 1 ? 'write' : 'writes'}`,
-  );
+  if (openCount === 0) return 'No transaction is in progress.';
+  const some = open.map(({ transaction, writes }) => `#${transaction} with ${plural(writes, 'write')}`);
   return `${some.join(', ')}${openCount > open.length ? ` and ${openCount - open.length} more` : ''}`;
 }
 
@@ -154,9 +149,7 @@ function keyColumn(
 ): DatabaseColumn {
   const reference = ours === null ? null : valueIn(ours, key);
   return {
-    name: `key ${key}`,
-    label: key,
-    meaning: '',
+    label: `Key\u00a0${key}`,
     cells: databases.map((database): DatabaseCell => {
       if (database === null) return { text: '', state: 'unseen', title: '' };
       const found = valueIn(database, key);

@@ -90,7 +90,10 @@ export function checkDatabasePanel(scene: AuditScene): void {
     );
     for (const { label, cells } of keys)
       if (cells[i]!.state !== 'unseen')
-        scene.equal('database: value', cells[i]!.text, readKey(database, label) ?? '–', { node, label });
+        scene.equal('database: value', cells[i]!.text, readKey(database, label.replace(/^Key\s/, '')) ?? '(none)', {
+          node,
+          label,
+        });
   }
 }
 
