@@ -1,8 +1,9 @@
-/** Mouse and keyboard input for a time chart: drag or scroll to pan, Ctrl+wheel to zoom, click to select. */
+/** Input for a time chart: drag or scroll to pan, Ctrl+wheel or pinch to zoom, click or tap to select. */
 import { ref, shallowRef, type Ref } from 'vue';
+import { isTouch } from '../lib/pointer.ts';
 import { pointIn } from '../lib/scale.ts';
 
-const DRAG_THRESHOLD_PX = 4;
+const DRAG_THRESHOLD_PX = { mouse: 4, finger: 10 };
 /** Zoom exponent per pixel of wheel movement. */
 const WHEEL_ZOOM = 0.002;
 const KEY_ZOOM = 1.6;
@@ -24,10 +25,12 @@ interface ChartPointerOptions {
   readonly lanes?: boolean;
 }
 
+const distance = (a: ChartPoint, b: ChartPoint): number => Math.max(1, Math.hypot(a.x - b.x, a.y - b.y));
+
 export function useChartPointer({ field, pan, zoom, pick, act, lanes = false }: ChartPointerOptions) {
   const pointer = shallowRef<ChartPoint | null>(null);
   const focused = ref(false);
-  let pressed: { readonly at: ChartPoint; last: ChartPoint; dragged: boolean } | null = null;
+  const presses = new Map<number, { readonly at: ChartPoint; last: ChartPoint; dragged: boolean }>();
 
   function pointOf(event: PointerEvent | WheelEvent): ChartPoint {
     return pointIn(field.value, event);
@@ -38,28 +41,44 @@ export function useChartPointer({ field, pan, zoom, pick, act, lanes = false }: 
     field.value?.setPointerCapture(event.pointerId);
     const at = pointOf(event);
     pointer.value = at;
-    pressed = { at, last: at, dragged: false };
+    // A press whose release never arrived must not count as a second finger.
+    if (event.isPrimary) presses.clear();
+    presses.set(event.pointerId, { at, last: at, dragged: false });
+    if (presses.size > 1) for (const one of presses.values()) one.dragged = true;
   }
 
   function move(event: PointerEvent): void {
     const at = (pointer.value = pointOf(event));
-    if (pressed === null) return;
-    pressed.dragged ||= Math.hypot(at.x - pressed.at.x, lanes ? at.y - pressed.at.y : 0) > DRAG_THRESHOLD_PX;
+    const pressed = presses.get(event.pointerId);
+    if (pressed === undefined) return;
+    pressed.dragged ||=
+      Math.hypot(at.x - pressed.at.x, lanes ? at.y - pressed.at.y : 0) >
+      DRAG_THRESHOLD_PX[isTouch.value ? 'finger' : 'mouse'];
     if (!pressed.dragged) return;
-    pan(pressed.last.x - at.x, pressed.last.y - at.y);
+    if (isTouch.value) pointer.value = null;
+    const other = [...presses.values()].find((one) => one !== pressed)?.last;
+    if (other !== undefined) zoom(distance(at, other) / distance(pressed.last, other), other.x);
+    else pan(pressed.last.x - at.x, pressed.last.y - at.y);
     pressed.last = at;
   }
 
-  function release(): void {
+  function release(event: PointerEvent): void {
+    const pressed = presses.get(event.pointerId);
     if (pressed?.dragged === false) pick(pressed.at);
-    pressed = null;
+    presses.delete(event.pointerId);
   }
 
   function cancel(): void {
-    pressed = null;
+    presses.clear();
   }
 
-  function leave(): void {
+  /** A finger leaves as soon as it lifts, so the tooltip of a tap stays until the chart loses the focus. */
+  function leave(event?: PointerEvent): void {
+    if (event?.pointerType !== 'touch') pointer.value = null;
+  }
+
+  function blur(): void {
+    focused.value = false;
     pointer.value = null;
   }
 
@@ -80,5 +99,5 @@ export function useChartPointer({ field, pan, zoom, pick, act, lanes = false }: 
     event.stopPropagation();
   }
 
-  return { pointer, focused, isPressed: () => pressed !== null, press, move, release, cancel, leave, wheel, key };
+  return { pointer, focused, isPressed: () => presses.size > 0, blur, press, move, release, cancel, leave, wheel, key };
 }

@@ -5,21 +5,21 @@ import type { MessageKind } from '#kit/protocol.ts';
 import { hasLetter, isHollow, letterDrop, shapePath } from '#picture/signs.ts';
 
 const { kind } = defineProps<{ kind: MessageKind }>();
-const path = computed(() => shapePath(kind.shape, 7));
+const path = computed(() => shapePath(kind.shape, 9));
 </script>
 
 <template>
-  <svg class="glyph" viewBox="-10 -10 20 20" aria-hidden="true" :class="{ hollow: isHollow(kind) }">
+  <svg class="glyph" viewBox="-12 -12 24 24" aria-hidden="true" :class="{ hollow: isHollow(kind) }">
     <path :d="path" />
-    <text v-if="hasLetter(kind.shape)" :y="7 * letterDrop(kind.shape)">{{ kind.letter }}</text>
+    <text v-if="hasLetter(kind.shape)" :y="9 * letterDrop(kind.shape)">{{ kind.letter }}</text>
   </svg>
 </template>
 
 <style scoped>
 .glyph {
   flex: none;
-  width: 17px;
-  height: 17px;
+  width: 24px;
+  height: 24px;
   color: var(--text-2);
 }
 
@@ -29,7 +29,7 @@ path {
 
 text {
   fill: var(--surface);
-  font-size: 8.5px;
+  font-size: var(--size-s);
   font-weight: 650;
   dominant-baseline: central;
   text-anchor: middle;

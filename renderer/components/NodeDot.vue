@@ -27,7 +27,7 @@ defineProps<{ node: NodeId; hollow?: boolean; small?: boolean; unnamed?: boolean
   border-radius: 9px;
   background: var(--node);
   color: var(--on-node);
-  font-size: 10.5px;
+  font-size: var(--size-s);
   font-weight: 650;
   line-height: 1;
 }
@@ -35,12 +35,10 @@ defineProps<{ node: NodeId; hollow?: boolean; small?: boolean; unnamed?: boolean
 .small {
   min-width: 16px;
   height: 16px;
-  font-size: 10px;
 }
 
 .client {
   border-radius: 5px;
-  font-size: 9.5px;
 }
 
 .hollow {

@@ -20,7 +20,7 @@ async function showEvents(): Promise<void> {
   await pick('[data-filter="depth"]', 'Every event');
 }
 
-const onlyDecisions = () => pick('[data-filter="kinds"]', 'Messages', 'Faults', 'Requests', 'Notes');
+const onlyDecisions = () => pick('[data-filter="depth"]', 'Messages', 'Faults', 'Requests', 'Notes');
 
 afterEach(clear);
 
@@ -28,7 +28,7 @@ describe('the Events panel', () => {
   it('the empty Events panel shows a placeholder', async () => {
     await scene({ us: 0 });
     await showEvents();
-    await pick('[data-filter="kinds"]', 'Faults');
+    await pick('[data-filter="depth"]', 'Faults');
     expect(document.body.textContent).toMatch(/No event matches this filter|Events appear here/);
   });
 

@@ -278,7 +278,7 @@ export class SynodApp {
   async showEvents(): Promise<void> {
     await this.show('Events');
     const depth = this.page.locator('[data-filter="depth"]');
-    if (!(await depth.innerText()).includes('Every event')) await this.pick(depth, 'Every event');
+    if ((await depth.getAttribute('data-depth')) !== 'events') await this.pick(depth, 'Every event');
     await this.waitForPaint();
   }
 

@@ -337,7 +337,7 @@ export class Person {
 
   async filterLog(text: string): Promise<void> {
     await this.app.showEvents();
-    await this.page.getByRole('textbox', { name: 'Filter the events' }).fill(text);
+    await this.page.getByRole('searchbox', { name: 'Filter the events' }).fill(text);
     // Waits for the filter to apply, so that the next count is not stale.
     await this.app.waitForPaint();
   }
@@ -359,7 +359,7 @@ export class Person {
 
   async filterKinds(...kinds: string[]): Promise<void> {
     await this.app.showEvents();
-    await this.page.locator('[data-filter="kinds"]').click();
+    await this.page.locator('[data-filter="depth"]').click();
     await expect(this.page.getByRole('menu')).toBeVisible();
     for (const item of await this.page.getByRole('menuitemcheckbox').all()) {
       const wanted = kinds.includes((await item.innerText()).trim());

@@ -174,7 +174,7 @@ function goTo(target: DiagramTarget | undefined): void {
 function focus(): void {
   focused.value = true;
   // A click focuses too, and its target must stay under the pointer.
-  if (cursor.value === null && !pointing.isPressed()) act('End');
+  if (cursor.value === null && !pointing.isPressed() && pointer.value === null) act('End');
 }
 
 const colour = useTokens(panel, paintSoon);
@@ -274,18 +274,20 @@ watch(
   <section ref="panel" class="diagram flex-column" aria-label="Diagram">
     <LowerTools>
       <div class="tools flex-row grow gap-3">
-        <UiTip
-          v-if="unseen > 0 && !ui.lowerFull"
-          text="Expands the diagram over the stage. You can also drag it up or down to see the other nodes."
-          side="top"
-        >
-          <button type="button" class="button" @click="ui.lowerFull = true">
-            Show {{ unseen }} more {{ unseen === 1 ? 'node' : 'nodes' }}
-          </button>
-        </UiTip>
         <ConeBar />
-        <PictureMenu name="diagram" :svg="svg" :canvas="() => canvas" :disabled="isEmpty" />
-        <ZoomButtons :viewport="viewport" />
+        <div class="view-tools flex-row no-shrink">
+          <UiTip
+            v-if="unseen > 0 && !ui.lowerFull && cone.step === null"
+            text="Expands the diagram over the stage. You can also drag it up or down to see the other nodes."
+            side="top"
+          >
+            <button type="button" class="button" @click="ui.lowerFull = true">
+              Show {{ unseen }} more {{ unseen === 1 ? 'node' : 'nodes' }}
+            </button>
+          </UiTip>
+          <PictureMenu name="diagram" :svg="svg" :canvas="() => canvas" :disabled="isEmpty" />
+          <ZoomButtons :viewport="viewport" />
+        </div>
       </div>
     </LowerTools>
     <UiEmpty
@@ -310,7 +312,7 @@ watch(
       @wheel.prevent="pointing.wheel"
       @keydown="pointing.key"
       @focus="focus"
-      @blur="focused = false"
+      @blur="pointing.blur"
     >
       <canvas ref="canvas" class="overlay" aria-hidden="true" />
       <div role="row" class="sr-only" :aria-rowindex="pointed === null ? 1 : lanes.indexOf(pointed.node) + 1">
@@ -327,8 +329,15 @@ watch(
   height: 100%;
 }
 
-.tools > :nth-last-child(2) {
+.view-tools {
   margin-left: auto;
+}
+
+/* A narrow toolbar has room for the controls of the highlight or for the others. */
+@container (max-width: 500px) {
+  .cone + .view-tools {
+    display: none;
+  }
 }
 
 .field-of-packets {

@@ -3,9 +3,10 @@ import type { NodeId } from '#kit/protocol.ts';
 import { flightsIn } from '#picture/diagram/draw.ts';
 import type { Flight, Sign, DiagramStep, DiagramLog } from '#picture/diagram/trace.ts';
 import * as diagramView from '#picture/diagram/view.ts';
+import { isTouch } from '../../lib/pointer.ts';
 
 /** The hit tolerance, px. */
-const HIT_TOLERANCE_PX = 8;
+const HIT_TOLERANCE_PX = { mouse: 8, finger: 18 };
 
 export interface DiagramTarget {
   /** The number of the event that the target represents. */
@@ -50,7 +51,7 @@ export function targetAt(
   point: diagramView.DiagramPoint,
 ): DiagramTarget | null {
   let best: DiagramTarget | null = null;
-  let least = HIT_TOLERANCE_PX;
+  let least = HIT_TOLERANCE_PX[isTouch.value ? 'finger' : 'mouse'];
   for (const sign of trace.signs) {
     const y = diagramView.yOf(view, sign.node);
     const far = y === null ? Infinity : Math.hypot(diagramView.xOf(view, sign.at, sign.seq) - point.x, y - point.y);

@@ -22,6 +22,7 @@ import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { onResize } from '../../lib/use-size.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import OperationTip from './OperationTip.vue';
@@ -112,7 +113,7 @@ const spoken = computed(() =>
   pointed.value === null ? '' : spokenText(pointed.value, placeOfPointed.value, isBlocked.value, props.record),
 );
 const tipAt = computed(() => {
-  if (pointed.value === null || field.value === null) return null;
+  if (pointed.value === null || field.value === null || (isTouch.value && pointer.value === null)) return null;
   const { width } = view.value;
   const x = pointer.value?.x ?? pictureView.xOf(view.value, pointed.value.from);
   const left = x + TIP_GAP + TIP_WIDTH < width ? x + TIP_GAP : x - TIP_GAP - TIP_WIDTH;
@@ -272,6 +273,7 @@ watch(failure, (now, before) => {
 .history-chart {
   position: relative;
   height: 100%;
+  overflow: hidden auto;
   container-type: inline-size;
 }
 
@@ -282,7 +284,7 @@ watch(failure, (now, before) => {
 .field-of-operations {
   position: relative;
   flex: 1;
-  min-height: 0;
+  min-height: 90px;
   cursor: crosshair;
   touch-action: none;
 }

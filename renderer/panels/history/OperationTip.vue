@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import type { Bar } from '#check/linearizability/picture/layout.ts';
 import { describeOperation, describeResult } from '#service/operation.ts';
 import type { StepHistory } from '#engine/cluster/place.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { timesText } from './history-text.ts';
 
 const { bar, place, blocked } = defineProps<{
@@ -32,11 +33,8 @@ const role = computed(() => {
     </p>
     <p class="muted-text">{{ timesText(call, record) }}</p>
     <p v-if="canSeek" class="muted-text">
-      {{
-        bar.open
-          ? 'Click to go to the request'
-          : 'Click the left half to go to the request, the right half for the reply'
-      }}
+      {{ isTouch ? 'Tap' : 'Click' }}
+      {{ bar.open ? 'to go to the request' : 'the left half to go to the request, the right half for the reply' }}
     </p>
   </div>
 </template>

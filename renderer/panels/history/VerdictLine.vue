@@ -28,11 +28,11 @@ const icon = computed(
 <template>
   <div class="verdict flex-row" :class="state">
     <component :is="icon" class="icon" aria-hidden="true" />
-    <strong role="status">{{ judged === null ? 'Checking…' : verdictHeadline(judged) }}</strong>
+    <p class="grow wrap-anywhere">
+      <strong role="status">{{ judged === null ? 'Checking…' : verdictHeadline(judged) }}</strong>
+      <span v-if="judged?.checked" class="why">{{ why || reasonText(judged) }}</span>
+    </p>
     <template v-if="judged !== null && judged.checked > 0">
-      <span class="why" :title="why === '' ? reasonText(judged) : why">{{
-        why === '' ? reasonText(judged) : why
-      }}</span>
       <div v-if="partials > 1" class="which" role="group" aria-label="Longest partial orders">
         <IconButton
           :icon="ChevronLeft"
@@ -65,11 +65,11 @@ const icon = computed(
 .verdict {
   flex: none;
   gap: var(--space-2);
-  height: 30px;
-  padding: 0 var(--space-4);
+  min-height: 30px;
+  padding: 2px var(--space-3);
   border-bottom: 1px solid var(--line);
   font-size: var(--size-s);
-  white-space: nowrap;
+  line-height: 16px;
 }
 
 .icon {
@@ -99,14 +99,12 @@ const icon = computed(
 }
 
 strong {
-  flex: none;
+  margin-right: var(--space-2);
   font-weight: 600;
 }
 
 .why {
-  overflow: hidden;
   color: var(--text-2);
-  text-overflow: ellipsis;
 }
 
 .violation .why {

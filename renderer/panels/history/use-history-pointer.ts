@@ -2,10 +2,11 @@ import { computed, shallowRef, type Ref } from 'vue';
 import { barAt, type Bar, type HistoryPicture } from '#check/linearizability/picture/layout.ts';
 import * as pictureView from '#check/linearizability/picture/view.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import type { useHistoryView } from './use-history-view.ts';
 
 /** The hit tolerance, px. */
-const HIT_TOLERANCE_PX = 3;
+const HIT_TOLERANCE_PX = { mouse: 3, finger: 12 };
 /** In a bar at least this wide (px), clicking the right half selects the response. */
 const SPLIT_WIDTH_MIN_PX = 24;
 
@@ -48,7 +49,8 @@ export function useHistoryPointer({ field, history, picture, jump }: HistoryPoin
     if (at === null) return focused.value && cursor.value !== null ? (shown.bars[cursor.value] ?? null) : null;
     const lane = shown.lanes[pictureView.laneAt(shown, history.view.value, at.y)];
     if (lane === undefined || at.x < pictureView.NAMES) return null;
-    return barAt(lane, pictureView.placeAt(history.view.value, at.x), HIT_TOLERANCE_PX / history.view.value.scale);
+    const tolerance = HIT_TOLERANCE_PX[isTouch.value ? 'finger' : 'mouse'];
+    return barAt(lane, pictureView.placeAt(history.view.value, at.x), tolerance / history.view.value.scale);
   });
 
   function focus(): void {
@@ -56,10 +58,6 @@ export function useHistoryPointer({ field, history, picture, jump }: HistoryPoin
     const shown = picture();
     if (shown !== null && (cursor.value === null || cursor.value >= shown.bars.length))
       cursor.value = shown.bars.length === 0 ? null : shown.bars.length - 1;
-  }
-
-  function blur(): void {
-    focused.value = false;
   }
 
   function act(name: string, shift: boolean, shown: HistoryPicture, bar: Bar): boolean {
@@ -94,5 +92,5 @@ export function useHistoryPointer({ field, history, picture, jump }: HistoryPoin
     cursor.value = bar.index;
   }
 
-  return { pointer, pointed, focused, point, ...handlers, focus, blur };
+  return { pointer, pointed, focused, point, ...handlers, focus };
 }

@@ -9,7 +9,7 @@ import { clampScale, type ChartBounds } from '../../chart/chart-viewport.ts';
 /** The initial width of the median bar, px. */
 const INITIAL_BAR_WIDTH_PX = 96;
 /** Limits of the lane height, px. */
-const LANE = { min: 26, max: 34 } as const;
+const LANE = { min: 28, max: 34 } as const;
 /** The maximum zoom, in pixels per µs on a time axis and in pixels per event on an axis of event numbers. */
 const SCALE_MAX = { time: 1, number: 400 } as const;
 /** The fraction of the width left empty at the end. */

@@ -330,8 +330,7 @@ defineExpose({ copy: marked.copyRows, copyLabel });
 
 .list {
   height: 100%;
-  overflow-x: hidden;
-  overflow-y: auto;
+  overflow: auto;
   overflow-anchor: none;
   contain: strict;
 }
@@ -344,9 +343,11 @@ defineExpose({ copy: marked.copyRows, copyLabel });
   position: relative;
 }
 
+/* Rows have one height, so a long sentence scrolls sideways. */
 .place {
   position: absolute;
-  inset: 0 0 auto;
+  width: max-content;
+  min-width: 100%;
 }
 
 /* Events after the displayed moment: dimmed but readable. */

@@ -193,6 +193,14 @@ defineExpose({
   min-height: 0;
 }
 
+@container (max-width: 500px) {
+  .lines {
+    --line-inset: var(--space-3);
+    --name-width: 16px;
+    --role-width: 55px;
+  }
+}
+
 .named {
   --name-width: 56px;
 }
@@ -223,6 +231,10 @@ h3 {
   padding: 4px var(--line-inset);
   color: var(--text-2);
   font-size: var(--size-s);
+}
+
+.aside button {
+  min-height: 24px;
 }
 
 .gap {

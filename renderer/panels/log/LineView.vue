@@ -43,7 +43,7 @@ const shown = (text: string, isVerdict: boolean): string =>
       @click="$emit('pick')"
     >
       <span class="time">{{ time }}</span>
-      <span v-if="isStep && node !== null" class="who truncate" :style="{ color: `var(--node-${node})` }">{{
+      <span v-if="isStep && node !== null" class="who" :style="{ color: `var(--node-${node})` }">{{
         nameOf(node)
       }}</span>
       <span v-if="isStep" class="role">{{ words.role }}</span>
@@ -71,7 +71,7 @@ const shown = (text: string, isVerdict: boolean): string =>
   gap: 6px;
   width: 100%;
   padding: 3px var(--line-inset);
-  line-height: 17px;
+  line-height: 18px;
   text-align: left;
 }
 
@@ -109,7 +109,7 @@ const shown = (text: string, isVerdict: boolean): string =>
 }
 
 .who {
-  width: var(--name-width);
+  min-width: var(--name-width);
   font-weight: 600;
 }
 

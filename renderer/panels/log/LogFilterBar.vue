@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Search, X } from '@lucide/vue';
 import type { LogDepth, LogFilter } from './log-filter.ts';
 import LogKindFilter from './LogKindFilter.vue';
 import LogNodeFilter from './LogNodeFilter.vue';
@@ -13,13 +12,13 @@ const depth = defineModel<LogDepth>('depth', { required: true });
   <div class="bar flex-row grow">
     <LogNodeFilter :model-value="filter.nodes" @update:model-value="(nodes) => (filter = { ...filter, nodes })" />
     <LogKindFilter v-model="filter" v-model:depth="depth" />
-    <label class="search" :class="{ wrong: error !== null }">
-      <Search class="icon" aria-hidden="true" />
+    <label class="search">
       <input
         class="field"
-        type="text"
-        placeholder="Find, or /expression/"
+        type="search"
+        placeholder="Filter"
         aria-label="Filter the events by text, or by a regular expression between slashes"
+        title="A text, or a /regular expression/"
         autocomplete="off"
         spellcheck="false"
         :aria-invalid="error !== null"
@@ -28,15 +27,6 @@ const depth = defineModel<LogDepth>('depth', { required: true });
         @input="filter = { ...filter, text: ($event.target as HTMLInputElement).value }"
         @keydown.esc="filter = { ...filter, text: '' }"
       />
-      <button
-        v-if="filter.text !== ''"
-        type="button"
-        class="clear bare-button"
-        aria-label="Clear the text"
-        @click="filter = { ...filter, text: '' }"
-      >
-        <X aria-hidden="true" />
-      </button>
       <span v-show="error !== null" id="log-filter-error" class="error" role="status">{{ error }}</span>
     </label>
   </div>
@@ -50,56 +40,32 @@ const depth = defineModel<LogDepth>('depth', { required: true });
 
 .bar :deep(.button) {
   flex: none;
-  padding-inline: 6px;
+  gap: 2px;
+  padding-inline: 4px;
 }
 
 .search {
   position: relative;
   flex: 0 1 200px;
-  min-width: 64px;
-  margin-left: var(--space-2);
-}
-
-.search .icon {
-  position: absolute;
-  top: 7px;
-  left: 8px;
-  width: 14px;
-  height: 14px;
-  color: var(--text-3);
+  min-width: 56px;
 }
 
 .search .field {
   width: 100%;
-  padding: 0 24px 0 27px;
-}
-
-.clear {
-  position: absolute;
-  top: 5px;
-  right: 4px;
-  display: inline-flex;
-  padding: 2px;
-  border-radius: var(--radius-1);
-  color: var(--text-2);
-}
-
-.clear svg {
-  width: 14px;
-  height: 14px;
 }
 
 .error {
   position: absolute;
   z-index: 3;
   right: 0;
-  bottom: calc(100% + 6px);
+  top: calc(100% + 6px);
+  width: max-content;
+  max-width: 260px;
   padding: 5px 9px;
   border: 1px solid var(--danger);
   border-radius: var(--radius-2);
   background: var(--danger-soft);
   color: var(--danger);
   font-size: var(--size-s);
-  white-space: nowrap;
 }
 </style>

@@ -1,7 +1,12 @@
 <script setup lang="ts">
 /** Chooses between steps and events, and among the kinds of event. */
 import { Check } from '@lucide/vue';
-import { DropdownMenuCheckboxItem, DropdownMenuRadioGroup, DropdownMenuRadioItem } from 'reka-ui';
+import {
+  DropdownMenuCheckboxItem,
+  DropdownMenuRadioGroup,
+  DropdownMenuRadioItem,
+  DropdownMenuSeparator,
+} from 'reka-ui';
 import { computed } from 'vue';
 import { logGroups, type LogGroup } from '#contract/index.ts';
 import TextMenu from '../../components/TextMenu.vue';
@@ -26,7 +31,7 @@ const summary = computed(() => {
   if (groups.size === 1) return logGroupStyles[[...groups][0]!].label;
   const all = logGroups.length + Math.sign(routine.value.size);
   const count = groups.size + Number(routine.value.size > 0 && hasRoutine.value);
-  return count === all ? 'All kinds' : `${count} of ${all} kinds`;
+  return count === all ? depths.events : `${count} of ${all} kinds`;
 });
 
 function toggleRoutine(): void {
@@ -41,36 +46,36 @@ function toggle(group: LogGroup): void {
 </script>
 
 <template>
-  <TextMenu v-if="depth === 'events'" :text="summary" data-filter="kinds">
-    <DropdownMenuCheckboxItem
-      v-for="group in logGroups"
-      :key="group"
-      class="menu-item"
-      :title="logGroupStyles[group].meaning"
-      :model-value="filter.groups.has(group)"
-      @update:model-value="toggle(group)"
-      @select.prevent
-    >
-      {{ logGroupStyles[group].label
-      }}<span class="hint"><Check v-if="filter.groups.has(group)" aria-hidden="true" /></span>
-    </DropdownMenuCheckboxItem>
-    <DropdownMenuCheckboxItem
-      v-if="routine.size > 0"
-      class="menu-item"
-      title="The messages that servers send to show that they are running."
-      :disabled="!filter.groups.has('messages')"
-      :model-value="hasRoutine"
-      @update:model-value="toggleRoutine"
-      @select.prevent
-    >
-      Heartbeats<span class="hint"><Check v-if="hasRoutine" aria-hidden="true" /></span>
-    </DropdownMenuCheckboxItem>
-  </TextMenu>
-  <TextMenu :text="depths[depth]" data-filter="depth">
+  <TextMenu :text="depth === 'events' ? summary : depths[depth]" data-filter="depth" :data-depth="depth">
     <DropdownMenuRadioGroup v-model="depth">
       <DropdownMenuRadioItem v-for="(label, value) in depths" :key="value" class="menu-item" :value="value">
         {{ label }}<span class="hint"><Check v-if="depth === value" aria-hidden="true" /></span>
       </DropdownMenuRadioItem>
     </DropdownMenuRadioGroup>
-  </TextMenu>
+    <template v-if="depth === 'events'"
+      ><DropdownMenuSeparator class="menu-line" />
+      <DropdownMenuCheckboxItem
+        v-for="group in logGroups"
+        :key="group"
+        class="menu-item"
+        :title="logGroupStyles[group].meaning"
+        :model-value="filter.groups.has(group)"
+        @update:model-value="toggle(group)"
+        @select.prevent
+      >
+        {{ logGroupStyles[group].label
+        }}<span class="hint"><Check v-if="filter.groups.has(group)" aria-hidden="true" /></span>
+      </DropdownMenuCheckboxItem>
+      <DropdownMenuCheckboxItem
+        v-if="routine.size > 0"
+        class="menu-item"
+        title="The messages that servers send to show that they are running."
+        :disabled="!filter.groups.has('messages')"
+        :model-value="hasRoutine"
+        @update:model-value="toggleRoutine"
+        @select.prevent
+      >
+        Heartbeats<span class="hint"><Check v-if="hasRoutine" aria-hidden="true" /></span>
+      </DropdownMenuCheckboxItem> </template
+  ></TextMenu>
 </template>

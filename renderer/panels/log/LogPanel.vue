@@ -52,6 +52,7 @@ useFindable(() => [
     <LowerTools
       ><template v-if="shown"
         ><LogFilterBar v-model="filter" v-model:depth="depth" :error="text.error" /><IconButton
+          class="no-shrink"
           :icon="Copy"
           :label="events?.copyLabel ?? 'Copy the lines that are listed'"
           side="top"

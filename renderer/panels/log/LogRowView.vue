@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, Hourglass, Users } from '@lucide/vue';
+import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
 import type { LogRow } from '#contract/index.ts';
 import type { EventType } from '#engine/cluster/events/events.ts';
@@ -56,19 +56,19 @@ const tone = computed(() => {
     @contextmenu="inFlight && $emit('packet', $event)"
   >
     <span class="time">{{ places.ofEvent(row.event, 3) }}</span>
-    <component :is="icon" class="glyph" aria-hidden="true" />
-    <SentenceText class="truncate muted-text" :text="shown" :title="run.withholds ? undefined : text" />
     <button
       v-if="inFlight"
       type="button"
-      class="more"
+      class="sign button"
       tabindex="-1"
       aria-label="Packet actions"
       title="Hold, deliver, drop, duplicate or delay this packet"
       @click.stop="$emit('packet', $event)"
     >
-      <Ellipsis aria-hidden="true" />
+      <component :is="icon" class="glyph" aria-hidden="true" />
     </button>
+    <span v-else class="sign flex-row"><component :is="icon" class="glyph" aria-hidden="true" /></span>
+    <SentenceText class="muted-text" :text="shown" />
   </div>
 </template>
 
@@ -78,7 +78,7 @@ const tone = computed(() => {
   align-items: center;
   gap: var(--space-2);
   height: 24px;
-  padding: 0 var(--space-4);
+  padding: 0 var(--space-3);
   font-size: var(--size-s);
 }
 
@@ -96,35 +96,17 @@ const tone = computed(() => {
   box-shadow: inset 2px 0 0 var(--past);
 }
 
-.more {
-  display: inline-flex;
-  flex: none;
-  margin-left: auto;
-  padding: 1px 4px;
-  border: 0;
-  border-radius: var(--radius-1);
-  background: none;
-  color: var(--text-2);
-  opacity: 0;
-}
-
-.row:hover .more,
-.more:focus-visible {
-  opacity: 1;
-}
-
-.more:hover {
-  background: var(--sunken);
-}
-
-.more svg {
-  width: 15px;
-  height: 15px;
+.sign {
+  justify-content: center;
+  width: 24px;
+  height: 24px;
+  padding: 0;
+  border-color: var(--line);
 }
 
 .time {
   flex: none;
-  width: 66px;
+  min-width: 52px;
   color: var(--text-3);
   font-size: var(--size-s);
 }

@@ -65,6 +65,10 @@ dl div {
   gap: var(--space-2);
 }
 
+dt {
+  flex: none;
+}
+
 dd {
   margin: 0;
   font-variant-numeric: tabular-nums;

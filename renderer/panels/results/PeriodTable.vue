@@ -2,6 +2,7 @@
 /** A row for each island of each period, for *Results* and for comparisons. The slot is the caption. */
 import type { PeriodColumn, PeriodLine } from '#check/service/period-table.ts';
 import NodeText from '../../components/NodeText.vue';
+import { isTouch } from '../../lib/pointer.ts';
 
 const props = defineProps<{
   columns: readonly PeriodColumn[];
@@ -21,7 +22,11 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
 <template>
   <div class="scroller">
     <table aria-label="Results by period and island">
-      <caption v-if="$slots.default">
+      <caption v-if="$slots.default || isTouch">
+        <details v-if="isTouch" class="small-print">
+          <summary>What the figures mean</summary>
+          <p v-for="{ title, meaning } in columns" :key="title"><b>{{ title }}.</b> {{ meaning }}</p>
+        </details>
         <slot />
       </caption>
       <thead>
@@ -62,6 +67,7 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
             v-for="(cell, at) in cells"
             :key="at"
             class="figure"
+            :data-title="columns[at]?.title"
             :class="{ 'muted-text': cell === '0', 'warn-text': /^(over|no) /.test(cell) }"
           >
             {{ cell }}
@@ -108,6 +114,18 @@ thead th {
   color: var(--text-2);
   font-size: var(--size-s);
   white-space: nowrap;
+}
+
+details {
+  text-align: left;
+}
+
+summary {
+  line-height: 24px;
+}
+
+button.act {
+  min-height: 24px;
 }
 
 tbody {
@@ -157,6 +175,42 @@ tbody {
 
   :is(th, td, .remark) {
     padding-inline: 4px;
+  }
+}
+
+/* Too narrow for columns: each figure follows its title, and an island's figures wrap. */
+@container (max-width: 680px) {
+  thead,
+  .remark:empty {
+    display: none;
+  }
+
+  tr {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+  }
+
+  .short {
+    background: var(--sea);
+  }
+
+  th:last-of-type {
+    flex: 1 0 calc(100% - 6em);
+  }
+
+  td {
+    padding-block: 0;
+  }
+
+  :is(.act, .cluster, .nodes) {
+    width: auto;
+    max-width: none;
+  }
+
+  .figure::before {
+    content: attr(data-title) ' ';
+    color: var(--text-2);
   }
 }
 </style>

@@ -54,20 +54,26 @@ useFindable(() => [
 
 <template>
   <div class="results" role="group" aria-label="Results">
-    <LowerTools>
-      <template v-if="run.hasLeaders">
-        <ActionButton name="leader-crash" look="ghost" side="top" />
-        <ActionButton name="leader-isolate" look="ghost" side="top" />
-      </template>
-      <button v-if="hasTime" type="button" class="button ghost word" @click="wantsCharts = !wantsCharts">
-        {{ showsCharts ? 'Table' : 'Over time' }}
-      </button>
-      <TextMenu text="Copy" aria-label="Copy the results">
-        <DropdownMenuItem v-for="{ title, perform } in copies" :key="title" class="menu-item" @select="perform">
-          {{ title }}
-        </DropdownMenuItem>
-      </TextMenu>
-    </LowerTools>
+    <LowerTools
+      ><div class="tools flex-row">
+        <template v-if="run.hasLeaders">
+          <ActionButton name="leader-crash" look="ghost" side="top" word
+            ><span>Crash <span class="article">the </span>leader</span></ActionButton
+          >
+          <ActionButton name="leader-isolate" look="ghost" side="top" word
+            ><span>Isolate <span class="article">the </span>leader</span></ActionButton
+          >
+        </template>
+        <button v-if="hasTime" type="button" class="button ghost word" @click="wantsCharts = !wantsCharts">
+          {{ showsCharts ? 'Table' : 'Over time' }}
+        </button>
+        <TextMenu text="Copy" aria-label="Copy the results">
+          <DropdownMenuItem v-for="{ title, perform } in copies" :key="title" class="menu-item" @select="perform">
+            {{ title }}
+          </DropdownMenuItem>
+        </TextMenu>
+      </div></LowerTools
+    >
     <OverTime v-if="showsCharts" />
     <p v-else-if="periods.problem !== ''" class="muted-text">
       The results could not be counted: {{ periods.problem }}.
@@ -83,5 +89,16 @@ useFindable(() => [
 
 p {
   padding: var(--space-2) 24px;
+}
+
+@container (max-width: 440px) {
+  .tools :deep(.button) {
+    padding-inline: 5px;
+    font-size: var(--size-s);
+  }
+
+  .article {
+    display: none;
+  }
 }
 </style>

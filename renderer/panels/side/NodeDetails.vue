@@ -81,11 +81,13 @@ const facts = stableObject(() => {
   color: var(--danger);
 }
 
-.details > .stderr {
-  display: grid;
-  flex: 1;
-  grid-template-rows: auto minmax(0, 1fr);
-  min-height: 140px;
+/* The details scroll as a whole. */
+.stderr > .lines {
+  height: auto;
+  overflow: visible;
+}
+
+.stderr {
   border-top: 1px solid var(--line);
 }
 

@@ -11,7 +11,7 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
 </script>
 
 <template>
-  <table class="tree fixed-table small-text" aria-label="State of the node">
+  <table class="tree fixed-table small-text wrap-anywhere" aria-label="State of the node">
     <thead>
       <tr>
         <th scope="col"><span class="sr-only">Part</span></th>
@@ -25,7 +25,7 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
         :key="row.path"
         :class="{ differs: row.differs && !row.open, changed: changed.has(row.path), open: row.open }"
       >
-        <th scope="row" :title="row.name" :style="{ paddingLeft: `${6 + row.depth * 10}px` }">
+        <th scope="row" :style="{ paddingLeft: `${6 + row.depth * 10}px` }">
           <button
             v-if="row.branch"
             type="button"
@@ -37,8 +37,8 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
           </button>
           <span v-else class="leaf">{{ row.name }}</span>
         </th>
-        <td class="truncate mono selectable" :title="row.memory ?? undefined">{{ row.memory ?? '' }}</td>
-        <td class="truncate mono selectable" :title="row.disk ?? undefined">{{ row.disk ?? '' }}</td>
+        <td class="mono selectable">{{ row.memory ?? '' }}</td>
+        <td class="mono selectable">{{ row.disk ?? '' }}</td>
       </tr>
     </tbody>
   </table>
@@ -63,17 +63,14 @@ thead th:first-child {
 }
 
 tr {
-  height: 23px;
+  height: 24px;
 }
 
 tbody th {
-  text-overflow: ellipsis;
-  overflow: hidden;
   padding-right: 4px;
   color: var(--text-2);
   font-weight: 400;
   text-align: left;
-  white-space: nowrap;
 }
 
 td {
@@ -91,12 +88,15 @@ thead th:last-child {
   align-items: center;
   gap: 2px;
   max-width: 100%;
+  min-height: 24px;
+  text-align: left;
   padding: 0;
   border-radius: var(--radius-1);
   color: var(--text);
 }
 
 .twist svg {
+  flex: none;
   width: 13px;
   height: 13px;
   color: var(--text-3);
@@ -108,6 +108,7 @@ thead th:last-child {
 }
 
 .leaf {
+  display: block;
   padding-left: 15px;
 }
 

@@ -44,7 +44,7 @@ defineProps<{
   border-radius: 3px 3px 3px 0;
   background: var(--text);
   color: var(--surface);
-  font-size: 10px;
+  font-size: var(--size-s);
   font-weight: 700;
   line-height: 13px;
   text-align: center;

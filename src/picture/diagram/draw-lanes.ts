@@ -5,7 +5,7 @@ import { NO_STEPS, placeOfStep, type StepHistory } from '#engine/cluster/place.t
 import { fitted, textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
 import type { Flight } from './trace.ts';
-import { AXIS, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
+import { AXIS, TEXT, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
 
 const TICK_GAP = 96;
 /** The least width of a density column, px. Columns widen with the number of lanes, to bound the number of bars. */
@@ -22,8 +22,8 @@ function drawSteps(view: DiagramView, record: StepHistory, at: number): Shape[] 
     if (end === null || placeOfStep(record, index + 1)!.at !== at) continue;
     const [left, right] = [Math.max(namesWidth(), edgeAt(seq)), Math.min(view.width, edgeAt(end - 1))];
     const [full, x] = [`step ${index + 1}`, (left + right) / 2];
-    const text = textWidth(full, 11) + 4 <= right - left ? full : String(index + 1);
-    const half = textWidth(text, 11) / 2 + 2;
+    const text = textWidth(full, TEXT) + 4 <= right - left ? full : String(index + 1);
+    const half = textWidth(text, TEXT) / 2 + 2;
     if (right <= left || x - half < free || x + half > view.width) continue;
     free = x + half;
     shapes.push(
@@ -36,7 +36,7 @@ function drawSteps(view: DiagramView, record: StepHistory, at: number): Shape[] 
         stroke: '--line',
         width: 1,
       },
-      { type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: 11, align: 'middle' },
+      { type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: TEXT, align: 'middle' },
     );
   }
   return shapes;
@@ -65,14 +65,14 @@ export function drawTicks({ view, now, record = NO_STEPS }: DiagramDrawing): Sha
     });
     const steps = drawSteps(view, record, at);
     shapes.push(...steps);
-    if (steps.length === 0 && textWidth(text, 11) + TICK_GAP < right - left)
+    if (steps.length === 0 && textWidth(text, TEXT) + TICK_GAP < right - left)
       shapes.push({
         type: 'text',
         x: (left + right) / 2,
         y: AXIS / 2,
         text,
         ink: '--text-2',
-        size: 11,
+        size: TEXT,
         align: 'middle',
       });
   }
@@ -80,7 +80,7 @@ export function drawTicks({ view, now, record = NO_STEPS }: DiagramDrawing): Sha
     if (at > now && view.axis?.isStill(now)) break;
     const x = xOf(view, at);
     const text = tickText(at, step);
-    const half = textWidth(text, 11) / 2;
+    const half = textWidth(text, TEXT) / 2;
     shapes.push({
       type: 'line',
       points: [
@@ -91,9 +91,9 @@ export function drawTicks({ view, now, record = NO_STEPS }: DiagramDrawing): Sha
       width: 1,
     });
     if (x - half > namesWidth() && x + half < view.width)
-      shapes.push({ type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: 11, align: 'middle' });
+      shapes.push({ type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: TEXT, align: 'middle' });
     else if (x - half <= namesWidth())
-      shapes.push({ type: 'text', x: namesWidth(), y: AXIS / 2, text, ink: '--text-2', size: 11 });
+      shapes.push({ type: 'text', x: namesWidth(), y: AXIS / 2, text, ink: '--text-2', size: TEXT });
   }
   return shapes;
 }
@@ -117,11 +117,10 @@ export function drawPartitions({ trace, view }: DiagramDrawing): Shape[] {
           fill: '--accent-soft',
           opacity: 0.55,
         };
-        const size = Math.min(11, view.laneHeight * 0.4);
-        const written = fitted(text, size, to - from - 12);
-        return row > 0 || written === '' || size < 8
+        const written = fitted(text, TEXT, to - from - 12);
+        return row > 0 || written === '' || view.laneHeight < TEXT + 8
           ? [shade]
-          : [shade, { type: 'text', x: from + 6, y: top + size * 0.8, text: written, ink: '--text-2', size }];
+          : [shade, { type: 'text', x: from + 6, y: top + TEXT * 0.6, text: written, ink: '--text-2', size: TEXT }];
       });
     });
   });
@@ -161,7 +160,7 @@ export function drawLanes(drawn: DiagramDrawing): Shape[] {
             stroke: '--text-2',
             width: 1.5,
           });
-      const text = fitted('down', 11, Math.min(end, view.width) - Math.max(start, namesWidth()) - 10);
+      const text = fitted('down', TEXT, Math.min(end, view.width) - Math.max(start, namesWidth()) - 10);
       if (text !== '' && view.laneHeight >= 14)
         shapes.push({
           type: 'text',
@@ -169,7 +168,7 @@ export function drawLanes(drawn: DiagramDrawing): Shape[] {
           y,
           text,
           ink: '--text-2',
-          size: 11,
+          size: TEXT,
           align: 'middle',
         });
       from = Math.max(namesWidth(), end);

@@ -7,10 +7,9 @@ import { shortened } from '#util/graphemes.ts';
 import { valueInk } from '../inks.ts';
 import { solidOf } from '../value-palette.ts';
 import type { Flight, Sign } from './trace.ts';
-import { AXIS, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
+import { AXIS, TEXT, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
 
 const PALE = 0.16;
-const TEXT = 11;
 /** With more markers in view than this, requests and check marks are omitted. */
 const CROWDED = 400;
 /** With less width per vote than this (px), only the deciding votes are drawn, as ticks. */
@@ -195,8 +194,8 @@ function numberShapes({ view, numbers }: DiagramDrawing): Shape[] {
     if (y === null || x < namesWidth() || x > view.width) return [];
     taken.set(node, x);
     return [
-      { type: 'dot', x, y: y + 16, radius: 7.5, fill: '--text' },
-      { type: 'text', x, y: y + 16.5, text, ink: '--surface', size: 10, bold: true, align: 'middle' },
+      { type: 'dot', x, y: y + 16, radius: 8.5, fill: '--text' },
+      { type: 'text', x, y: y + 16.5, text, ink: '--surface', size: TEXT, bold: true, align: 'middle' },
     ];
   });
 }

@@ -4,7 +4,6 @@
  */
 import { countBelow } from '#util/bisect.ts';
 import { nameOf, type MessageKind } from '#kit/protocol.ts';
-import { shownNames } from '#util/names.ts';
 import { solidOf } from '../value-palette.ts';
 import { hasLetter, isHollow, letterDrop, shapePath } from '../signs.ts';
 import { textWidth, type Shape } from '../shapes.ts';
@@ -16,6 +15,7 @@ import type { Flight } from './trace.ts';
 import {
   arrowOf,
   AXIS,
+  TEXT,
   isUnmoved,
   namesWidth,
   timesIn,
@@ -29,7 +29,7 @@ import {
 export const LIMITS = { signs: 140, heads: 900, lines: 2500 } as const;
 /** The maximum total arrow length at each level of detail, in picture widths. More is unreadable and slow to paint. */
 const LENGTHS = { signs: 20, heads: 40, lines: 220 } as const;
-const SIGN = 7.5;
+const SIGN = 9;
 /** Arrows shorter than this (px) get no message symbol. */
 const SIGN_FROM = 44;
 const PALE = 0.13;
@@ -67,7 +67,7 @@ export function drawDiagram(drawn: DiagramDrawing): Shape[] {
       stroke: '--danger',
       width: 1.5,
     });
-    if (x - 10 - textWidth(alarm.text, 11) < labelEnd) continue;
+    if (x - 10 - textWidth(alarm.text, TEXT) < labelEnd) continue;
     labelEnd = x;
     shapes.push({
       type: 'text',
@@ -75,7 +75,7 @@ export function drawDiagram(drawn: DiagramDrawing): Shape[] {
       y: AXIS + 8,
       text: alarm.text,
       ink: '--danger',
-      size: 11,
+      size: TEXT,
       bold: true,
       align: 'end',
     });
@@ -221,7 +221,7 @@ function signOf(kind: MessageKind, { x, y }: DiagramPoint, ink: string, opacity:
       y: y + SIGN * letterDrop(shape) + 0.5,
       text: letter,
       ink: hollow ? ink : solidOf(ink).text,
-      size: 9,
+      size: TEXT,
       bold: true,
       align: 'middle',
       opacity,
@@ -235,7 +235,7 @@ function drawNames({ view }: DiagramDrawing): Shape[] {
     const y = yOf(view, node)!;
     const name = nameOf(node);
     // A name on a smaller disc would be unreadable, and so would a longer name.
-    if (radius < 10 || shownNames().some((one) => one.length > 3))
+    if (radius < 10 || view.lanes.some((one) => textWidth(nameOf(one), TEXT) > 1.8 * radius))
       return [
         {
           type: 'text',
@@ -243,12 +243,11 @@ function drawNames({ view }: DiagramDrawing): Shape[] {
           y,
           text: name,
           ink: inkOf(node),
-          size: Math.max(9, Math.min(12, view.laneHeight - 2)),
+          size: TEXT,
           bold: true,
           align: 'end',
         },
       ];
-    const size = Math.min(11, (1.7 * radius * 11) / Math.max(12, textWidth(name, 11)));
     return [
       { type: 'dot', x: namesWidth() / 2, y, radius, fill: inkOf(node) },
       {
@@ -257,7 +256,7 @@ function drawNames({ view }: DiagramDrawing): Shape[] {
         y: y + 0.5,
         text: name,
         ink: '--on-node',
-        size,
+        size: TEXT,
         bold: true,
         align: 'middle',
       },

@@ -25,7 +25,8 @@ export interface DiagramPoint {
   readonly y: number;
 }
 
-const NAME_SIZE = 11;
+/** The size of all text, px. */
+export const TEXT = 12;
 const NAMES_WIDTH_MIN = 46;
 /** The height of the axis. */
 export const AXIS = 24;
@@ -43,7 +44,7 @@ export function namesWidth(): number {
   if (!namesWidths.has(names))
     namesWidths.set(
       names,
-      Math.ceil(Math.max(NAMES_WIDTH_MIN, ...names.map((name) => 1.2 * textWidth(name, NAME_SIZE) + 14))),
+      Math.ceil(Math.max(NAMES_WIDTH_MIN, ...names.map((name) => 1.2 * textWidth(name, TEXT) + 14))),
     );
   return namesWidths.get(names)!;
 }

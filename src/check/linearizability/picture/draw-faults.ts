@@ -54,11 +54,11 @@ function spanShapes(view: PictureView, span: FaultSpan, y: number): Shape[] {
   if (right < NAMES || left > view.width) return [];
   const ink = span.kind === 'down' ? '--danger' : '--warn';
   const box = { x: left, y: y + 1, width: right - left, height: FAULT_ROW - 2 };
-  const text = fitted(span.text, 10, Math.min(right, view.width) - Math.max(left, NAMES) - 8);
+  const text = fitted(span.text, 12, Math.min(right, view.width) - Math.max(left, NAMES) - 8);
   return [
     { type: 'rect', ...box, radius: 2, fill: `${ink}-soft`, stroke: ink },
     ...(text === ''
       ? []
-      : [{ type: 'text', x: Math.max(left, NAMES) + 4, y: y + FAULT_ROW / 2 + 0.5, text, ink, size: 10 } as const]),
+      : [{ type: 'text', x: Math.max(left, NAMES) + 4, y: y + FAULT_ROW / 2 + 0.5, text, ink, size: 12 } as const]),
   ];
 }

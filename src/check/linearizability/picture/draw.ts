@@ -15,7 +15,7 @@ const CROWDED = 40;
 /** The least lane height that shows order numbers, px. */
 const NUMBERS_FROM = 22;
 const TICK_GAP = 90;
-const TEXT = 11;
+const TEXT = 12;
 const CLIENT_INKS = 8;
 const BLOCKED = '✕ ';
 
@@ -62,14 +62,14 @@ function axis({ picture, view, placeText }: HistoryDrawing): Shape[] {
       width: 1,
     });
     const text = place === 0 ? '0' : placeText(place, step);
-    if (x + textWidth(text, 10) / 2 < view.width)
+    if (x + textWidth(text, TEXT) / 2 < view.width)
       shapes.push({
         type: 'text',
         x,
         y: 9,
         text,
         ink: '--text-3',
-        size: 10,
+        size: TEXT,
         align: x < NAMES + 20 ? 'start' : 'middle',
       });
   }
@@ -198,7 +198,7 @@ function barShapes(drawn: HistoryDrawing, bar: Bar, y: number, height: number): 
       y: y + height / 2 + 0.5,
       text,
       ink: look.ink,
-      size: Math.min(TEXT, height - 1),
+      size: TEXT,
       bold: blocked,
       opacity,
     });
@@ -250,10 +250,10 @@ function orderShapes(drawn: HistoryDrawing): Shape[] {
     shapes.push({ type: 'dot', x, y, radius: 3, fill: '--past', stroke: '--surface' });
     const { lane } = picture.bars[calls[first + i]!]!;
     const text = String(first + i + 1);
-    const width = textWidth(text, 10) + NUMBER_GAP;
+    const width = textWidth(text, TEXT) + NUMBER_GAP;
     if (view.laneHeight < NUMBERS_FROM || x - width / 2 < (written.get(lane) ?? -Infinity)) continue;
     written.set(lane, x + width / 2);
-    shapes.push({ type: 'text', x: x + 5, y: y - 5, text, ink: '--past-text', size: 10, bold: true });
+    shapes.push({ type: 'text', x: x + 5, y: y - 5, text, ink: '--past-text', size: TEXT, bold: true });
   }
   return shapes;
 }

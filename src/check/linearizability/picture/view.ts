@@ -27,9 +27,9 @@ export interface HistoryDrawing {
 }
 
 /** The width of the name column, and the heights of the axis and of a fault row, px. */
-export const NAMES = 52;
+export const NAMES = 56;
 export const AXIS = 20;
-export const FAULT_ROW = 14;
+export const FAULT_ROW = 16;
 
 export function headHeight({ faults }: HistoryPicture): number {
   return AXIS + faults.length * FAULT_ROW + (faults.length > 0 ? 3 : 0);

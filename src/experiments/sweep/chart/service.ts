@@ -11,7 +11,7 @@ export interface NamedSeries {
 
 const [LATENCY, DECISIONS] = [0, 1];
 /** Pixels left and right of each plot. */
-const MARGIN = { left: 96, right: 20 };
+const MARGIN = { left: 80, right: 20 };
 const LINE_HEIGHT = 15;
 const LINES_MAX = 4;
 const CROSS = 'path://M1 0 4 3 7 0 8 1 5 4 8 7 7 8 4 5 1 8 0 7 3 4 0 1Z';
