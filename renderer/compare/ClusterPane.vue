@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One compared cluster: its title, its leader, the votes in the latest round or term, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
-import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import type { ComparisonInfo } from '#contract/index.ts';
 import { initialsOf } from '#kit/face/initials.ts';
 import { nameOf } from '#kit/protocol.ts';
@@ -25,7 +25,7 @@ import { scrollToShow } from '../lib/embedded.ts';
 
 /** Minimum interval between updates of the leader and vote text, wall ms. */
 const TEXT_THROTTLE_MS = 150;
-const WINDOW_DIALOGS: readonly string[] = ['new-run', 'library', 'learn', 'shortcuts', 'manual'];
+const WINDOW_DIALOGS: readonly string[] = ['new-run', 'learn', 'manual'];
 
 const props = defineProps<{ info: ComparisonInfo; cluster: number; side: HTMLElement | null }>();
 
@@ -86,8 +86,24 @@ function showTab(tab: string): void {
   if (tab !== 'node') return suggestOpeningAlone();
   if (ui.presenting) return;
   scope.why.close();
-  comparison.inspected = props.cluster;
+  inspect(false);
 }
+
+function inspect(showsSettings: boolean): void {
+  comparison.inspected = props.cluster;
+  comparison.showsSettings = showsSettings;
+}
+
+function toggleSettings(): void {
+  scope.why.close();
+  if (scope.panel.showsSettings) comparison.inspected = null;
+  else inspect(true);
+}
+
+watchEffect(() => {
+  scope.panel.showsSettings = comparison.showsSettings && comparison.inspected === props.cluster;
+  scope.panel.hasSliders = !comparison.showsSettings && comparison.activeCluster === props.cluster;
+});
 
 watch(
   () => (comparison.inspected === props.cluster ? props.side : null),
@@ -101,7 +117,7 @@ watch(
 watch(
   () => scope.why.question !== null,
   (isAsked) => {
-    if (isAsked) comparison.inspected = props.cluster;
+    if (isAsked) inspect(false);
     comparison.explain(props.cluster, isAsked);
   },
   { immediate: true },
@@ -178,12 +194,12 @@ onUnmounted(scope.close);
       </p>
       <!-- v-memo keeps these buttons from re-rendering when the leader changes. -->
       <IconButton
-        v-memo="[scope.panel.open]"
+        v-memo="[scope.panel.showsSettings]"
         :icon="SlidersHorizontal"
         :label="`Settings of ${title}`"
         tip="Settings of this cluster. Network changes apply to all clusters, unless you choose “On one”."
-        :aria-pressed="scope.panel.open"
-        @click="scope.panel.open = !scope.panel.open"
+        :aria-pressed="scope.panel.showsSettings"
+        @click="toggleSettings"
       />
       <IconButton
         v-memo="[]"

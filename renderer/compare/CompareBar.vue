@@ -48,17 +48,19 @@ function save(kind: 'csv' | 'svg'): void {
 </script>
 
 <template>
-  <header class="bar flex-row gap-3">
+  <header class="bar flex-row flex-wrap">
     <WordMark />
     <UiTip v-if="info.about !== '' && !notes.hidesFuture" :text="info.about"
-      ><strong class="truncate semibold" tabindex="0">{{ name }}</strong></UiTip
+      ><strong class="wrap-anywhere semibold" tabindex="0">{{ name }}</strong></UiTip
     >
-    <strong v-else class="truncate semibold">{{ name }}</strong>
-    <span class="truncate">{{ size }}, seed {{ header.seed }}</span>
-    <span v-if="comparison.document.file !== ''" class="truncate"
+    <strong v-else class="wrap-anywhere semibold">{{ name }}</strong>
+    <span class="wrap-anywhere">{{ size }}, seed {{ header.seed }}</span>
+    <span v-if="comparison.document.file !== ''" class="wrap-anywhere"
       >{{ comparison.document.file }}{{ comparison.document.edited ? ', edited' : '' }}</span
     >
-    <span v-else-if="comparison.document.edited" class="truncate">{{ hostHas('files') ? 'not saved' : 'edited' }}</span>
+    <span v-else-if="comparison.document.edited" class="wrap-anywhere">{{
+      hostHas('files') ? 'not saved' : 'edited'
+    }}</span>
     <span class="space" />
     <UiSegments v-model="comparison.view" label="View" :choices="views" />
     <MenuButton label="Open another comparison or run" look="ghost">
@@ -94,7 +96,8 @@ function save(kind: 'csv' | 'svg'): void {
 
 <style scoped>
 .bar {
-  min-width: 0;
+  gap: 0 var(--space-3);
+  min-height: 48px;
   padding: 0 var(--space-4);
   border-bottom: 1px solid var(--line);
 }

@@ -40,7 +40,9 @@ const table = computed(() =>
 
 <style scoped>
 .scroller.periods {
-  height: 190px;
+  height: auto;
+  min-height: 190px;
+  overflow: visible;
   padding: 0;
 }
 </style>

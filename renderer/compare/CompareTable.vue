@@ -141,26 +141,20 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
         </tr>
       </tbody>
     </table>
-    <p v-if="notes.length > 0" class="notes small-print" :class="{ live: repeated === null }" tabindex="0">
+    <p v-if="notes.length > 0" class="notes small-print" :class="{ live: repeated === null }">
       {{ notes.join(' ') }}
     </p>
   </div>
 </template>
 
 <style scoped>
-.measured {
-  overflow-x: auto;
-}
-
 .notes {
-  max-height: 64px;
-  overflow-y: auto;
   line-height: 16px;
 }
 
-/* A fixed height keeps the stages from moving as notes come and go. */
+/* Spare lines keep the stages from moving as notes come and go. */
 .notes.live {
-  height: 32px;
+  min-height: 48px;
 }
 
 table {
@@ -186,7 +180,7 @@ th:first-child {
 }
 
 thead th {
-  height: 32px;
+  min-height: 48px;
 }
 
 thead button {

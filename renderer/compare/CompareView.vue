@@ -144,63 +144,65 @@ const remark = computed(() => {
       <WithheldNote v-if="notes.withholds" /><component :is="otherView.component" v-else />
     </div>
 
-    <div class="title flex-row flex-wrap gap-2">
-      <div aria-live="polite">
-        <h1 :class="{ broken: broken !== null }">{{ now }}</h1>
-        <p class="truncate" :class="{ past: comparison.past !== null }">{{ remark }}</p>
-        <p v-if="info.about !== '' && !notes.hidesFuture" class="about">{{ info.about }}</p>
-      </div>
-      <UiSegments
-        v-if="info.clusters.length > 1"
-        label="Scope of your actions"
-        :choices="SCOPES"
-        :model-value="comparison.together ? 'all' : 'one'"
-        @update:model-value="(next) => (comparison.together = next === 'all')"
-      />
-      <UiTip
-        text="Repeats the comparison so far with other seeds. Loss and latency are random, so a single run can mislead."
-      >
-        <button
-          type="button"
-          class="button"
-          :aria-disabled="comparison.repeating || notes.withholds"
-          @click="notes.afterAnswer(comparison.repeat)"
+    <div class="page">
+      <div class="title flex-row flex-wrap gap-2">
+        <div aria-live="polite">
+          <h1 :class="{ broken: broken !== null }">{{ now }}</h1>
+          <p :class="{ past: comparison.past !== null }">{{ remark }}</p>
+          <p v-if="info.about !== '' && !notes.hidesFuture" class="about">{{ info.about }}</p>
+        </div>
+        <UiSegments
+          v-if="info.clusters.length > 1"
+          label="Scope of your actions"
+          :choices="SCOPES"
+          :model-value="comparison.together ? 'all' : 'one'"
+          @update:model-value="(next) => (comparison.together = next === 'all')"
+        />
+        <UiTip
+          text="Repeats the comparison so far with other seeds. Loss and latency are random, so a single run can mislead."
         >
-          <Repeat2 aria-hidden="true" />Repeat with {{ REPEAT_SEEDS }} seeds
-        </button>
-      </UiTip>
-      <NoteCard v-slot="{ note }" :notes="notes">
-        <p v-for="({ text }, i) in notes.earlier" :key="`earlier ${i}`" class="also selectable">{{ text }}</p>
-        <p v-for="({ text }, i) in notes.withholds ? [] : notes.later" :key="i" class="also later selectable">
-          {{ text }}
-        </p>
-        <time class="mono">{{ momentText(note.at) }}</time>
-      </NoteCard>
-    </div>
+          <button
+            type="button"
+            class="button"
+            :aria-disabled="comparison.repeating || notes.withholds"
+            @click="notes.afterAnswer(comparison.repeat)"
+          >
+            <Repeat2 aria-hidden="true" />Repeat with {{ REPEAT_SEEDS }} seeds
+          </button>
+        </UiTip>
+        <NoteCard v-slot="{ note }" :notes="notes">
+          <p v-for="({ text }, i) in notes.earlier" :key="`earlier ${i}`" class="also selectable">{{ text }}</p>
+          <p v-for="({ text }, i) in notes.withholds ? [] : notes.later" :key="i" class="also later selectable">
+            {{ text }}
+          </p>
+          <time class="mono">{{ momentText(note.at) }}</time>
+        </NoteCard>
+      </div>
 
-    <div class="clusters" :style="{ '--count': info.clusters.length }">
-      <ClusterPane
-        v-for="(cluster, i) in info.clusters"
-        :key="cluster.title"
-        :ref="(pane) => bind(i, pane)"
-        :info="info"
-        :cluster="i"
-        :side="side"
-      />
-    </div>
+      <div class="clusters" :style="{ '--count': info.clusters.length }">
+        <ClusterPane
+          v-for="(cluster, i) in info.clusters"
+          :key="cluster.title"
+          :ref="(pane) => bind(i, pane)"
+          :info="info"
+          :cluster="i"
+          :side="side"
+        />
+      </div>
 
-    <CompareResults ref="results" class="table" :rows="rows">
-      <template #faults><LeaderButtons :clusters="panes" /></template>
-      <CompareLines
-        v-if="news !== null"
-        :news="news"
-        :clusters="present"
-        :past="comparison.past"
-        :horizon="notes.horizon"
-        @seek="comparison.seek"
-        @release="comparison.release"
-      />
-    </CompareResults>
+      <CompareResults ref="results" class="table" :rows="rows">
+        <template #faults><LeaderButtons :clusters="panes" /></template>
+        <CompareLines
+          v-if="news !== null"
+          :news="news"
+          :clusters="present"
+          :past="comparison.past"
+          :horizon="notes.horizon"
+          @seek="comparison.seek"
+          @release="comparison.release"
+        />
+      </CompareResults>
+    </div>
 
     <CompareTime />
 
@@ -212,7 +214,7 @@ const remark = computed(() => {
       @focusin="touchInspected"
     >
       <header class="flex-row space-between">
-        <h2 class="truncate">{{ inspected.title }}</h2>
+        <h2>{{ inspected.title }}</h2>
         <IconButton :icon="X" label="Close the details" :tip="false" @click="comparison.inspected = null" />
       </header>
       <div ref="side" class="panel" />
@@ -227,30 +229,42 @@ const remark = computed(() => {
   z-index: var(--layer-drawer);
   inset: 0;
   display: grid;
-  grid-template-rows: 48px max-content minmax(340px, 1fr) max-content 56px;
-  scroll-padding-block: 48px 56px;
-  grid-template-columns: minmax(0, 1fr);
-  overflow: hidden auto;
+  grid-template: 'bar bar' auto 'page side' minmax(0, 1fr) 'time time' auto / minmax(0, 1fr) auto;
+  overflow: clip;
   background: var(--surface);
 }
 
-.other {
-  position: absolute;
-  inset: 48px 0 0;
+.bar {
+  grid-area: bar;
+}
+
+.time {
+  grid-area: time;
+  min-height: 56px;
+}
+
+/* The only scroller of the clusters and their results. */
+.page {
+  position: relative;
   display: grid;
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  grid-area: page;
+  grid-template: max-content minmax(340px, 1fr) max-content / minmax(0, 1fr);
   overflow: auto;
 }
 
-.compare.elsewhere {
-  overflow: clip;
+.other {
+  display: grid;
+  grid-area: page / page / time / time;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  position: relative;
+  overflow: auto;
 }
 
 /*
  * While another view is shown, the clusters stay laid out, so the stages keep their size and the islands their
  * positions.
  */
-.elsewhere > :not(.bar, .other) {
+.elsewhere > :is(.page, .time, .side) {
   visibility: hidden;
   opacity: 0;
 }
@@ -341,17 +355,12 @@ h1 {
   padding: var(--space-2) var(--space-6);
 }
 
-.inspecting {
-  --side: clamp(300px, 25vw, 360px);
-}
-
 .side {
-  position: fixed;
   z-index: 5;
-  inset: 48px 0 56px auto;
+  grid-area: side;
   display: grid;
-  grid-template: 40px minmax(0, 1fr) / minmax(0, 1fr);
-  width: var(--side);
+  grid-template: minmax(40px, auto) minmax(0, 1fr) / minmax(0, 1fr);
+  width: clamp(300px, 25vw, 360px);
   border-left: 1px solid var(--line);
   background: var(--surface);
 }
@@ -368,32 +377,14 @@ h1 {
 
 .panel {
   container-type: inline-size;
-  overflow: hidden auto;
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
 }
 
 @media (min-width: 740px) {
-  .inspecting > :is(.title, .clusters, .table) {
-    margin-right: var(--side);
-  }
-
   .inspecting .clusters {
     grid-template-columns: repeat(var(--count), minmax(240px, 1fr));
     gap: var(--space-2);
-  }
-
-  .inspecting :is(.clusters, .table) {
-    overflow: auto hidden;
-  }
-
-  /* Sticky, so the side panel fits between the two bars at any scroll position. */
-  .compare > :is(.bar, .time) {
-    position: sticky;
-    z-index: 6;
-    inset-block: 0;
-  }
-
-  .compare > :is(.bar, .time:not(.past)) {
-    background: var(--surface);
   }
 }
 
@@ -414,8 +405,13 @@ h1 {
 }
 
 @media (max-width: 739px) {
-  .compare {
-    grid-template-rows: 48px;
+  .side {
+    grid-area: page;
+    justify-self: end;
+  }
+
+  .page {
+    grid-template-rows: none;
     grid-auto-rows: max-content;
   }
 
@@ -426,10 +422,6 @@ h1 {
   .clusters {
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: 350px;
-  }
-
-  .table {
-    overflow-x: auto;
   }
 }
 </style>

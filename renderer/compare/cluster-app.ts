@@ -9,10 +9,11 @@ import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import ClusterApp from './ClusterApp.vue';
+import type { ClusterPanel } from './cluster-panel.ts';
 
 export function createClusterApp(bridge: SynodBridge, host: ComparisonHost) {
   const pinia = createPinia();
-  const panel = shallowReactive({ open: false, side: null as HTMLElement | null });
+  const panel = shallowReactive<ClusterPanel>({ side: null, showsSettings: false, hasSliders: false });
   const app = createApp(ClusterApp, { panel }).use(pinia).provide(bridgeKey, bridge).provide(comparisonHostKey, host);
   const run = useRun(pinia);
   return {

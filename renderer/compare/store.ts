@@ -43,6 +43,9 @@ export const useComparison = defineStore('comparison', () => {
   const activeCluster = ref(0);
   const together = ref(true);
   const inspected = ref<number | null>(null);
+  /** Whether the side panel has the inspected cluster's settings, in place of a node or *Why?*. */
+  const showsSettings = ref(false);
+  watch(inspected, () => (showsSettings.value = false), { flush: 'sync' });
   const document = shallowRef(NO_DOCUMENT);
   /** A counter, incremented on every command, undo and seek. */
   const moves = ref(0);
@@ -314,6 +317,7 @@ export const useComparison = defineStore('comparison', () => {
     activeCluster,
     together,
     inspected,
+    showsSettings,
     document,
     moves,
     repeated,

@@ -193,7 +193,7 @@ function open(graph: number, row: number, worst: boolean): void {
 
 <style scoped>
 .atlas {
-  grid-template: auto auto minmax(200px, 1fr) auto / minmax(0, 1fr);
+  grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
   padding: var(--space-3) var(--space-6);
 }
 
@@ -291,5 +291,16 @@ ul {
   gap: var(--space-1) var(--space-4);
   margin-top: var(--space-1);
   font-size: var(--size-s);
+}
+
+/* The header and footer would leave the table no room, so the whole view scrolls. */
+@media (max-height: 559px), (max-width: 739px) {
+  .atlas {
+    display: block;
+  }
+
+  .sheet {
+    overflow: visible;
+  }
 }
 </style>

@@ -162,7 +162,11 @@ header p {
   gap: var(--space-5);
 }
 
+/* The chart stays in sight beside a long table. */
 figure {
+  position: sticky;
+  top: 0;
+  max-height: max(480px, 100vh - 260px);
   display: grid;
   grid-template-rows: 1fr auto;
   margin: 0;
@@ -176,12 +180,8 @@ figcaption {
   grid-column: 1 / -1;
 }
 
-/* The table is as high as the chart, however many rows it has. */
 .points {
   min-width: 420px;
-  height: 0;
-  min-height: 100%;
-  overflow: auto;
 }
 
 @media (max-height: 599px) {
@@ -195,9 +195,13 @@ figcaption {
     grid-template-columns: minmax(0, 1fr);
   }
 
+  figure {
+    position: static;
+    max-height: none;
+  }
+
   .points {
     min-width: 0;
-    height: auto;
   }
 }
 </style>
