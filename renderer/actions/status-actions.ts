@@ -43,7 +43,7 @@ export const statusActions: readonly Action[] = [
     title: (context) => `This run is ${exactnessOf(context)}`,
     meaning: 'Shows whether the run replays exactly, and how Synod checks that.',
     icon: Repeat,
-    perform: ({ ui }) => ui.open({ name: 'exactness' }),
+    perform: ({ ui }) => ui.showChecksPart('Replay'),
   },
   {
     id: 'expectations',
@@ -52,6 +52,6 @@ export const statusActions: readonly Action[] = [
     meaning: 'Shows what the scenario expects, and what has come true.',
     icon: ListChecks,
     blocked: ({ timeline }) => (timeline.expectations.length === 0 ? 'This run has no expectations.' : null),
-    perform: ({ ui }) => ui.open({ name: 'expectations' }),
+    perform: ({ ui }) => ui.showChecksPart('Expectations'),
   },
 ];

@@ -196,7 +196,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Lists all keyboard shortcuts.',
     icon: Keyboard,
     chords: ['?'],
-    perform: ({ ui }) => ui.open({ name: 'shortcuts' }),
+    perform: ({ ui }) => ui.open({ name: 'manual', page: 'shortcuts' }),
   },
   {
     id: 'report-problem',
@@ -213,6 +213,6 @@ export const windowActions: readonly Action[] = [
     title: 'About Synod',
     meaning: 'Shows the version of Synod and what it runs on.',
     icon: Info,
-    perform: ({ ui }) => ui.open({ name: 'about' }),
+    perform: ({ ui }) => ui.open({ name: 'manual', page: 'about' }),
   },
 ];

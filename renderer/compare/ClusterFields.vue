@@ -70,7 +70,7 @@ const all = [
 <style scoped>
 .cluster {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) 28px 28px;
+  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto auto;
   gap: var(--space-1) var(--space-2);
   min-width: 0;
   margin: 0;
@@ -80,5 +80,15 @@ const all = [
 
 p {
   grid-column: 1 / -1;
+}
+
+@media (max-width: 599px) {
+  .cluster {
+    grid-template-columns: minmax(0, 1fr) auto auto;
+  }
+
+  .cluster > :deep(button:first-of-type) {
+    grid-column: 1 / -1;
+  }
 }
 </style>

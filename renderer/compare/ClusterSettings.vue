@@ -81,10 +81,8 @@ function set(group: SettingGroup, name: string, value: string | number | boolean
 
 .settings {
   grid-column: 1 / -1;
-  max-height: 260px;
   padding: var(--space-2) var(--space-3);
   border: 1px solid var(--line);
   border-radius: var(--radius-2);
-  overflow-y: auto;
 }
 </style>

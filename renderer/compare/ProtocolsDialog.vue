@@ -1,10 +1,12 @@
 <script setup lang="ts">
-import { ChartLine, Plus } from '@lucide/vue';
+import { Plus } from '@lucide/vue';
 import { storeToRefs } from 'pinia';
-import { computed, onMounted, ref, shallowRef } from 'vue';
-import { COMPARED_MAX, COMPARED_MIN, type ComparisonStory } from '#contract/index.ts';
+import { computed, ref, useTemplateRef, watch } from 'vue';
+import { COMPARED_MAX, COMPARED_MIN } from '#contract/index.ts';
 import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '#kit/protocol.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
+import { systemNamed } from '#protocols/systems.ts';
+import { useActions } from '../actions/actions.ts';
 import UiDialog from '../components/UiDialog.vue';
 import CountField from '../dialogs/CountField.vue';
 import DeploymentFields from '../dialogs/deployment/DeploymentFields.vue';
@@ -16,9 +18,21 @@ import { useComparisonForm } from './form.ts';
 import { useComparison } from './store.ts';
 import { planDeployment } from '../dialogs/deployment/deployment.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
+import { useUi } from '../stores/ui.ts';
+
+const QUESTIONS = {
+  source: 'What do you want to compare?',
+  clusters: 'Which protocols?',
+  size: 'How large is each cluster?',
+  network: 'On which network?',
+  seed: 'With which seed?',
+};
+const STEPS = Object.keys(QUESTIONS) as (keyof typeof QUESTIONS)[];
 
 const emit = defineEmits<{ close: [] }>();
 const comparison = useComparison();
+const ui = useUi();
+const actions = useActions();
 
 const { chosen, nodes, wantedClients, deployment } = storeToRefs(useComparisonForm());
 /** By default each region has a client, so that the load does not depend on which region fails. */
@@ -30,8 +44,31 @@ const seed = ref(randomSeedText());
 const busy = ref(false);
 const seedNumber = computed(() => parseSeedText(seed.value));
 
-const stories = shallowRef<readonly ComparisonStory[]>([]);
-onMounted(async () => (stories.value = await comparison.stories()));
+const index = ref(0);
+const step = computed(() => STEPS[index.value]!);
+const source = ref('own');
+const experiment = computed(() => actions.bind('experiment'));
+const sources = computed(() => {
+  const titles = chosen.value.map(({ like, protocol }) => (systemNamed(like) ?? protocolNamed(protocol)).title);
+  const { title, blocked, action } = experiment.value;
+  return [
+    {
+      value: 'own',
+      title: 'Protocols side by side',
+      meaning: `Starts with ${titles.join(', ')}, unless you choose others next.`,
+    },
+    { value: 'run', title, meaning: blocked ?? action.meaning, isBlocked: blocked !== null },
+    {
+      value: 'ready',
+      title: 'A ready-made comparison',
+      meaning: 'Lists the comparisons and experiments of the catalogue.',
+    },
+  ];
+});
+const form = useTemplateRef<HTMLFormElement>('form');
+const heading = useTemplateRef<HTMLElement>('heading');
+watch(index, () => heading.value?.focus(), { flush: 'post' });
+
 const hasClients = computed(() => chosen.value.some(({ protocol }) => protocolNamed(protocol).clients > 0));
 
 const plan = computed(() =>
@@ -45,97 +82,88 @@ function finish(): void {
   emit('close');
 }
 
-async function start(request: () => Promise<boolean>): Promise<void> {
-  if (busy.value) return;
-  busy.value = true;
-  const done = await request();
-  busy.value = false;
-  if (done) finish();
+function nextStep(): void {
+  if (source.value === 'ready') ui.open({ name: 'learn', kind: 'comparison' });
+  else if (form.value!.reportValidity()) index.value++;
 }
 
-async function begin(): Promise<void> {
-  const number = seedNumber.value;
-  if (number === null) return;
-  await start(() =>
-    comparison.begin({
-      clusters: chosen.value.map((one, i) => ({ ...clusterRequestOf(one), ...plan.value.choices[i] })),
-      nodes: nodes.value,
-      ...(hasClients.value && { clients: clients.value }),
-      seed: number,
-      ...plan.value.request,
-    }),
-  );
+function submit(): void {
+  if (source.value === 'ready') nextStep();
+  else if (source.value === 'run') {
+    finish();
+    experiment.value.perform();
+  } else if (seedNumber.value === null) index.value = STEPS.indexOf('seed');
+  else if (!busy.value) void begin(seedNumber.value);
+}
+
+async function begin(number: number): Promise<void> {
+  busy.value = true;
+  const done = await comparison.begin({
+    clusters: chosen.value.map((one, i) => ({ ...clusterRequestOf(one), ...plan.value.choices[i] })),
+    nodes: nodes.value,
+    ...(hasClients.value && { clients: clients.value }),
+    seed: number,
+    ...plan.value.request,
+  });
+  busy.value = false;
+  if (done) finish();
 }
 </script>
 
 <template>
-  <UiDialog
-    title="Compare protocols"
-    width="680px"
-    description="Every cluster gets the same commands at the same virtual times, and the same seed. Loss and latency are random for each packet, so they differ between clusters."
-    @close="emit('close')"
-  >
-    <section class="experiments flex-wrap gap-2" aria-label="Experiments">
-      <h3 class="muted-text">Run an experiment</h3>
-      <button
-        v-for="{ name, title, about } in stories.filter((one) => one.isExperiment)"
-        :key="name"
-        type="button"
-        class="button"
-        :title="about"
-        :aria-disabled="busy"
-        @click="start(() => comparison.beginStory(name))"
-      >
-        <ChartLine aria-hidden="true" />{{ title }}
-      </button>
-      <h3 class="muted-text">Or set up your own</h3>
-    </section>
-    <form id="compare-protocols" class="grid-gap-3" @submit.prevent="begin">
-      <ClusterFields
-        v-for="(one, i) in chosen"
-        :key="i"
-        :model-value="one"
-        :number="i + 1"
-        :plan="plan"
-        :removable="chosen.length > COMPARED_MIN"
-        @update:model-value="(next) => (chosen = chosen.with(i, next))"
-        @remove="chosen = chosen.toSpliced(i, 1)"
-      />
-      <button
-        v-if="chosen.length < COMPARED_MAX"
-        type="button"
-        class="button add"
-        @click="chosen = [...chosen, defaultClusterChoice(protocols[0]!.name)]"
-      >
-        <Plus aria-hidden="true" />Add a cluster
-      </button>
-      <CountField v-model="nodes" label="Servers" :min="NODES_MIN" :max="NODES_MAX" />
-      <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
-      <DeploymentFields v-model="deployment" :plan="plan" />
-      <SeedField id="compare-seed" v-model="seed" />
+  <UiDialog title="Compare protocols" width="680px" height="440px" @close="emit('close')">
+    <form id="compare-protocols" ref="form" class="grid-gap-3" @submit.prevent="submit">
+      <h3 ref="heading" class="flex-row space-between" tabindex="-1">
+        <span class="semibold">{{ QUESTIONS[step] }}</span> <span v-if="source === 'own'" class="small-print"
+          >Step {{ index + 1 }} of {{ STEPS.length }}</span
+        >
+      </h3>
+      <div v-if="step === 'source'" class="grid-gap-2" role="radiogroup" :aria-label="QUESTIONS.source">
+        <label v-for="{ value, title, meaning, isBlocked } in sources" :key="value" class="choice-card">
+          <input v-model="source" type="radio" name="source" :value="value" :disabled="isBlocked" />
+          <b class="semibold">{{ title }}</b><span class="small-print">{{ meaning }}</span>
+        </label>
+      </div>
+      <template v-else-if="step === 'clusters'">
+        <ClusterFields
+          v-for="(one, i) in chosen"
+          :key="i"
+          :model-value="one"
+          :number="i + 1"
+          :plan="plan"
+          :removable="chosen.length > COMPARED_MIN"
+          @update:model-value="(next) => (chosen = chosen.with(i, next))"
+          @remove="chosen = chosen.toSpliced(i, 1)"
+        />
+        <button
+          v-if="chosen.length < COMPARED_MAX"
+          type="button"
+          class="button add"
+          @click="chosen = [...chosen, defaultClusterChoice(protocols[0]!.name)]"
+        >
+          <Plus aria-hidden="true" />Add a cluster
+        </button>
+      </template>
+      <template v-else-if="step === 'size'">
+        <CountField v-model="nodes" label="Servers" :min="NODES_MIN" :max="NODES_MAX" />
+        <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
+      </template>
+      <DeploymentFields v-else-if="step === 'network'" v-model="deployment" :plan="plan" />
+      <template v-else>
+        <SeedField id="compare-seed" v-model="seed" />
+        <p class="muted-text">
+          Every cluster gets the same seed, and the same commands at the same virtual times. Loss and latency are random
+          for each packet, so they differ between clusters.
+        </p>
+      </template>
     </form>
-    <section v-if="stories.length > 0" class="stories grid-gap-2" aria-label="Stories">
-      <h3 class="muted-text">Or watch a story</h3>
-      <button
-        v-for="story in stories.filter((one) => !one.isExperiment)"
-        :key="story.name"
-        type="button"
-        class="story"
-        :aria-disabled="busy"
-        @click="start(() => comparison.beginStory(story.name))"
-      >
-        <b class="semibold">{{ story.title }}</b><span class="small-print">{{ story.about }}</span>
-      </button>
-    </section>
     <template #buttons>
-      <button type="button" class="button" @click="emit('close')">Cancel</button>
-      <button
-        type="submit"
-        form="compare-protocols"
-        class="button primary"
-        :aria-disabled="seedNumber === null || busy"
-      >
-        Start
+      <button type="button" class="button" :disabled="index === 0" @click="index--">Back</button>
+      <button type="button" class="button" :disabled="source === 'run' || step === 'seed'" @click="nextStep">
+        Next
+      </button>
+      <button type="submit" form="compare-protocols" class="button primary" :aria-disabled="busy">
+        {{ source === 'ready' ? 'Choose…' : 'Start' }}
       </button>
     </template>
   </UiDialog>
@@ -146,29 +174,16 @@ async function begin(): Promise<void> {
   justify-self: start;
 }
 
-.experiments {
-  margin-bottom: var(--space-2);
+h3:focus-visible {
+  outline: none;
 }
 
-.experiments h3 {
-  flex-basis: 100%;
+.choice-card {
+  grid-template-columns: auto 1fr;
 }
 
-.stories {
-  margin-top: var(--space-5);
-}
-
-.story {
-  display: grid;
-  gap: 2px;
-  padding: var(--space-2) var(--space-3);
-  border: 1px solid var(--line-strong);
-  border-radius: var(--radius-2);
-  background: none;
-  text-align: left;
-}
-
-.story:hover {
-  background: var(--surface-2);
+.choice-card input {
+  grid-row: span 2;
+  accent-color: var(--accent);
 }
 </style>

@@ -1,13 +1,25 @@
 <script setup lang="ts">
+import { X } from '@lucide/vue';
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
 import { commitTyping } from '../lib/commit-typing.ts';
+import { isInUse, moveFocus } from '../lib/embedded.ts';
+import { isTouch } from '../lib/pointer.ts';
+import IconButton from './IconButton.vue';
 
-defineProps<{ title: string; description?: string; width?: string }>();
+/** A `height` keeps the dialog still while its content changes. The slots `tools` and `buttons` do not scroll. */
+defineProps<{ title: string; description?: string | undefined; width?: string; height?: string }>();
 const emit = defineEmits<{ close: [] }>();
 
 /** A click on a toast must not close the dialog. */
 function ignoreToastClicks(event: Event): void {
   if (event.target instanceof Element && event.target.closest('.toasts') !== null) event.preventDefault();
+}
+
+/** Focusing the first field would raise a phone's keyboard, or take the focus from the page around a frame. */
+function limitAutoFocus(event: Event): void {
+  if (isInUse() && !isTouch.value) return;
+  event.preventDefault();
+  moveFocus(event.target as HTMLElement);
 }
 </script>
 
@@ -18,49 +30,58 @@ function ignoreToastClicks(event: Event): void {
       <DialogContent
         class="dialog"
         aria-modal="true"
-        :style="{ '--dialog-width': width }"
+        :style="{ '--dialog-width': width, height }"
         v-bind="description ? {} : { 'aria-describedby': undefined }"
+        @open-auto-focus="limitAutoFocus"
         @pointer-down-outside="commitTyping"
         @interact-outside="ignoreToastClicks"
       >
-        <div class="head">
-          <DialogTitle as="h2">{{ title }}</DialogTitle>
-          <DialogDescription v-if="description">{{ description }}</DialogDescription>
+        <DialogTitle as="h2" class="wrap-anywhere">{{ title }}</DialogTitle>
+        <div v-if="$slots.tools" class="tools flex-row flex-wrap gap-2"><slot name="tools" /></div>
+        <div class="body">
+          <DialogDescription v-if="description" class="description muted-text">{{ description }}</DialogDescription>
+          <slot />
         </div>
-        <div class="body"><slot /></div>
-        <div v-if="$slots.buttons" class="buttons"><slot name="buttons" /></div>
+        <div v-if="$slots.buttons" class="buttons flex-row flex-wrap gap-2"><slot name="buttons" /></div>
+        <IconButton class="close" :icon="X" label="Close" :tip="false" @click="emit('close')" />
       </DialogContent>
     </DialogPortal>
   </DialogRoot>
 </template>
 
 <style scoped>
-.head {
-  padding: var(--space-5) var(--space-6) 0;
-}
-
 h2 {
+  padding: var(--dialog-gap) var(--space-8) var(--space-3) var(--dialog-side);
   font-size: var(--size-l);
   font-weight: 600;
   letter-spacing: -0.01em;
 }
 
-p {
-  margin-top: var(--space-1);
-  color: var(--text-2);
+.close {
+  position: absolute;
+  top: calc(var(--dialog-gap) + 11px - var(--control) / 2);
+  right: var(--dialog-gap);
+}
+
+.tools {
+  padding: 0 var(--dialog-side) var(--space-2);
+}
+
+.description {
+  margin-bottom: var(--space-3);
 }
 
 .body {
+  position: relative;
+  flex: 1 1 auto;
   min-height: 0;
-  padding: var(--space-4) var(--space-6) var(--space-5);
+  padding: var(--space-1) var(--dialog-side) var(--dialog-gap);
   overflow-y: auto;
 }
 
 .buttons {
-  display: flex;
   justify-content: flex-end;
-  gap: var(--space-2);
-  padding: var(--space-3) var(--space-6);
+  padding: min(var(--space-3), var(--dialog-gap)) var(--dialog-side);
   border-top: 1px solid var(--line);
 }
 </style>

@@ -106,41 +106,6 @@ function barWidth(count: number): string {
           </tbody>
         </table>
 
-        <h3>
-          {{ decisionsText(run.protocol) }}
-          <span class="quiet">{{ differing === 0 ? 'the same in both' : `different in ${differing}` }}</span>
-        </h3>
-        <p v-if="comparison.chosen.length === 0" class="quiet">Nothing is {{ run.face.words.chosen }} in either.</p>
-        <div v-else class="scroll" tabindex="0" role="group" :aria-label="decisionsText(run.protocol)">
-          <table class="fixed-table">
-            <colgroup>
-              <col class="label" />
-              <col />
-              <col />
-            </colgroup>
-            <thead class="sr-only">
-              <tr>
-                <th scope="col">{{ slotWord(run.protocol) }}</th>
-                <th scope="col">First branch</th>
-                <th scope="col">Second branch</th>
-              </tr>
-            </thead>
-            <tbody>
-              <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
-                <th scope="row">{{ slot.slot }}</th>
-                <td>
-                  <span v-if="slot.a !== null" class="value chosen">{{ readable(run.face, slot.a) }}</span
-                  ><span v-else class="faint-text">nothing</span>
-                </td>
-                <td>
-                  <span v-if="slot.b !== null" class="value chosen">{{ readable(run.face, slot.b) }}</span
-                  ><span v-else class="faint-text">nothing</span>
-                </td>
-              </tr>
-            </tbody>
-          </table>
-        </div>
-
         <h3>Packets sent</h3>
         <table class="messages fixed-table">
           <colgroup>
@@ -169,11 +134,41 @@ function barWidth(count: number): string {
             </tr>
           </tbody>
         </table>
+
+        <h3>
+          {{ decisionsText(run.protocol) }}
+          <span class="quiet">{{ differing === 0 ? 'the same in both' : `different in ${differing}` }}</span>
+        </h3>
+        <p v-if="comparison.chosen.length === 0" class="quiet">Nothing is {{ run.face.words.chosen }} in either.</p>
+        <table v-else class="fixed-table" :aria-label="decisionsText(run.protocol)">
+          <colgroup>
+            <col class="label" />
+            <col />
+            <col />
+          </colgroup>
+          <thead class="sr-only">
+            <tr>
+              <th scope="col">{{ slotWord(run.protocol) }}</th>
+              <th scope="col">First branch</th>
+              <th scope="col">Second branch</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
+              <th scope="row">{{ slot.slot }}</th>
+              <td>
+                <span v-if="slot.a !== null" class="value chosen">{{ readable(run.face, slot.a) }}</span
+                ><span v-else class="faint-text">nothing</span>
+              </td>
+              <td>
+                <span v-if="slot.b !== null" class="value chosen">{{ readable(run.face, slot.b) }}</span
+                ><span v-else class="faint-text">nothing</span>
+              </td>
+            </tr>
+          </tbody>
+        </table>
       </template>
     </div>
-    <template #buttons>
-      <button type="button" class="button" @click="emit('close')">Close</button>
-    </template>
   </UiDialog>
 </template>
 
@@ -218,11 +213,6 @@ h3 {
   overflow-wrap: anywhere;
 }
 
-.scroll {
-  max-height: 210px;
-  overflow-y: auto;
-}
-
 .label {
   width: 92px;
 }
@@ -244,8 +234,9 @@ tbody th {
   color: var(--warn);
 }
 
-.facts td,
-.facts th {
+table,
+.value {
+  white-space: normal;
   overflow-wrap: anywhere;
 }
 
@@ -268,5 +259,12 @@ tbody th {
   border-radius: 3px;
   background: var(--accent);
   opacity: 0.55;
+}
+
+@media (max-width: 599px) {
+  .pickers,
+  .result > .pair {
+    padding-left: 0;
+  }
 }
 </style>

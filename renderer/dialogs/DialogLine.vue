@@ -12,7 +12,7 @@ defineProps<{ label: string; for?: string }>();
 <style scoped>
 .line {
   display: grid;
-  grid-template-columns: 88px minmax(0, 1fr);
+  grid-template-columns: var(--dialog-label) minmax(0, 1fr);
   align-items: center;
 }
 

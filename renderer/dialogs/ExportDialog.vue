@@ -1,225 +1,29 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
-import type { ExportFormat } from '#contract/index.ts';
-import { placeOfStep } from '#engine/cluster/place.ts';
+import { ref, watchEffect } from 'vue';
 import UiDialog from '../components/UiDialog.vue';
-import { useFiles } from '../stores/files.ts';
-import { useRun } from '../stores/run.ts';
-import { useDocumentDialog } from './use-document-dialog.ts';
-import { useDialogDraft } from '../stores/drafts.ts';
-import { usePlaces } from '../stores/places.ts';
-import { hostHas } from '../lib/host.ts';
-import { useLesson } from '../stores/lesson.ts';
+import ExportFormats from './ExportFormats.vue';
+import ScenarioForm from './ScenarioForm.vue';
 
+const props = defineProps<{ asScenario?: boolean | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 
-const run = useRun();
-const places = usePlaces();
-const files = useFiles();
-const groups: readonly {
-  readonly title: string;
-  readonly entries: readonly { readonly format: ExportFormat; readonly title: string; readonly meaning: string }[];
-}[] = [
-  {
-    title: 'For an audience',
-    entries: [
-      {
-        format: 'handout',
-        title: 'Handout',
-        meaning:
-          'One page with the cluster, the timeline, your notes and all branches. It plays in any browser, offline.',
-      },
-      {
-        format: 'animation',
-        title: 'Animated picture',
-        meaning: 'The cluster in motion, as an SVG file for slides and web pages.',
-      },
-      { format: 'svg', title: 'Diagram', meaning: 'Who sent what to whom, as a picture (SVG) with real text.' },
-      { format: 'results-markdown', title: 'Results for a report', meaning: 'The table of results, in Markdown.' },
-    ],
-  },
-  {
-    title: 'For other tools',
-    entries: [
-      {
-        format: 'results-csv',
-        title: 'Results for a spreadsheet',
-        meaning: 'A row of numbers for each period and island (CSV).',
-      },
-      { format: 'jsonl', title: 'JSON Lines', meaning: 'Every event, for programs.' },
-      { format: 'csv', title: 'Table', meaning: 'The events as comma-separated values, for spreadsheets.' },
-      { format: 'shiviz', title: 'ShiViz', meaning: 'The events with vector clocks.' },
-      { format: 'mermaid', title: 'Mermaid', meaning: 'A sequence diagram.' },
-      { format: 'plantuml', title: 'PlantUML', meaning: 'A sequence diagram.' },
-    ],
-  },
-];
-/**
- * Why the run cannot be exported, or `null`. A recording of a user's program rejects commands, but can still be
- * exported.
- */
-const blocked = computed(() => (run.isRecording || run.session?.recording ? null : run.locked));
-
-/** The time range, in virtual seconds. Empty means the start or the end of the run. */
-const from = ref<number | ''>('');
-const until = ref<number | ''>('');
-const timeRange = computed(() => ({
-  ...(from.value !== '' && { from: Math.round(from.value * 1_000_000) }),
-  ...(until.value !== '' && { until: Math.round(until.value * 1_000_000) }),
-}));
-/** The last step to export. Empty means the end of the run. */
-const step = ref<number | ''>('');
-const stepCount = computed(() => places.record.steps.length);
-const stepEnd = computed(() => (step.value === '' ? null : placeOfStep(places.record, step.value)));
-const stepError = computed(() =>
-  step.value !== '' && stepCount.value > 0 && stepEnd.value === null ? `Give a step from 0 to ${stepCount.value}.` : '',
-);
-/** A trace in which no time has passed has no time range. */
-const hasTimes = stepCount.value === 0 || run.liveWorld()!.at > 0;
-const rangeError = computed(() => {
-  if (!hasTimes) return '';
-  const { from: first = 0, until: last = Infinity } = timeRange.value;
-  if (first < 0) return 'The start must be 0 s or later.';
-  return first >= last ? 'The end must be after the start.' : '';
-});
-
-const lesson = useLesson();
-const hasRange = computed(() => (hasTimes && (Boolean(from.value) || until.value !== '')) || stepEnd.value !== null);
-const pageMeaning = computed(() => {
-  if (hasRange.value) return 'A live page holds the whole run. Clear the range to export one.';
-  const exercise = lesson.view?.practice ? 'practice set' : 'lesson';
-  const what = lesson.shown ? exercise : run.session?.header.challenge ? 'challenge' : 'run';
-  return `This window in one file, opened on this ${what}. Students work in their browser, and install nothing.`;
-});
-
-const writing = ref(false);
-
-useDocumentDialog(() => emit('close'));
-
-const discardDraft = useDialogDraft(['export', run.session?.header], { from, until, step });
-
-function finish(): void {
-  discardDraft();
-  emit('close');
-}
-
-async function write(format: ExportFormat | 'page'): Promise<void> {
-  if (writing.value) return;
-  writing.value = true;
-  const written = await files.exportRun(
-    format === 'page'
-      ? format
-      : {
-          format,
-          ...(hasTimes && timeRange.value),
-          ...(stepEnd.value && { upTo: stepEnd.value }),
-        },
-  );
-  writing.value = false;
-  if (written) finish();
-}
-
-async function copyCommand(): Promise<void> {
-  if (await files.copyCommand()) emit('close');
-}
+const showsScenario = ref(false);
+watchEffect(() => (showsScenario.value = props.asScenario === true));
 </script>
 
 <template>
-  <UiDialog title="Export" description="Writes this run to a file." width="640px" @close="emit('close')">
-    <p v-if="blocked !== null" role="alert">{{ blocked }}</p>
-    <fieldset v-if="hasTimes" class="flex-row gap-3">
-      <legend class="muted-text">Time range</legend>
-      <label class="muted-text"
-        >from <input v-model.number="from" class="field" type="number" min="0" step="any" placeholder="0" /> s</label
-      >
-      <label class="muted-text"
-        >until
-        <input v-model.number="until" class="field" type="number" min="0" step="any" placeholder="the end" /> s</label
-      >
-      <span v-if="rangeError !== ''" class="wrong danger-text" role="alert">{{ rangeError }}</span>
-    </fieldset>
-    <fieldset v-if="stepCount > 0" class="flex-row gap-3">
-      <legend class="muted-text">Range</legend>
-      <label class="muted-text"
-        >up to step
-        <input v-model.number="step" class="field" type="number" min="0" :max="stepCount" placeholder="the end"
-      /></label>
-      <span v-if="stepError !== ''" class="wrong danger-text" role="alert">{{ stepError }}</span>
-    </fieldset>
-    <section v-if="hostHas('page-export')">
-      <h3 class="small-print">For a class</h3>
-      <button
-        type="button"
-        class="entry bare-button grid-gap-3"
-        :disabled="blocked !== null || hasRange"
-        :aria-disabled="writing"
-        @click="write('page')"
-      >
-        <strong>Live page…</strong><span class="muted-text">{{ pageMeaning }}</span>
-      </button>
-    </section>
-    <section v-for="group in groups" :key="group.title">
-      <h3 class="small-print">{{ group.title }}</h3>
-      <button
-        v-for="entry in group.entries"
-        :key="entry.format"
-        type="button"
-        class="entry bare-button grid-gap-3"
-        :disabled="blocked !== null || rangeError !== '' || stepError !== ''"
-        :aria-disabled="writing"
-        @click="write(entry.format)"
-      >
-        <strong>{{ entry.title }}…</strong><span class="muted-text">{{ entry.meaning }}</span>
-      </button>
-    </section>
-    <button
-      v-if="hostHas('command-line')"
-      type="button"
-      class="entry bare-button grid-gap-3"
-      :disabled="blocked !== null"
-      @click="copyCommand"
-    >
-      <strong>Copy as command</strong><span class="muted-text">Copies a terminal command that replays this run.</span>
-    </button>
-    <template #buttons><button type="button" class="button" @click="emit('close')">Close</button></template>
+  <UiDialog
+    title="Export"
+    :description="showsScenario ? 'A scenario has the cluster, your commands and your notes.' : undefined"
+    width="860px"
+    @close="emit('close')"
+  >
+    <ScenarioForm v-if="showsScenario" @close="emit('close')" />
+    <ExportFormats v-else @scenario="showsScenario = true" @close="emit('close')" />
+    <template v-if="showsScenario" #buttons>
+      <button type="button" class="button" @click="showsScenario = false">Other formats</button>
+      <button type="reset" form="scenario" class="button">Cancel</button>
+      <button type="submit" form="scenario" class="button primary">Save…</button>
+    </template>
   </UiDialog>
 </template>
-
-<style scoped>
-fieldset {
-  margin-bottom: var(--space-4);
-  padding: 0;
-  border: 0;
-}
-
-legend {
-  float: left;
-  padding: 0;
-}
-
-input {
-  width: 90px;
-}
-
-section {
-  margin-bottom: var(--space-3);
-}
-
-h3 {
-  margin-bottom: 4px;
-  font-weight: 500;
-}
-
-.entry {
-  grid-template-columns: 140px minmax(0, 1fr);
-  width: calc(100% + 16px);
-  margin: 0 -8px;
-  padding: 7px 8px;
-  border-radius: var(--radius-1);
-  text-align: left;
-}
-
-.entry:hover:enabled {
-  background: var(--surface-2);
-}
-</style>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The "Find or do" command palette. */
-import { Search } from '@lucide/vue';
-import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue';
-import type { LibraryListing } from '#contract/index.ts';
+import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '#kit/protocol.ts';
 import { useActions } from '../actions/actions.ts';
-import { useBridge } from '../run/bridge.ts';
+import SearchField from '../components/SearchField.vue';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
+import { useCatalogue } from '../learn/use-catalogue.ts';
+import { isTouch } from '../lib/pointer.ts';
 import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useLesson } from '../stores/lesson.ts';
@@ -16,7 +16,6 @@ import { usePeriods } from '../stores/periods.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
-import { exerciseEntries } from './find-exercises.ts';
 import { momentEntries, sentenceEntries, timeEntries } from './find-moments.ts';
 import { paletteEntries, searchPalette, type PaletteEntry } from './find.ts';
 import { scrollToShow } from '../lib/embedded.ts';
@@ -36,12 +35,9 @@ const selection = useSelection();
 const actions = useActions();
 const query = ref('');
 const at = ref(0);
-const field = ref<HTMLInputElement | null>(null);
+const field = ref<{ focus(): void } | null>(null);
 const list = ref<HTMLElement | null>(null);
-const scenarios = shallowRef<readonly LibraryListing[]>([]);
-
-const bridge = useBridge();
-const exercises = shallowRef<readonly PaletteEntry[]>([]);
+const catalogue = useCatalogue();
 
 const all = computed(() =>
   paletteEntries({
@@ -49,7 +45,7 @@ const all = computed(() =>
     actions,
     run,
     ui,
-    scenarios: scenarios.value,
+    catalogue: catalogue.value ?? [],
     files,
     select(node) {
       selection.selectNode(node);
@@ -61,10 +57,7 @@ const sentences = shallowRef<readonly PaletteEntry[] | null>(null);
 const shown = computed(() =>
   [
     ...timeEntries(query.value, run, timeline),
-    ...searchPalette(
-      [...all.value, ...exercises.value, ...momentEntries(run, timeline, sentences.value ?? [])],
-      query.value,
-    ),
+    ...searchPalette([...all.value, ...momentEntries(run, timeline, sentences.value ?? [])], query.value),
   ].slice(0, SHOWN_MAX),
 );
 
@@ -89,35 +82,24 @@ watch(query, ({ length }) => {
   if (length >= SENTENCE_QUERY_LENGTH_MIN)
     sentences.value ??= sentenceEntries(run, timeline, periods.shown, lesson.shown);
 });
-onMounted(async () => {
-  field.value?.focus();
-  const lists = Promise.all([bridge.request('learn:list', undefined), bridge.request('practice:list', undefined)]);
-  scenarios.value = await files.library();
-  const [listed, practised] = await lists;
-  exercises.value = exerciseEntries(lesson, listed.ok ? listed.value : [], practised.ok ? practised.value : []);
-});
+watch(field, (shown) => shown?.focus());
 </script>
 
 <template>
-  <UiDialog title="Find or do" width="620px" @close="emit('close')">
-    <label class="search">
-      <Search class="icon" aria-hidden="true" />
-      <input
+  <UiDialog title="Find or do" width="620px" height="500px" @close="emit('close')">
+    <template #tools
+      ><SearchField
         ref="field"
         v-model="query"
-        class="field"
-        type="text"
         role="combobox"
         aria-expanded="true"
         aria-controls="found"
         :aria-activedescendant="shown.length === 0 ? undefined : `found-${at}`"
         aria-label="Find or do"
         :placeholder="`Crash ${nameOf(run.nodes[2] ?? run.nodes[0] ?? 1)}, latency, duel…`"
-        autocomplete="off"
-        spellcheck="false"
         @keydown="onKeydown"
       />
-    </label>
+    </template>
     <ul id="found" ref="list" class="list" role="listbox" aria-label="Found">
       <li
         v-for="(one, i) in shown"
@@ -131,8 +113,8 @@ onMounted(async () => {
         @pointermove="at = i"
         @click="choose(one)"
       >
-        <span class="truncate">{{ one.title }}</span>
-        <UiKeys v-if="one.chord !== undefined" :chord="one.chord" />
+        <span class="title grow wrap-anywhere">{{ one.title }}</span>
+        <UiKeys v-if="one.chord !== undefined && !isTouch" :chord="one.chord" />
         <span class="kind small-print">{{ one.kind }}</span>
       </li>
     </ul>
@@ -141,42 +123,17 @@ onMounted(async () => {
 </template>
 
 <style scoped>
-.search {
-  position: relative;
-  display: block;
-}
-
-.search .icon {
-  position: absolute;
-  top: 11px;
-  left: 12px;
-  color: var(--text-3);
-}
-
-.field {
-  width: 100%;
-  height: 38px;
-  padding-left: 36px;
-  font-size: var(--size-l);
-}
-
 .list {
-  height: 380px;
-  margin: var(--space-3) calc(-1 * var(--space-2)) 0;
-  padding: 0;
+  max-height: 100%;
+  margin: 0 calc(-1 * var(--space-2));
   overflow-y: auto;
-  list-style: none;
 }
 
 .one {
-  height: 32px;
-  padding: 0 var(--space-3);
+  min-height: calc(var(--control) + 4px);
+  padding: 2px var(--space-3);
   border-radius: var(--radius-2);
   cursor: pointer;
-}
-
-.one .truncate {
-  flex: 1;
 }
 
 .one[aria-selected='true'] {

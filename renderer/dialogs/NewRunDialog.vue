@@ -356,7 +356,7 @@ function startProtocol(): Promise<boolean> {
 
 .protocols {
   display: grid;
-  grid-template-columns: repeat(4, 1fr);
+  grid-template-columns: repeat(auto-fill, minmax(145px, 1fr));
   gap: var(--space-2);
 }
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref } from 'vue';
+import { computed, ref } from 'vue';
 import UiDialog from '../components/UiDialog.vue';
 import type { Notes } from '../stores/notebook.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
@@ -13,7 +13,6 @@ const ANSWERS_MAX = 4;
 const draft = notes.draft;
 const text = ref(draft?.of?.text ?? '');
 const answers = ref<string[]>(Array.from({ length: ANSWERS_MAX }, (_, i) => draft?.of?.answers?.[i] ?? ''));
-const field = ref<HTMLTextAreaElement | null>(null);
 const filledAnswers = computed(() => answers.value.map((one) => one.trim()).filter((one) => one !== ''));
 const answersError = computed(() => (filledAnswers.value.length === 1 ? 'A question needs at least two answers.' : ''));
 
@@ -38,8 +37,6 @@ async function remove(): Promise<void> {
   if (draft?.of) await notes.remove(draft.of);
   finish();
 }
-
-onMounted(() => field.value?.focus());
 </script>
 
 <template>
@@ -51,7 +48,7 @@ onMounted(() => field.value?.focus());
   >
     <form id="note" class="grid-gap-2" @submit.prevent="save">
       <label class="muted-text" for="note-text">Text</label>
-      <textarea id="note-text" ref="field" v-model="text" class="field" rows="4" maxlength="2000" />
+      <textarea id="note-text" v-model="text" class="field" rows="4" maxlength="2000" />
       <fieldset class="grid-gap-2">
         <legend class="muted-text">Answers, if it is a question</legend>
         <input
@@ -78,17 +75,10 @@ onMounted(() => field.value?.focus());
 </template>
 
 <style scoped>
-textarea {
-  height: auto;
-  padding: var(--space-2);
-  resize: vertical;
-}
-
 fieldset {
-  grid-template-columns: 1fr 1fr;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  min-width: 0;
   margin-top: var(--space-2);
-  padding: 0;
-  border: 0;
 }
 
 legend {

@@ -7,20 +7,14 @@ import NoteDialog from './NoteDialog.vue';
 import ProposeDialog from './ProposeDialog.vue';
 
 // Find, Note and Propose load eagerly: keys typed before their text field exists would be lost.
-const AboutDialog = onDemand(() => import('./AboutDialog.vue'));
 const CompareDialog = onDemand(() => import('./CompareDialog.vue'));
-const ExactnessDialog = onDemand(() => import('./ExactnessDialog.vue'));
-const ExpectationsDialog = onDemand(() => import('./ExpectationsDialog.vue'));
 const ExportDialog = onDemand(() => import('./ExportDialog.vue'));
 const GivenDialog = onDemand(() => import('./given/GivenDialog.vue'));
 const HistoryDialog = onDemand(() => import('../panels/history/HistoryDialog.vue'));
 const LabDialog = onDemand(() => import('../panels/lab/LabDialog.vue'));
 const LearnDialog = onDemand(() => import('../learn/LearnDialog.vue'));
-const LibraryDialog = onDemand(() => import('./LibraryDialog.vue'));
-const ManualDialog = onDemand(() => import('./manual/ManualDialog.vue'));
+const HelpDialog = onDemand(() => import('./manual/HelpDialog.vue'));
 const NewRunDialog = onDemand(() => import('./NewRunDialog.vue'));
-const ScenarioDialog = onDemand(() => import('./ScenarioDialog.vue'));
-const ShortcutsDialog = onDemand(() => import('./ShortcutsDialog.vue'));
 
 const notes = useNotes();
 const ui = useUi();
@@ -34,19 +28,23 @@ const ui = useUi();
     @close="ui.closeDialog"
   />
   <GivenDialog v-else-if="ui.dialog?.name === 'given'" :protocol="ui.dialog.protocol" @close="ui.closeDialog" />
-  <ShortcutsDialog v-else-if="ui.dialog?.name === 'shortcuts'" @close="ui.closeDialog" />
-  <AboutDialog v-else-if="ui.dialog?.name === 'about'" @close="ui.closeDialog" />
   <ProposeDialog v-else-if="ui.dialog?.name === 'propose'" :node="ui.dialog.node" @close="ui.closeDialog" />
-  <LearnDialog v-else-if="ui.dialog?.name === 'learn'" @close="ui.closeDialog" />
-  <LibraryDialog v-else-if="ui.dialog?.name === 'library'" @close="ui.closeDialog" />
-  <ExactnessDialog v-else-if="ui.dialog?.name === 'exactness'" @close="ui.closeDialog" />
-  <ExpectationsDialog v-else-if="ui.dialog?.name === 'expectations'" @close="ui.closeDialog" />
-  <ManualDialog v-else-if="ui.dialog?.name === 'manual'" :first="ui.dialog.page" @close="ui.closeDialog" />
+  <LearnDialog
+    v-else-if="ui.dialog?.name === 'learn'"
+    :key="ui.dialog.kind"
+    :first="ui.dialog.kind"
+    @close="ui.closeDialog"
+  />
+  <HelpDialog
+    v-else-if="ui.dialog?.name === 'manual'"
+    :key="ui.dialog.page"
+    :first="ui.dialog.page"
+    @close="ui.closeDialog"
+  />
   <CompareDialog v-else-if="ui.dialog?.name === 'compare'" :a="ui.dialog.a" :b="ui.dialog.b" @close="ui.closeDialog" />
   <FindDialog v-else-if="ui.dialog?.name === 'find'" @close="ui.closeDialog" />
   <NoteDialog v-else-if="ui.dialog?.name === 'note'" :notes="notes" @close="ui.closeDialog" />
-  <ScenarioDialog v-else-if="ui.dialog?.name === 'scenario'" @close="ui.closeDialog" />
-  <ExportDialog v-else-if="ui.dialog?.name === 'export'" @close="ui.closeDialog" />
+  <ExportDialog v-else-if="ui.dialog?.name === 'export'" :as-scenario="ui.dialog.asScenario" @close="ui.closeDialog" />
   <HistoryDialog v-else-if="ui.dialog?.name === 'history-file'" :file="ui.dialog.file" @close="ui.closeDialog" />
   <LabDialog v-else-if="ui.dialog?.name === 'lab'" @close="ui.closeDialog" />
 </template>

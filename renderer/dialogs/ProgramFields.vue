@@ -76,12 +76,10 @@ void refresh();
 }
 
 ul {
-  max-height: 134px;
   margin: 0;
   padding: var(--space-1);
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-2);
-  overflow-y: auto;
 }
 
 .choose {

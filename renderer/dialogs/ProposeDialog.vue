@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref } from 'vue';
+import { computed, ref } from 'vue';
 import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { slotWord } from '#view/model/words.ts';
@@ -7,6 +7,7 @@ import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { useOwnValue } from '../stores/own-value.ts';
 import { useRun } from '../stores/run.ts';
+import DialogLine from './DialogLine.vue';
 import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 
@@ -21,7 +22,6 @@ const selectedProposer = ref(String(props.node));
 const value = ref('');
 /** Empty unless the user names a slot. */
 const slotText = ref('');
-const field = ref<HTMLInputElement | null>(null);
 
 const proposers = computed(() =>
   [...(run.world?.nodes.values() ?? [])]
@@ -57,18 +57,14 @@ async function propose(): Promise<void> {
   const text = value.value.trim() || undefined;
   if (await own.propose(proposer.value, text, `Propose at ${nameOf(proposer.value)}`, slot.value)) finish();
 }
-
-onMounted(() => field.value?.focus());
 </script>
 
 <template>
   <UiDialog title="Propose a value" :description="run.face.words.asking" width="400px" @close="emit('close')">
     <form id="propose" class="grid-gap-3" @submit.prevent="propose">
-      <div class="line">
-        <label for="propose-value">Value</label>
+      <DialogLine label="Value" for="propose-value">
         <input
           id="propose-value"
-          ref="field"
           v-model="value"
           class="field"
           placeholder="the next word"
@@ -76,13 +72,11 @@ onMounted(() => field.value?.focus());
           spellcheck="false"
           :maxlength="TEXT_LENGTH_MAX"
         />
-      </div>
-      <div class="line">
-        <span id="propose-at">{{ capital(run.face.words.proposer) }}</span>
+      </DialogLine>
+      <DialogLine :label="capital(run.face.words.proposer)">
         <UiSelect v-model="selectedProposer" :label="capital(run.face.words.proposer)" :choices="proposers" />
-      </div>
-      <div v-if="own.picksSlot" class="line">
-        <label for="propose-slot">{{ capital(slotName) }}</label>
+      </DialogLine>
+      <DialogLine v-if="own.picksSlot" :label="capital(slotName)" for="propose-slot">
         <input
           id="propose-slot"
           v-model="slotText"
@@ -91,7 +85,7 @@ onMounted(() => field.value?.focus());
           autocomplete="off"
           :placeholder="String(own.slotFor(proposer))"
         />
-      </div>
+      </DialogLine>
       <p v-if="problem !== null" class="danger-text wrap-anywhere" role="alert">{{ problem }}</p>
     </form>
     <template #buttons>
@@ -100,15 +94,3 @@ onMounted(() => field.value?.focus());
     </template>
   </UiDialog>
 </template>
-
-<style scoped>
-.line {
-  display: grid;
-  grid-template-columns: 88px 1fr;
-  align-items: center;
-}
-
-.line > :first-child {
-  color: var(--text-2);
-}
-</style>

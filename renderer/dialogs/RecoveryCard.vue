@@ -36,11 +36,11 @@ async function whileBusy(work: Promise<void>): Promise<void> {
         />
       </header>
       <ul>
-        <li v-for="found in files.interrupted" :key="found.id" class="flex-row gap-3">
+        <li v-for="found in files.interrupted" :key="found.id" class="flex-row flex-wrap gap-2">
           <div class="grow small-text">
-            <p class="title truncate">{{ found.name }}</p>
-            <p v-if="isReadable(found)" class="truncate">{{ recentText(found) }}</p>
-            <p class="truncate">last written {{ dateText(found.saved) }}</p>
+            <p class="title wrap-anywhere">{{ found.name }}</p>
+            <p v-if="isReadable(found)">{{ recentText(found) }}</p>
+            <p>last written {{ dateText(found.saved) }}</p>
             <p v-if="found.lost !== ''" class="lost warn-text wrap-anywhere">{{ found.lost }}</p>
           </div>
           <div class="buttons">
@@ -78,7 +78,7 @@ async function whileBusy(work: Promise<void>): Promise<void> {
   left: 50%;
   display: flex;
   gap: var(--space-3);
-  width: min(460px, calc(100vw - 48px));
+  width: min(460px, calc(100vw - 16px));
   padding: var(--space-4) var(--space-4) var(--space-2);
   border: 1px solid var(--line);
   border-radius: 12px;
@@ -101,7 +101,7 @@ h2 {
 }
 
 ul {
-  max-height: 260px;
+  max-height: min(260px, 100vh - 130px);
   margin-top: var(--space-1);
   overflow-y: auto;
 }
@@ -109,6 +109,10 @@ ul {
 li {
   padding: var(--space-2) 2px;
   border-top: 1px solid var(--line);
+}
+
+li > .grow {
+  flex-basis: 180px;
 }
 
 .title {

@@ -48,6 +48,6 @@ const problem = computed(() => roleCountsProblem(counts.value));
 
 <style scoped>
 .note {
-  margin: -6px 0 0 88px;
+  margin: -6px 0 0 var(--dialog-label);
 }
 </style>

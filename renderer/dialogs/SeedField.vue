@@ -37,7 +37,7 @@ const isWrong = computed(() => parseSeedText(seed.value) === null);
 
 .error {
   min-height: 18px;
-  margin: -8px 0 -6px 88px;
+  margin: -8px 0 -6px var(--dialog-label);
   color: var(--danger);
   font-size: var(--size-s);
 }

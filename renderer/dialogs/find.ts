@@ -1,10 +1,11 @@
 /** Builds and searches the command palette's entries: actions, views, nodes, protocols, scenarios and settings. */
-import type { LibraryListing } from '#contract/index.ts';
 import { speeds } from '#engine/cluster/events/frames.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { presets } from '#engine/network/settings.ts';
 import { gossipIn, nameOf, type NodeId } from '#kit/protocol.ts';
 import { kits, protocols } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import type { CatalogueEntry } from '../learn/use-catalogue.ts';
 import type { useActions } from '../actions/actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -37,13 +38,13 @@ interface PaletteSources {
   readonly actions: ReturnType<typeof useActions>;
   readonly run: ReturnType<typeof useRun>;
   readonly ui: ReturnType<typeof useUi>;
-  readonly scenarios: readonly LibraryListing[];
+  readonly catalogue: readonly CatalogueEntry[];
   readonly files: ReturnType<typeof useFiles>;
   readonly kinds: ReturnType<typeof usePacketKinds>;
   select(node: number): unknown;
 }
 
-export function paletteEntries({ actions, run, ui, scenarios, files, kinds, select }: PaletteSources): PaletteEntry[] {
+export function paletteEntries({ actions, run, ui, catalogue, files, kinds, select }: PaletteSources): PaletteEntry[] {
   const general = actions
     .offered()
     .filter(({ perNode, id }) => perNode !== true && id !== 'find')
@@ -104,13 +105,6 @@ export function paletteEntries({ actions, run, ui, scenarios, files, kinds, sele
             },
           ],
     ),
-    ...scenarios.map((entry): PaletteEntry => ({
-      id: entry.name,
-      title: entry.title,
-      kind: 'Scenario',
-      about: `${entry.group} ${entry.name} ${entry.description}`,
-      perform: () => files.openFromLibrary(entry),
-    })),
     ...settingEntries(run, ui),
     ...run.actors.flatMap((node) => nodeMenuEntries(run, node)),
     ...cutPatternEntries(run, []),
@@ -125,6 +119,15 @@ export function paletteEntries({ actions, run, ui, scenarios, files, kinds, sele
     ...packetKindEntries(run, kinds),
     ...findableEntries().map((offer): PaletteEntry => ({ ...offer, id: offer.title, kind: 'Action' })),
     ...fileEntries(files),
+    ...catalogue.map(({ name, kind, group, title, about, open }): PaletteEntry => ({
+      id: `${kind} ${name}`,
+      title,
+      // “Story” is also a panel, which a search for that word should find.
+      kind: kind === 'story' ? 'Scenario' : capital(kind),
+      ...((kind === 'lesson' || kind === 'challenge') && { name: name.replaceAll('-', ' ') }),
+      about: `${group} ${name} ${about}`,
+      perform: open,
+    })),
   ];
 }
 
@@ -264,7 +267,10 @@ function settingEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): P
  * Returns the entries that contain every query word. Title matches rank above keyword matches. Within each, phrase
  * matches come first, then prefix matches.
  */
-export function searchPalette(all: readonly PaletteEntry[], typed: string): readonly PaletteEntry[] {
+export function searchPalette<Entry extends Pick<PaletteEntry, 'title' | 'kind' | 'name' | 'about'>>(
+  all: readonly Entry[],
+  typed: string,
+): readonly Entry[] {
   const words = typed
     .toLowerCase()
     .split(/\s+/)
@@ -272,7 +278,7 @@ export function searchPalette(all: readonly PaletteEntry[], typed: string): read
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
   const placeIn = (text: string): number =>
     (text.toLowerCase().includes(words.join(' ')) ? 0 : 2) + (text.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
-  const rankOf = ({ title, kind, name, about = '' }: PaletteEntry): number =>
+  const rankOf = ({ title, kind, name, about = '' }: Entry): number =>
     name === words.join(' ') ? -1 : has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about);
   return all
     .filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`))

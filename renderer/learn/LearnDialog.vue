@@ -1,36 +1,64 @@
 <script setup lang="ts">
+/** The catalogue. A search looks through the chosen kind, and through the others if that has no match. */
 import { Check } from '@lucide/vue';
-import { computed, nextTick, onMounted, ref, shallowRef } from 'vue';
-import type { LearnEntry } from '#contract/index.ts';
-import { protocolNamed } from '#protocols/kits.ts';
-import { useBridge } from '../run/bridge.ts';
+import { computed, ref, useTemplateRef, watch } from 'vue';
+import { summaries } from '#protocols/summaries.ts';
+import { groupBy } from '#util/group-by.ts';
+import SearchField from '../components/SearchField.vue';
 import UiDialog from '../components/UiDialog.vue';
+import UiSegments from '../components/UiSegments.vue';
+import { searchPalette } from '../dialogs/find.ts';
+import { scrollToShow } from '../lib/embedded.ts';
 import { useFiles } from '../stores/files.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
-import { useRun } from '../stores/run.ts';
-import { useUi } from '../stores/ui.ts';
+import { useUi, type CatalogueKind } from '../stores/ui.ts';
 import PracticeForm from './PracticeForm.vue';
+import { useCatalogue } from './use-catalogue.ts';
 
+const KINDS = [
+  { value: 'all', label: 'All' },
+  { value: 'lesson', label: 'Lessons' },
+  { value: 'challenge', label: 'Challenges' },
+  { value: 'practice', label: 'Practice' },
+  { value: 'story', label: 'Stories' },
+  { value: 'comparison', label: 'Comparisons' },
+] as const;
+
+const props = defineProps<{ first?: CatalogueKind | undefined }>();
 const emit = defineEmits<{ close: [] }>();
-const bridge = useBridge();
 const files = useFiles();
 const lesson = useLesson();
 const progress = useProgress();
-void progress.load();
-const run = useRun();
 const ui = useUi();
-const entries = shallowRef<readonly LearnEntry[]>([]);
+const entries = useCatalogue();
+void progress.load();
+
+const kind = ref<CatalogueKind | 'all'>(props.first ?? 'all');
+const query = ref('');
 const busy = ref(false);
-const body = ref<HTMLElement | null>(null);
-const groups = computed(() =>
-  [...new Set(entries.value.map(({ group }) => group))].map((title) => {
-    const list = entries.value
-      .filter(({ group }) => group === title)
-      .map((one) => ({ ...one, ...progress.of(one.name) }));
-    return { title, list, finished: list.filter(({ finished }) => finished).length };
-  }),
+const field = useTemplateRef<{ focus(): void }>('field');
+const list = useTemplateRef<HTMLElement>('list');
+
+const cards = computed(() =>
+  (entries.value ?? []).map((one) => ({
+    ...one,
+    ...progress.of(one.name),
+    about: `${one.group} ${one.name} ${summaries[one.name] ?? ''} ${one.about}`,
+  })),
 );
+const shown = computed(() => {
+  const found = searchPalette(cards.value, query.value);
+  const ofKind = found.filter((one) => one.kind === kind.value);
+  return ofKind.length > 0 ? ofKind : found;
+});
+const groups = computed(() => groupBy(shown.value, ({ group }) => group));
+const practised = computed(() => cards.value.filter((one) => one.kind === 'practice').map(({ name }) => name));
+
+function doneText(group: string): string {
+  const all = cards.value.filter((one) => one.group === group && (one.kind === 'lesson' || one.kind === 'challenge'));
+  return all.length === 0 ? '' : `${all.filter(({ finished }) => finished).length} of ${all.length} done`;
+}
 
 async function start(opening: () => Promise<boolean>): Promise<void> {
   if (busy.value) return;
@@ -39,126 +67,104 @@ async function start(opening: () => Promise<boolean>): Promise<void> {
   busy.value = false;
 }
 
+/** Opens the best match or, without a search, the first entry that is not done. */
+function startFirst(): void {
+  const entry = shown.value.find(({ finished }) => query.value !== '' || !finished);
+  if (entry !== undefined) void start(entry.open);
+}
+
 function openFile(): void {
   emit('close');
   void files.open();
 }
 
-function moveFocus(by: number): void {
-  const buttons = [...(body.value?.querySelectorAll('button') ?? [])];
-  buttons[buttons.findIndex((button) => button === document.activeElement) + by]?.focus();
+function moveAmongCards(event: KeyboardEvent): void {
+  const all = [...list.value!.querySelectorAll<HTMLElement>('.choice-card')];
+  const from = event.target as HTMLElement;
+  const column = all.includes(from) ? all.filter(({ offsetLeft }) => offsetLeft === from.offsetLeft) : all;
+  const by = { ArrowDown: 1, ArrowUp: -1, ArrowRight: 1, ArrowLeft: -1 }[event.key];
+  if (by === undefined) return;
+  event.preventDefault();
+  const line = event.key === 'ArrowDown' || event.key === 'ArrowUp' ? column : all;
+  const to = line.indexOf(from) + by;
+  (to < 0 ? field.value : line[to])?.focus();
 }
 
-onMounted(async () => {
-  const answer = await run.withErrorToast('List the lessons', bridge.request('learn:list', undefined));
-  if (answer.ok) entries.value = answer.value;
-  await nextTick();
-  body.value?.querySelector<HTMLElement>('button:not(.finished)')?.focus();
-});
+watch([kind, query], () => scrollToShow(list.value, 'start'), { flush: 'post' });
 </script>
 
 <template>
-  <UiDialog
-    title="Learn"
-    description="A lesson takes about ten minutes and needs no reading beforehand. A real cluster judges your answers."
-    width="860px"
-    @close="emit('close')"
-  >
-    <div ref="body" class="body" @keydown.down.prevent="moveFocus(1)" @keydown.up.prevent="moveFocus(-1)">
-      <section v-for="{ title, list, finished } in groups" :key="title">
-        <h3>{{ title }} <span class="state">{{ finished }} of {{ list.length }} done</span></h3>
-        <ol :aria-label="title">
-          <li v-for="(entry, i) in list" :key="entry.name">
-            <button
-              type="button"
-              class="entry bare-button hover-tint"
-              :class="{ finished: entry.finished }"
-              :aria-disabled="busy"
-              @click="start(() => lesson.open(entry.name))"
-            >
-              <span class="number">
-                <Check v-if="entry.finished" class="icon" role="img" aria-label="Done" />
-                <template v-else>{{ i + 1 }}</template>
-              </span>
-              <span class="title semibold">{{ entry.title }}</span>
-              <span v-if="entry.step > 0" class="state">Step {{ entry.step + 1 }} of {{ entry.steps }}</span>
-              <span v-else-if="entry.moves !== undefined" class="state">Your best: {{ entry.moves }}</span>
-              <span v-else class="state">{{ protocolNamed(entry.protocol).title }}</span>
-              <span class="description">{{ entry.description }}</span>
+  <UiDialog title="Learn" width="940px" height="720px" @close="emit('close')">
+    <template #tools>
+      <SearchField
+        ref="field"
+        v-model="query"
+        placeholder="Search"
+        aria-label="Search the catalogue"
+        @keydown.enter="startFirst"
+        @keydown.down="moveAmongCards"
+      />
+      <UiSegments v-model="kind" label="Kind" :choices="KINDS" />
+    </template>
+    <div ref="list">
+      <p v-if="entries !== null && shown.length === 0" class="remark muted-text" role="status">
+        Nothing matches this text.
+      </p>
+      <p v-else-if="kind !== 'all' && shown.some((one) => one.kind !== kind)" class="remark muted-text" role="status">
+        Nothing of this kind matches, but these do.
+      </p>
+      <section v-for="[group, members] in groups" :key="group">
+        <h3 class="flex-row space-between">
+          <span class="semibold">{{ group }}</span> <span class="small-print">{{ doneText(group) }}</span>
+        </h3>
+        <PracticeForm
+          v-if="members[0]!.kind === 'practice'"
+          :protocols="practised"
+          :busy="busy"
+          @start="(protocol, seed, focus) => start(() => lesson.practise(protocol, seed, focus))"
+        />
+        <ul v-else class="choice-cards" :aria-label="group" @keydown="moveAmongCards">
+          <li v-for="card in members" :key="card.name">
+            <button type="button" class="choice-card" :aria-disabled="busy" @click="start(card.open)">
+              <span class="title semibold"
+                ><Check v-if="card.finished" class="icon" role="img" aria-label="Done" />{{ card.title }}</span
+              >
+              <span class="summary small-print">{{ summaries[card.name] }}</span>
+              <span v-if="card.step > 0" class="small-text">Step {{ card.step + 1 }} of {{ card.steps }}</span>
+              <span v-else-if="card.moves !== undefined" class="small-text">Your best: {{ card.moves }}</span>
             </button>
           </li>
-        </ol>
+        </ul>
       </section>
+      <div v-if="entries !== null" class="flex-wrap gap-2">
+        <button type="button" class="button" @click="ui.open({ name: 'given' })">Enter an exam’s logs or votes…</button>
+        <button type="button" class="button" @click="openFile">Open a file…</button>
+      </div>
     </div>
-    <PracticeForm
-      :busy="busy"
-      @start="(protocol, seed, focus) => start(() => lesson.practise(protocol, seed, focus))"
-    />
-    <template #buttons>
-      <button type="button" class="button" @click="ui.open({ name: 'given' })">Enter an exam’s logs or votes…</button>
-      <button type="button" class="button" @click="openFile">Open a file…</button>
-      <button type="button" class="button" @click="emit('close')">Close</button>
-    </template>
   </UiDialog>
 </template>
 
 <style scoped>
-.body {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
-  gap: var(--space-4);
-  height: max(160px, min(570px, 100vh - 390px));
-  margin: 0 calc(-1 * var(--space-2));
-  overflow-y: auto;
-}
-
-h3 {
+li {
   display: flex;
-  justify-content: space-between;
-  align-items: baseline;
-  padding: 0 var(--space-2) var(--space-1);
-  font-weight: 650;
 }
 
-.entry {
-  display: grid;
-  grid-template-columns: 26px minmax(0, 1fr) auto;
-  gap: 0 var(--space-3);
-  width: 100%;
-  padding: var(--space-2);
-  border-radius: var(--radius-2);
-  outline-offset: -2px;
-  text-align: left;
+.remark {
+  margin-bottom: var(--space-3);
 }
 
-.number {
-  display: grid;
-  grid-row: span 2;
-  place-items: center;
-  height: 26px;
-  border-radius: 50%;
-  background: var(--sunken);
-  font-size: var(--size-s);
-  font-weight: 600;
-}
-
-.finished .number {
-  background: var(--ok-soft);
+.title .icon {
+  margin-right: var(--space-1);
   color: var(--ok);
+  stroke-width: 3;
+  vertical-align: -3px;
 }
 
-.state,
-.description {
-  color: var(--text-2);
-  font-size: var(--size-s);
-  font-weight: 400;
-}
-
-.description {
-  display: -webkit-box;
-  grid-column: 2 / -1;
-  overflow: hidden;
-  -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
+@media (max-width: 479px) {
+  .segments {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    width: 100%;
+  }
 }
 </style>

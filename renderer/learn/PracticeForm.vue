@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Starts a practice set, or saves it for printing. Without a seed the set is new; its title shows the seed that repeats it. */
-import { computed, onMounted, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import { protocolNamed } from '#protocols/kits.ts';
 import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
@@ -12,16 +12,15 @@ import { useRun } from '../stores/run.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 import { hostHas } from '../lib/host.ts';
 
-defineProps<{ busy: boolean }>();
+const props = defineProps<{ protocols: readonly string[]; busy: boolean }>();
 const emit = defineEmits<{ start: [protocol: string, seed: number, focus?: string | undefined] }>();
 const bridge = useBridge();
 const run = useRun();
-const protocols = shallowRef<readonly string[]>([]);
 const preferred = persistedRef<string>('practice-protocol', '', (given) => typeof given === 'string');
-const protocol = computed(() => protocols.value.find((name) => name === preferred.value) ?? protocols.value[0]);
-const choices = computed(() => protocols.value.map((value) => ({ value, label: protocolNamed(value).title })));
+const protocol = computed(() => props.protocols.find((name) => name === preferred.value) ?? props.protocols[0]);
+const choices = computed(() => props.protocols.map((value) => ({ value, label: protocolNamed(value).title })));
 const progress = useProgress();
-const last = computed(() => (protocols.value.includes(progress.lastSet?.protocol ?? '') ? progress.lastSet : null));
+const last = computed(() => (props.protocols.includes(progress.lastSet?.protocol ?? '') ? progress.lastSet : null));
 const saved = ref('');
 const seedText = ref('');
 const discardDraft = useDialogDraft(['practice'], { seedText });
@@ -45,25 +44,17 @@ async function save(part: 'questions' | 'key'): Promise<void> {
   if (answer.ok && answer.value !== null)
     saved.value = `${hostHas('files') ? 'Saved' : 'Download offered:'} ${answer.value}. Print it from a browser.`;
 }
-
-onMounted(async () => {
-  const answer = await run.withErrorToast('List the practice sets', bridge.request('practice:list', undefined));
-  if (answer.ok) protocols.value = answer.value;
-});
 </script>
 
 <template>
   <form class="practice flex-row flex-wrap" aria-label="Practice" @submit.prevent="start">
-    <div class="about">
-      <h3>Practice</h3>
-      <p id="practice-note" class="small-print" :class="{ error: isWrong }" role="status">
-        {{
-          isWrong
-            ? 'The seed must be a whole number from 0 to 4294967295.'
-            : saved || 'Ten exam questions and a diagnosis. The same seed repeats a set.'
-        }}
-      </p>
-    </div>
+    <p id="practice-note" class="small-print" :class="{ 'danger-text': isWrong }" role="status">
+      {{
+        isWrong
+          ? 'The seed must be a whole number from 0 to 4294967295.'
+          : saved || 'Ten exam questions and a diagnosis. The same seed repeats a set.'
+      }}
+    </p>
     <UiSegments
       v-if="protocol !== undefined"
       label="Protocol"
@@ -89,17 +80,17 @@ onMounted(async () => {
       <button
         v-if="last !== null"
         type="button"
-        class="button last"
+        class="button"
         :aria-disabled="busy"
         @click="emit('start', last.protocol, last.seed, last.focus)"
       >
         {{ last.hasResult ? 'Your result in' : 'Continue' }} {{ protocolNamed(last.protocol).title }}, seed
         {{ last.seed }}
       </button>
-      <button type="button" class="button ghost" :disabled="isWrong" @click="save('questions')">
+      <button type="button" class="button" :disabled="isWrong" @click="save('questions')">
         Save a sheet to print…
       </button>
-      <button type="button" class="button ghost" :disabled="isWrong || seedText.trim() === ''" @click="save('key')">
+      <button type="button" class="button" :disabled="isWrong || seedText.trim() === ''" @click="save('key')">
         Save its key…
       </button>
     </div>
@@ -109,30 +100,12 @@ onMounted(async () => {
 <style scoped>
 .practice {
   gap: var(--space-2) var(--space-3);
-  margin-top: var(--space-3);
-  padding-top: var(--space-3);
-  border-top: 1px solid var(--line);
+  margin-bottom: var(--space-4);
 }
 
+p,
 .more {
-  flex: 1 0 100%;
-  justify-content: flex-end;
-}
-
-.last {
-  margin-right: auto;
-}
-
-.about {
-  flex: 1 1 200px;
-}
-
-h3 {
-  font-weight: 650;
-}
-
-.error {
-  color: var(--danger);
+  flex-basis: 100%;
 }
 
 .field {

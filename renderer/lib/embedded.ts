@@ -25,7 +25,12 @@ function nearest(start: number, end: number): number {
   return Math.abs(start) < Math.abs(end) ? start : end;
 }
 
+/** False while the window is embedded and the user is working outside it. */
+export function isInUse(): boolean {
+  return window.parent === window || document.hasFocus();
+}
+
 /** Moves the focus, unless the window is embedded and the user is working outside it. */
 export function moveFocus(element: HTMLElement | null | undefined): void {
-  if (window.parent === window || document.hasFocus()) element?.focus({ preventScroll: true });
+  if (isInUse()) element?.focus({ preventScroll: true });
 }

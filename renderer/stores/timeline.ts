@@ -159,7 +159,7 @@ export const useTimeline = defineStore('timeline', () => {
         aboutRun: true,
         title: 'Your program was edited, or is not deterministic',
         detail: 'Two processes of one node answered the same input differently. After an edit, rerun the program (F6).',
-        action: { label: 'Show the line', perform: () => ui.open({ name: 'exactness' }) },
+        action: { label: 'Show the line', perform: () => ui.showChecksPart('Replay') },
       });
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;

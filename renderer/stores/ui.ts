@@ -11,23 +11,13 @@ import { hostHas } from '../lib/host.ts';
 import { presentScaled } from '../lib/scale.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
+export type CatalogueKind = 'lesson' | 'challenge' | 'practice' | 'story' | 'comparison';
+type ChecksPart = 'Replay' | 'Expectations';
 type Dialog =
   | { readonly name: 'history-file'; readonly file: CheckedFile }
-  | {
-      readonly name:
-        | 'shortcuts'
-        | 'about'
-        | 'library'
-        | 'learn'
-        | 'exactness'
-        | 'expectations'
-        | 'lab'
-        | 'find'
-        | 'note'
-        | 'scenario'
-        | 'export'
-        | 'protocols';
-    }
+  | { readonly name: 'lab' | 'find' | 'note' | 'protocols' }
+  | { readonly name: 'learn'; readonly kind?: CatalogueKind }
+  | { readonly name: 'export'; readonly asScenario?: true }
   | { readonly name: 'new-run'; readonly protocol?: string; readonly separatesRoles?: true }
   | { readonly name: 'manual'; readonly page?: string }
   | { readonly name: 'given'; readonly protocol?: string }
@@ -57,6 +47,8 @@ export const useUi = defineStore('ui', () => {
   const theme = persistedRef<Theme>('theme', 'system', (given) => themes.includes(given as Theme));
   /** A setting to reveal once the settings have loaded. `within` names the fault that it belongs to. */
   const wantedSetting = shallowRef<{ readonly name: string; readonly within: string | undefined } | null>(null);
+  /** A part of *Checks* to scroll to once that panel has loaded. */
+  const wantedChecksPart = shallowRef<ChecksPart | null>(null);
   const dialog = shallowRef<Dialog | null>(null);
   /** Presentation mode: the stage, the rows and the bottom bar. */
   const presenting = shallowRef(false);
@@ -125,11 +117,20 @@ export const useUi = defineStore('ui', () => {
     if (isPresentation.value) present(false);
   }
 
+  const panes = usePanes(isPresentation, endPresentation);
+
+  function showChecksPart(part: ChecksPart): void {
+    panes.showBeside('checks');
+    wantedChecksPart.value = part;
+  }
+
   return {
-    ...usePanes(isPresentation, endPresentation),
+    ...panes,
     theme,
     shownTheme,
     wantedSetting,
+    wantedChecksPart,
+    showChecksPart,
     dialog,
     presenting,
     compared,

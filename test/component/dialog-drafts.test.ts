@@ -17,6 +17,10 @@ afterEach(clear);
 async function fieldAfter(open: () => void, selector = 'textarea'): Promise<HTMLInputElement> {
   open();
   await settled();
+  while (on.ui.dialog?.name === 'protocols' && !one<HTMLButtonElement>('button', 'Next').disabled) {
+    one('button', 'Next').click();
+    await settled();
+  }
   return one<HTMLInputElement>(selector);
 }
 
@@ -37,7 +41,7 @@ it.each([
   ['protocols', '#compare-seed', ''],
   ['learn', '.seed input', ''],
 ] as const)('the %s dialog keeps its draft', SLOW, async (name, selector, unsaved) => {
-  const open = () => on.ui.open({ name, node: 1 });
+  const open = () => on.ui.open(name === 'scenario' ? { name: 'export', asScenario: true } : { name, node: 1 });
   await typeAndLeave(await fieldAfter(open, selector), '42');
   expect(on.bridge.draft).toBe(unsaved);
   expect((await fieldAfter(open, selector)).value).toBe('42');

@@ -1,9 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { actions } from '#renderer/actions/actions.ts';
-import AboutDialog from '#renderer/dialogs/AboutDialog.vue';
+import HelpDialog from '#renderer/dialogs/manual/HelpDialog.vue';
 import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
 import ProposeDialog from '#renderer/dialogs/ProposeDialog.vue';
-import ShortcutsDialog from '#renderer/dialogs/ShortcutsDialog.vue';
 import { parseSeedText } from '#renderer/dialogs/seed.ts';
 import { presets } from '#engine/network/settings.ts';
 import { clear, one, scene, settled, show } from './mounting.ts';
@@ -126,10 +125,10 @@ describe('the Propose dialog', () => {
   });
 });
 
-describe('the Shortcuts dialog', () => {
-  it('the Shortcuts dialog lists every registered shortcut', async () => {
+describe('the help’s page of shortcuts', () => {
+  it('the help’s page of shortcuts lists every registered shortcut', async () => {
     await scene();
-    show(ShortcutsDialog);
+    show(HelpDialog, { first: 'shortcuts' });
     await settled();
     const keys = [...document.querySelectorAll('[role="dialog"] dd')].map((each) =>
       each.textContent.replace(/\s/g, ''),
@@ -141,10 +140,10 @@ describe('the Shortcuts dialog', () => {
   });
 });
 
-describe('the About dialog', () => {
-  it('the About dialog shows the platform', async () => {
+describe('the help’s About page', () => {
+  it('the help’s About page shows the platform', async () => {
     await scene();
-    show(AboutDialog);
+    show(HelpDialog, { first: 'about' });
     await settled();
     expect(one('dl').textContent).toContain('linux x64');
   });

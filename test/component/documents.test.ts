@@ -54,7 +54,7 @@ describe('while a dialog is about the run', () => {
     ],
   ] as const)('the %s dialog writes the run that it was opened for', async (name, file, confirm, expected) => {
     on.bridge.picked = file;
-    on.ui.open({ name });
+    on.ui.open({ name: 'export', ...(name === 'scenario' && { asScenario: true }) });
     await settled();
     const opening = beginAnother();
     await settled();

@@ -3,17 +3,16 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
 import ToastList from '#renderer/components/ToastList.vue';
-import ExactnessDialog from '#renderer/dialogs/ExactnessDialog.vue';
-import LibraryDialog from '#renderer/dialogs/LibraryDialog.vue';
+import ChecksPanel from '#renderer/panels/checks/ChecksPanel.vue';
 import RecoveryCard from '#renderer/dialogs/RecoveryCard.vue';
-import ScenarioDialog from '#renderer/dialogs/ScenarioDialog.vue';
+import ExportDialog from '#renderer/dialogs/ExportDialog.vue';
 import RunAlerts from '#renderer/panels/bar/RunAlerts.vue';
-import ExpectationsDialog from '#renderer/dialogs/ExpectationsDialog.vue';
 import RunMenu from '#renderer/panels/bar/RunMenu.vue';
+import { useFuture } from '#renderer/stores/future.ts';
 import { sessionText } from '#engine/cluster/run-file/journal.ts';
 import { library } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { clear, one, play, press, scene, settled, show, type TestScene } from './mounting.ts';
+import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const SECOND = 1_000_000;
@@ -66,8 +65,9 @@ describe('files', () => {
 
   it('a run can be saved as a scenario with expectations', async () => {
     on.bridge.picked = 'mine.yaml';
-    useActions().perform('save-scenario');
-    show(ScenarioDialog);
+    show(ExportDialog);
+    await settled();
+    one('strong', 'Save as a scenario…').click();
     await settled();
     document.querySelector<HTMLInputElement>('input[type="checkbox"]')!.click();
     one('form').dispatchEvent(new Event('submit', { cancelable: true, bubbles: true }));
@@ -83,48 +83,19 @@ describe('files', () => {
 });
 
 describe('library', () => {
-  const cards = () => [...document.querySelectorAll<HTMLElement>('.card')];
-
-  it('the library lists every scenario, and filters by words', SLOW, async () => {
-    show(LibraryDialog);
-    await settled();
-    expect(cards().map((card) => card.querySelector('.title')!.textContent)).toEqual(
-      library().map(({ title }) => title),
-    );
-    const field = one<HTMLInputElement>('.search input');
-    field.value = 'DUELLING proposers';
-    field.dispatchEvent(new Event('input'));
-    await settled();
-    expect(cards().map((card) => card.querySelector('.title')!.textContent)).toContain('Duelling proposers');
-    field.value = 'nothing has this';
-    field.dispatchEvent(new Event('input'));
-    await settled();
-    expect(cards()).toHaveLength(0);
-    expect(document.body.textContent).toContain('No scenario matches this text.');
-  });
-
-  it('arrow keys move through the library, and Enter opens the first match', async () => {
-    show(LibraryDialog);
-    await settled();
-    one('.search input').focus();
-    press('ArrowDown');
-    expect(document.activeElement).toBe(cards()[0]);
-    press('ArrowUp');
-    expect(document.activeElement).toBe(one('.search input'));
-    press('Enter');
-    await settled();
-    expect(on.run.session!.title).toBe(library()[0]!.title);
-  });
-
-  it('the library shows the expectations of an opened scenario', async () => {
+  it('Checks shows the expectations of an opened scenario, and no verdict during a question', async () => {
     await on.files.openFromLibrary(library().find(({ name }) => name === 'majority-and-minority')!);
     await settled();
     await play(on, 5 * SECOND);
     on.bridge.flushTimeline();
     expect(on.timeline.expectations.length).toBeGreaterThan(0);
-    show(ExpectationsDialog);
+    show(ChecksPanel);
     await settled();
-    expect(document.querySelectorAll('[role="dialog"] li')).toHaveLength(on.timeline.expectations.length);
+    expect(document.querySelectorAll('[aria-label="Expectations"] li')).toHaveLength(on.timeline.expectations.length);
+    useFuture().askWhile(() => true);
+    await settled();
+    expect(one('[aria-label="Checks"]').textContent).toMatch(/Hidden for now.*Copy seed/s);
+    expect(one('[aria-label="Checks"]').textContent).not.toMatch(/Expectations|hold/);
   });
 });
 
@@ -198,7 +169,10 @@ describe('the exactness indicator', () => {
     const { title, perform } = useActions().bind('exactness');
     expect(title).toBe('This run is exact');
     perform();
-    expect(on.ui.dialog).toEqual({ name: 'exactness' });
+    expect(on.ui.tab).toBe('checks');
+    show(ChecksPanel);
+    await settled();
+    expect(one('[aria-label="Replay"]').textContent).toMatch(/This run is exact.*Copy seed \d+.*\d events/s);
   });
 
   it('the exactness indicator shows the original and the replayed event side by side at a divergence', async () => {
@@ -216,7 +190,7 @@ describe('the exactness indicator', () => {
       exactness: { state: 'diverged', checked: 7, divergence },
     });
     show(RunAlerts);
-    show(ExactnessDialog);
+    show(ChecksPanel);
     await settled();
     expect(one('.bar-chip').textContent).toContain('not exact');
     expect(on.ui.toasts.at(-1)!.tone).toBe('problem');

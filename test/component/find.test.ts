@@ -28,7 +28,7 @@ async function enter(): Promise<void> {
   await settled();
 }
 
-const first = (): string => one('[role="option"][aria-selected="true"] .truncate').textContent;
+const first = (): string => one('[role="option"][aria-selected="true"] .title').textContent;
 
 it('Find offers a run with separate roles', async () => {
   const { ui } = await scene();
@@ -69,7 +69,7 @@ it('Find runs an action on a typed node, and finds views', async () => {
   ]) {
     await type(typed!);
     expect(
-      [...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent),
+      [...document.querySelectorAll('[role="option"] .title')].map(({ textContent }) => textContent),
       typed,
     ).toContain(title);
   }
@@ -96,7 +96,7 @@ it.each([
   show(FindDialog);
   await settled();
   await type(typed);
-  expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent)).toContain(
+  expect([...document.querySelectorAll('[role="option"] .title')].map(({ textContent }) => textContent)).toContain(
     title,
   );
 });

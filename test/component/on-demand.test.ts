@@ -17,7 +17,7 @@ it('a lazy component loads when it is first shown', async () => {
 
 it('a lazy component that fails to load shows an error and closes its dialog', async () => {
   const { ui } = await scene();
-  ui.dialog = { name: 'about' };
+  ui.dialog = { name: 'manual' };
   show(onDemand(() => Promise.reject(new Error('The file is gone.'))));
   await settled();
   expect(ui.covered).toBe(false);

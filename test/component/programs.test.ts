@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { shallowRef } from 'vue';
 import { useActions } from '#renderer/actions/actions.ts';
-import { differingParts } from '#renderer/dialogs/differing-parts.ts';
+import { differingParts } from '#renderer/panels/checks/differing-parts.ts';
 import ExportDialog from '#renderer/dialogs/ExportDialog.vue';
 import ChecksPanel from '#renderer/panels/checks/ChecksPanel.vue';
 import HistoryPanel from '#renderer/panels/history/HistoryPanel.vue';

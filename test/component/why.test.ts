@@ -308,10 +308,10 @@ describe('export', () => {
   it('an export writes the run in the format that was chosen, and copies its command', async () => {
     show(ExportDialog);
     await settled();
-    one('.entry strong', 'Handout…').click();
+    one('.choice-card strong', 'Handout…').click();
     await settled();
     expect(on.bridge.saved('counter.synod.html')).toMatch(/^<!doctype html>/i);
-    one('.entry strong', 'Copy as command').click();
+    one('.choice-card strong', 'Copy as command').click();
     await settled();
     // Flags alone would give this run the client of a default run.
     expect(on.bridge.copied).toEqual({ text: expect.stringContaining('client:\n  enabled: true\nuntil: 12 s') });
@@ -322,7 +322,7 @@ describe('export', () => {
     await play(on, 12 * SECOND);
     show(ExportDialog);
     await settled();
-    one('.entry strong', 'Copy as command').click();
+    one('.choice-card strong', 'Copy as command').click();
     await settled();
     expect(on.bridge.copied).toEqual({ text: 'synod run --protocol paxos --nodes 5 --seed 1 --until 12' });
   });

@@ -46,8 +46,8 @@ for (const { size, theme } of APPEARANCES) {
     for (const [action, title] of [
       ['new-run', 'New run'],
       ['given', 'Start from a given state'],
-      ['show-shortcuts', 'Keyboard shortcuts'],
-      ['about', 'Synod'],
+      ['show-shortcuts', 'Help'],
+      ['about', 'Help'],
     ] as const) {
       await person.menu(action);
       await expect(page.getByRole('dialog', { name: title })).toBeVisible();

@@ -294,11 +294,13 @@ export class SynodApp {
     return this.page.locator('header.bar h1 button');
   }
 
-  async expectInRunMenu(item: string): Promise<void> {
-    await this.runMenu.click();
-    await expect(this.page.getByRole('menuitem', { name: item })).toBeVisible();
+  /** Reads the run's exactness in *Find*, which leaves the panels as they are. */
+  async expectExactness(title: string): Promise<void> {
+    await this.page.keyboard.press('ControlOrMeta+k');
+    await this.page.getByRole('combobox', { name: 'Find or do' }).fill('This run is');
+    await expect(this.page.getByRole('option', { name: title })).toBeVisible();
     await this.page.keyboard.press('Escape');
-    await expect(this.page.getByRole('menu')).toHaveCount(0);
+    await expect(this.page.getByRole('dialog')).toHaveCount(0);
   }
 
   async reload(): Promise<void> {

@@ -147,8 +147,9 @@ test('stories of the atlas open from the dialog, with what to watch for @long', 
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   await app.resize(...TALL);
+  await page.getByRole('radio', { name: 'A ready-made comparison' }).check();
+  await page.getByRole('button', { name: 'Choose…' }).click();
   await page.getByRole('button', { name: /^Two-phase commit is blocked/ }).click();
-  // The dialog has the same text, and stays until the comparison is open.
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison.getByText('must wait for n1')).toBeVisible();
   // The coordinator is down from 20.7 s to 80 s.
@@ -169,7 +170,7 @@ test('a compared cluster opens as a single, exact run, and the comparison can be
   await expect(comparison.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Open Raft alone' }).click();
   await expect(comparison).toHaveCount(0);
-  await app.expectInRunMenu('This run is exact');
+  await app.expectExactness('This run is exact');
 
   await page.getByRole('heading', { level: 1 }).getByRole('button', { name: /^Raft/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
@@ -191,9 +192,11 @@ test('a violation in one cluster pauses all, and becomes the headline @long', as
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Compare protocols' });
-  await dialog.getByRole('textbox', { name: 'Seed' }).fill('11');
+  await dialog.getByRole('button', { name: 'Next' }).click();
   await dialog.getByRole('combobox', { name: 'Variant 3' }).click();
   await page.getByRole('option', { name: 'Broken: committed-by-the-leader-alone' }).click();
+  for (let step = 2; step < 5; step++) await dialog.getByRole('button', { name: 'Next' }).click();
+  await dialog.getByRole('textbox', { name: 'Seed' }).fill('11');
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison).toBeVisible();
@@ -259,15 +262,20 @@ test('F5 presents the comparison, and no stage shows its own toolbar @long', asy
   }
 });
 
-test('each cluster has Why?, the inspector and the sliders, also in the past @long', async ({ person }) => {
+test('the clusters share one pair of sliders, and each has Why? and the inspector, also in the past @long', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);
   await app.advance(6, 'compare');
   const details = (title: string) => page.getByRole('region', { name: `Details of ${title}` });
-  const loss = (title: string) => cluster(app, title).getByRole('slider', { name: 'Loss' });
-  await loss('Raft').press('ArrowRight');
-  await expect(loss('ZAB')).toHaveAttribute('aria-valuenow', '5');
+  const loss = page.getByRole('main', { name: 'Comparison' }).getByRole('slider', { name: 'Loss' });
+  await loss.press('ArrowRight');
+  await expect(cluster(app, 'ZAB').getByRole('textbox', { name: 'Loss as a number' })).toHaveValue('5 %');
+  await page.getByRole('button', { name: 'Settings of Raft' }).click();
+  await expect(details('Raft').getByRole('slider', { name: 'Loss' })).toHaveCount(1);
+  await expect(loss).toHaveCount(1);
   await cluster(app, 'ZAB').locator('button[data-node="2"] .disc').click();
   await details('ZAB').getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(details('ZAB')).toContainText('only its disk remains');
@@ -296,7 +304,9 @@ test('a run can be turned into a comparison of one cluster, whose Why panel give
   await expect(page.locator('.reason').first()).toBeVisible();
   const reasons = await page.locator('.reason').allTextContents();
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
-  await page.getByRole('menuitem', { name: 'Experiment with this run' }).click();
+  await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
+  await page.getByRole('radio', { name: 'Experiment with this run' }).check();
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison.getByRole('heading', { level: 1 })).toHaveText('Single-decree Paxos can decide.');
   await comparison.getByRole('button', { name: 'Why?' }).click();

@@ -53,7 +53,7 @@ test('the lower part is resized, folded and restored, and a presentation keeps t
 
 /** Each menu button of the default screen, with the controls that it holds. */
 const MENUS: [button: string | RegExp, items: string[]][] = [
-  [/^Multi-Paxos, 5 nodes/, ['Copy seed 7', 'This run is exact', 'Library', 'Compare protocols']],
+  [/^Multi-Paxos, 5 nodes/, ['Run again', 'Export', 'Fuzz and search', 'Compare protocols']],
   ['Window and help', ['Manual', 'Keyboard shortcuts', 'Show or hide the panels', 'Light', 'Dark']],
   ['More views', ['Database', 'History', 'Full height']],
   ['More panels', ['Slot', 'Node', 'Messages', 'Checks', 'Branches']],

@@ -88,13 +88,13 @@ test('every listed shortcut works after a click @slow', async ({ person }) => {
     'Propose or request…': () => expect(dialog('Propose a value')).toBeVisible(),
     'Find or do…': () => expect(dialog('Find or do')).toBeVisible(),
     'New run…': () => expect(dialog('New run')).toBeVisible(),
-    'Library…': () => expect(dialog(/Library/)).toBeVisible(),
+    'Library…': () => expect(dialog('Learn')).toBeVisible(),
     'Fuzz and search…': () => expect(dialog('Lab')).toBeVisible(),
   };
 
   await page.keyboard.press('?');
-  await expect(dialog('Keyboard shortcuts')).toBeVisible();
-  const rows = await dialog('Keyboard shortcuts')
+  await expect(dialog('Help')).toBeVisible();
+  const rows = await dialog('Help')
     .locator('dl > div:has(kbd)')
     .evaluateAll((all) =>
       all.map((row) => ({

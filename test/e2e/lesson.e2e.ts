@@ -74,7 +74,9 @@ test('lesson 1 is offered at the start, and can be played to its end @page @slow
   await press('Next lesson');
   await expect(card).toContainText('2. Prepare, promise');
   await page.getByRole('button', { name: 'Learn…' }).click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Done What a majority/ })).toBeVisible();
+  await expect(
+    page.getByRole('dialog').getByRole('button', { name: /^Done ?Lesson 1: What a majority/ }),
+  ).toBeVisible();
 });
 
 const OWN = `synod: 1

@@ -34,7 +34,7 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
   await app.advanceUntil(page.locator('[data-column][data-chosen]').nth(2), 1);
   await expect(page.locator('.headline')).toContainText(/n\d reports that it leads term/);
   await expect(person.rows.locator('[data-log-cell]').first()).toBeVisible();
-  await app.expectInRunMenu('This run is exact');
+  await app.expectExactness('This run is exact');
   await expect(page.locator('.program-verdict')).toHaveText(PASSED);
   await person.dragOffIsland(3);
   await app.expectIslands(APART);
@@ -56,7 +56,7 @@ test('a wall-clock program takes a drag and a crash, and its recording opens wit
   const { app, page } = person;
   const file = writeProgram(folder, RELAY);
   await begin(person, file);
-  await app.expectInRunMenu('This run is recorded');
+  await app.expectExactness('This run is recorded');
   await expect(page.locator('.program-verdict')).toHaveText(PASSED);
   await person.dragOffIsland(3);
   await app.expectIslands(APART);
@@ -138,6 +138,6 @@ test('a nondeterministic program is reported with the differing input line @long
   writeFileSync(file, readFileSync(file, 'utf8').replace('start(stored) {', '$& this.save({ pid: process.pid });'));
   await begin(person, file);
   await page.getByRole('button', { name: 'This run is not exact' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Input line 1 of n1');
-  await expect(page.getByRole('dialog').locator('mark')).toHaveText([/^\d+$/, /^\d+$/]);
+  await expect(page.getByRole('region', { name: 'Replay' })).toContainText('Input line 1 of n1');
+  await expect(page.getByRole('region', { name: 'Replay' }).locator('mark')).toHaveText([/^\d+$/, /^\d+$/]);
 });

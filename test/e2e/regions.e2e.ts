@@ -61,8 +61,10 @@ test('the leader’s region fails in every compared cluster @long', async ({ per
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await person.begin({ seed: 1 });
   await person.menu('compare-protocols');
+  for (let step = 1; step < 4; step++) await button('Next').click();
   await button('Three continents').click();
   await button('etcd').click();
+  await button('Next').click();
   await page.getByLabel('Seed', { exact: true }).fill('1');
   await button('Start').click();
   await expect.poll(() => app.request('compare:state', undefined)).not.toBeNull();

@@ -52,7 +52,7 @@ test('the data folder of engine 4 offers its recent runs, which replay exactly @
   ]);
   for (const { id } of offers) {
     expect(await app.request('recent:open', { id })).toMatchObject({ header: { engine: 4 }, readOnly: '' });
-    await app.expectInRunMenu('This run is exact');
+    await app.expectExactness('This run is exact');
   }
 });
 
@@ -70,13 +70,13 @@ test('the data folder of engine 5 keeps its recent runs, note and lesson progres
   ]);
   for (const { id } of offers) {
     expect(await app.request('recent:open', { id })).toMatchObject({ header: { engine: 5 }, readOnly: '' });
-    await app.expectInRunMenu('This run is exact');
+    await app.expectExactness('This run is exact');
   }
   await expect(page.getByRole('button', { name: /n2 is down/ }).first()).toBeVisible();
 
   await page.getByRole('button', { name: 'Learn…' }).click();
   const learn = page.getByRole('dialog');
-  await expect(learn.getByRole('button', { name: /^Done What a majority/ })).toBeVisible();
+  await expect(learn.getByRole('button', { name: /^Done ?Lesson 1: What a majority/ })).toBeVisible();
   await learn.getByRole('button', { name: /Prepare, promise.* Step 3 of/ }).click();
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Step 3 of');
 });

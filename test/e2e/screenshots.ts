@@ -315,8 +315,8 @@ test("picture: the comparison of the manual's example", async ({ person, folder 
 
 test('picture: a sweep of the election timeout', async ({ person }) => {
   await person.begin(PAXOS);
-  await person.menu('compare-protocols');
-  await click(person, 'Which election timeout?');
+  await click(person, /^Learn/);
+  await click(person, /^Which election timeout\?/);
   await expect(person.page.locator('.sweep').getByRole('status')).toHaveText('Finished');
   await take(person, 'sweep');
 });

@@ -72,11 +72,11 @@ for (const theme of sample(['light', 'dark'] as const, 1)) {
     await expectAccessible(person, 'a comparison');
     await page.keyboard.press('Escape');
     await page.keyboard.press('ControlOrMeta+l');
-    await expect(page.getByRole('dialog', { name: 'Library' }).getByRole('listitem').first()).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'Learn' }).getByRole('listitem').first()).toBeVisible();
     await expectAccessible(person, 'the library');
     await page.keyboard.press('Escape');
-    await person.app.pick(person.app.runMenu, 'This run is exact');
-    await expect(page.getByRole('dialog', { name: 'This run is exact' })).toBeVisible();
+    await person.show('Checks');
+    await expect(page.getByRole('heading', { name: 'This run is exact' })).toBeVisible();
     await expectAccessible(person, 'what exact means');
   });
 }

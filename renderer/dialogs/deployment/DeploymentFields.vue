@@ -105,6 +105,6 @@ function chooseRegions(preset: string): void {
 
 <style scoped>
 .note {
-  margin: -6px 0 0 88px;
+  margin: -6px 0 0 var(--dialog-label);
 }
 </style>

@@ -10,6 +10,7 @@ import {
 } from '#engine/network/regions.ts';
 import { idOf, type NodeId } from '#kit/protocol.ts';
 import type { NumberRange } from '#kit/settings.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { parseFieldValue, fieldValueText } from '../../panels/settings/fault-fields.ts';
 
 const props = defineProps<{ regions: readonly Region[]; nonVoting: readonly NodeId[] }>();
@@ -69,7 +70,7 @@ async function move(node: NodeId, from: number): Promise<void> {
     <thead>
       <tr>
         <th scope="col" class="name small-print">Name</th>
-        <th class="small-print" scope="col">Nodes (click to move)</th>
+        <th class="small-print" scope="col">Nodes ({{ isTouch ? 'tap' : 'click' }} to move)</th>
         <th v-for="(to, j) in regions.slice(1)" :key="j" scope="col" class="time small-print">
           Round trip<br />to {{ to.name }}
         </th>
@@ -123,8 +124,8 @@ async function move(node: NodeId, from: number): Promise<void> {
 
 <style scoped>
 table {
-  width: calc(100% - 88px);
-  margin-left: 88px;
+  width: calc(100% - var(--dialog-label));
+  margin-left: var(--dialog-label);
   border-collapse: collapse;
   table-layout: fixed;
 }
@@ -135,12 +136,10 @@ td {
 }
 
 th {
-  overflow: hidden;
   font-weight: 400;
   text-align: left;
-  text-overflow: ellipsis;
   vertical-align: bottom;
-  white-space: nowrap;
+  overflow-wrap: anywhere;
 }
 
 .name {
@@ -166,7 +165,7 @@ th {
 }
 
 .member {
-  height: 24px;
+  height: calc(var(--control) - 4px);
   margin: 1px 2px 1px 0;
   padding: 0 6px;
   font-size: var(--size-s);
@@ -174,5 +173,17 @@ th {
 
 .silent {
   border-style: dashed;
+}
+
+@media (max-width: 599px) {
+  table {
+    width: 100%;
+    margin-left: 0;
+  }
+
+  .name,
+  .time {
+    width: 24%;
+  }
 }
 </style>

@@ -127,11 +127,11 @@ async function startRun(): Promise<void> {
         <b>{{ (problem ?? reach).title }}</b>
         {{ (problem ?? reach).text }}
       </p>
-      <button type="button" class="button last" @click="emit('close')">Cancel</button>
+      <button type="button" class="button" @click="emit('close')">Cancel</button>
       <button
         type="submit"
         form="given"
-        class="button primary last"
+        class="button primary"
         :aria-disabled="start === null || seedNumber === null || busy"
       >
         Start
@@ -146,20 +146,14 @@ form {
 }
 
 .segments {
-  flex-wrap: nowrap;
   margin-right: auto;
-  white-space: nowrap;
 }
 
 dl {
   display: grid;
-  grid-template-columns: max-content 1fr;
+  grid-template-columns: fit-content(40%) 1fr;
   gap: var(--space-1) var(--space-3);
   margin: var(--space-2) 0 0;
-}
-
-dd {
-  margin: 0;
 }
 
 dt,
@@ -171,10 +165,8 @@ dt,
 
 /* At least three lines high, so that the dialog does not jump while the user types. */
 .verdict {
-  flex: 1;
+  flex: 1 1 280px;
   min-height: 3lh;
-  max-height: 6lh;
-  overflow-y: auto;
   overflow-wrap: anywhere;
   user-select: text;
 }
@@ -185,9 +177,5 @@ dt,
 
 .warned b {
   color: var(--warn);
-}
-
-.last {
-  align-self: center;
 }
 </style>

@@ -86,7 +86,7 @@ function edit(row: number, column: number, event: Event): void {
 .server {
   display: flex;
   align-items: center;
-  gap: var(--space-2);
+  gap: 2px var(--space-2);
   font-size: var(--size-s);
 }
 
@@ -154,5 +154,22 @@ function edit(row: number, column: number, event: Event): void {
 .named .index:not(.more) {
   flex-basis: 44px;
   text-overflow: ellipsis;
+}
+
+/* The cells only picture what the fields say, so the fields get their room. */
+@media (max-width: 899px) {
+  .cells {
+    display: none;
+  }
+
+  .server > .long {
+    flex: 1 1 0;
+    min-width: 0;
+  }
+
+  .server > .short {
+    flex-shrink: 1;
+    min-width: 0;
+  }
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Warns that the run does not replay exactly, or misses its expectations. The run menu has both when all is well. */
+/** Warns that the run does not replay exactly, or misses its expectations. *Checks* has the details. */
 import { ListChecks, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { exactnessOf, expectationsText } from '../../actions/status-actions.ts';
@@ -22,7 +22,7 @@ const isWarned = computed(() => timeline.expectations.some(({ warning }) => warn
     class="bar-chip"
     :class="{ alarm: states.includes('broken') }"
     :aria-label="`Expectations: ${expectationsText(timeline)}`"
-    @click="ui.open({ name: 'expectations' })"
+    @click="ui.showChecksPart('Expectations')"
   >
     <ListChecks aria-hidden="true" />{{ expectationsText(timeline) }}
   </button>
@@ -31,7 +31,7 @@ const isWarned = computed(() => timeline.expectations.some(({ warning }) => warn
     type="button"
     class="bar-chip alarm"
     aria-label="This run is not exact"
-    @click="ui.open({ name: 'exactness' })"
+    @click="ui.showChecksPart('Replay')"
   >
     <TriangleAlert aria-hidden="true" />not exact
   </button>

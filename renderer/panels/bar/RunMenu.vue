@@ -2,17 +2,15 @@
 import { ChevronDown } from '@lucide/vue';
 import {
   DropdownMenuContent,
-  DropdownMenuLabel,
   DropdownMenuPortal,
   DropdownMenuRoot,
   DropdownMenuSeparator,
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { countText } from '#view/model/moment-text.ts';
 import ActionItem from '../../components/ActionItem.vue';
+import { hostHas } from '../../lib/host.ts';
 import { useFiles } from '../../stores/files.ts';
-import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import RecentRuns from './RecentRuns.vue';
@@ -20,15 +18,17 @@ import RecentRuns from './RecentRuns.vue';
 const run = useRun();
 const files = useFiles();
 const ui = useUi();
-const timeline = useTimeline();
 
-const groups = [
-  ['new-run', 'given', 'run-again', 'rerun-program', 'stop-program', 'compare-protocols', 'experiment'],
-  ['library', 'open', 'open-original'],
-  ['save', 'save-as', 'save-scenario', 'export'],
-  ['test-program', 'lab', 'explore-here'],
-  ['copy-seed', 'exactness'],
-];
+/** At most ten entries: a host has either `open-original` or `save-as`, and a program's test opens the same lab. */
+const groups = computed(() => {
+  const hasProgram = run.program !== null && hostHas('programs');
+  return [
+    ['new-run', hasProgram ? 'rerun-program' : 'given', 'run-again'],
+    ['open', 'open-original'],
+    ['save', 'save-as', 'export'],
+    ['compare-protocols', hasProgram ? 'test-program' : 'lab'],
+  ];
+});
 const title = computed(() => {
   const session = run.session;
   if (session === null) return '';
@@ -59,8 +59,6 @@ const title = computed(() => {
           <ActionItem v-for="name in group" :key="name" :name="name" />
           <RecentRuns v-if="group.includes('open')" />
         </template>
-        <ActionItem v-if="timeline.expectations.length > 0" name="expectations" />
-        <DropdownMenuLabel class="menu-label">{{ countText(timeline.total) }} events</DropdownMenuLabel>
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>

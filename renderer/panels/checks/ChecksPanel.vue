@@ -1,16 +1,23 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, useTemplateRef, watchPostEffect } from 'vue';
 import { groupsOfChecks, type CheckGroup } from '#contract/index.ts';
 import { VIOLATIONS_KEPT_MAX } from '#engine/cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import { checkedIn } from '#protocols/program/report.ts';
+import { expectationsText } from '../../actions/status-actions.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
+import WithheldNote from '../../components/WithheldNote.vue';
+import { scrollToShow } from '../../lib/embedded.ts';
 import { useChecks, type CheckState } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
+import { useTimeline } from '../../stores/timeline.ts';
+import { useUi } from '../../stores/ui.ts';
 import ProgramVerdict from '../program/ProgramVerdict.vue';
 import CheckRow from './CheckRow.vue';
+import ExpectationList from './ExpectationList.vue';
+import ReplaySection from './ReplaySection.vue';
 
 const labels: Readonly<Record<CheckGroup, { readonly title: string; readonly meaning: string }>> = {
   invariant: {
@@ -22,6 +29,9 @@ const labels: Readonly<Record<CheckGroup, { readonly title: string; readonly mea
 
 const checks = useChecks();
 const run = useRun();
+const timeline = useTimeline();
+const ui = useUi();
+const panel = useTemplateRef<HTMLElement>('panel');
 /** The checks that a program's reports have allowed; `null` for a built-in protocol. */
 const allowed = computed(() => {
   if (run.program === null || run.world === null) return null;
@@ -60,13 +70,20 @@ const aside = computed(() => {
 function toggle({ name }: CheckState): void {
   checks.open = checks.open === name ? null : name;
 }
+
+watchPostEffect(() => {
+  if (ui.wantedChecksPart === null || panel.value === null) return;
+  scrollToShow(panel.value.querySelector(`[aria-label="${ui.wantedChecksPart}"]`), 'start');
+  ui.wantedChecksPart = null;
+});
 </script>
 
 <template>
-  <section class="panel inset-focus" aria-label="Checks" tabindex="0">
-    <div v-if="run.program !== null && run.clients.length > 0" class="figure"><ProgramVerdict /></div>
+  <section ref="panel" class="panel inset-focus" aria-label="Checks" tabindex="0">
+    <div v-if="!run.withholds && run.program !== null && run.clients.length > 0" class="figure"><ProgramVerdict /></div>
+    <WithheldNote v-if="run.withholds" />
     <UiEmpty
-      v-if="unchecked !== null"
+      v-else-if="unchecked !== null"
       title="Agreement is not checked"
       :text="`So far, ${unchecked}. A lock-step program can report its log and its commit index.`"
     />
@@ -97,6 +114,11 @@ function toggle({ name }: CheckState): void {
         The first {{ VIOLATIONS_KEPT_MAX }} violations are kept; there may be more.
       </p>
     </template>
+    <section v-if="!run.withholds && timeline.expectations.length > 0" class="part" aria-label="Expectations">
+      <h2 class="semibold">Expectations: {{ expectationsText(timeline) }}</h2>
+      <ExpectationList />
+    </section>
+    <ReplaySection class="part" />
   </section>
 </template>
 
@@ -126,7 +148,7 @@ function toggle({ name }: CheckState): void {
   color: var(--danger);
 }
 
-h2 {
+.figure h2 {
   font-size: var(--size-l);
   font-weight: 600;
   line-height: 20px;
@@ -143,8 +165,12 @@ h2 {
   border-bottom: 1px solid var(--line);
 }
 
-.group:last-of-type {
-  border-bottom: 0;
+.part {
+  padding: var(--space-3) var(--space-4);
+}
+
+:not(.group) + .part {
+  border-top: 1px solid var(--line);
 }
 
 h3 {

@@ -5,6 +5,7 @@ import type { CheckedFile } from '#check/linearizability/check-file.ts';
 import { layOut } from '#check/linearizability/picture/layout.ts';
 import { useBridge } from '../../run/bridge.ts';
 import UiDialog from '../../components/UiDialog.vue';
+import { moveFocus } from '../../lib/embedded.ts';
 import { STATES_MAX, STATES_MORE } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import HistoryChart from './HistoryChart.vue';
@@ -42,7 +43,7 @@ async function check(states: number): Promise<void> {
 
 /** Focuses the chart, because otherwise the first button would get the focus and show its tooltip. */
 function focusChart({ el }: VNode): void {
-  (el as HTMLElement).querySelector<HTMLElement>('[role="grid"]')?.focus();
+  moveFocus((el as HTMLElement).querySelector<HTMLElement>('[role="grid"]'));
 }
 
 watch(
@@ -57,7 +58,7 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
 
 <template>
   <UiDialog :title="file.name" width="1400px" @close="emit('close')">
-    <ul v-if="file.warnings.length > 0" class="warnings" aria-label="Warnings" tabindex="0">
+    <ul v-if="file.warnings.length > 0" class="warnings" aria-label="Warnings">
       <li v-for="warning in file.warnings" :key="warning"><TriangleAlert aria-hidden="true" />{{ warning }}</li>
     </ul>
     <HistoryChart
@@ -77,7 +78,6 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
         Initial value
         <input v-model="initial" class="field" placeholder="none" maxlength="256" @change="check(file.states)" />
       </label>
-      <button type="button" class="button" @click="emit('close')">Close</button>
     </template>
   </UiDialog>
 </template>
@@ -89,10 +89,8 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
 }
 
 .warnings {
-  max-height: 4.5em;
   margin-bottom: var(--space-2);
   overflow-wrap: anywhere;
-  overflow-y: auto;
 }
 
 .warnings li {

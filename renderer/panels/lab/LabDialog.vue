@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
-import { computed, onMounted } from 'vue';
+import { computed, onMounted, useTemplateRef, watch } from 'vue';
 import UiDialog from '../../components/UiDialog.vue';
+import { scrollToShow } from '../../lib/embedded.ts';
 import { jobWords, useLab } from '../../stores/lab.ts';
 import FuzzForm from './FuzzForm.vue';
 import { useFuzzForm, useSearchForm, useTestForm } from './lab-form.ts';
@@ -19,10 +20,10 @@ onMounted(() => lab.markSeen());
 
 const tabs = computed(() => [
   ...(lab.offersTest
-    ? [{ value: 'test', label: 'Test', meaning: 'Your program under each kind of fault in turn' }]
+    ? [{ value: 'test', label: 'Test', meaning: 'Your program under each kind of fault in turn' } as const]
     : []),
-  { value: 'fuzz', label: 'Fuzz', meaning: 'Many runs with random faults' },
-  { value: 'explore', label: 'Search', meaning: 'Every event order in a small cluster' },
+  { value: 'fuzz', label: 'Fuzz', meaning: 'Many runs with random faults' } as const,
+  { value: 'explore', label: 'Search', meaning: 'Every event order in a small cluster' } as const,
 ]);
 const isTabRunning = computed(() => lab.running?.kind === lab.tab);
 const request = computed(() => ({ test, fuzz, explore: search })[lab.tab].request.value);
@@ -33,10 +34,14 @@ const blocked = computed(() => {
   if (lab.tab === 'test' && !test.program.value) return 'This run has no program of yours.';
   return request.value === null ? 'Correct the marked fields first.' : '';
 });
+
+// In a narrow window, the results are below the form.
+const outcomes = useTemplateRef<HTMLElement[]>('outcomes');
+watch(isTabRunning, (runs) => runs && scrollToShow(outcomes.value?.[0], 'start'), { flush: 'post' });
 </script>
 
 <template>
-  <UiDialog title="Lab" width="940px" @close="emit('close')">
+  <UiDialog title="Lab" width="940px" height="670px" @close="emit('close')">
     <TabsRoot v-model="lab.tab" class="lab">
       <TabsList class="tabs" aria-label="Kind of job">
         <!-- A native title instead of a tooltip, which would open when the dialog focuses the first tab. -->
@@ -44,22 +49,14 @@ const blocked = computed(() => {
           tab.label
         }}</TabsTrigger>
       </TabsList>
-      <TabsContent v-if="lab.offersTest" class="halves" value="test" tabindex="-1">
-        <div class="form"><TestForm :id="FORM" :form="test" /></div>
-        <div class="outcome" tabindex="0" role="region" aria-label="Results">
-          <LabResults kind="test" @opened="emit('close')" />
+      <TabsContent v-for="{ value } in tabs" :key="value" class="halves" :value="value" tabindex="-1">
+        <div class="form">
+          <TestForm v-if="value === 'test'" :id="FORM" :form="test" />
+          <FuzzForm v-else-if="value === 'fuzz'" :id="FORM" :form="fuzz" />
+          <SearchForm v-else :id="FORM" :form="search" />
         </div>
-      </TabsContent>
-      <TabsContent class="halves" value="fuzz" tabindex="-1">
-        <div class="form"><FuzzForm :id="FORM" :form="fuzz" /></div>
-        <div class="outcome" tabindex="0" role="region" aria-label="Results">
-          <LabResults kind="fuzz" @opened="emit('close')" />
-        </div>
-      </TabsContent>
-      <TabsContent class="halves" value="explore" tabindex="-1">
-        <div class="form"><SearchForm :id="FORM" :form="search" /></div>
-        <div class="outcome" tabindex="0" role="region" aria-label="Results">
-          <LabResults kind="explore" @opened="emit('close')" />
+        <div ref="outcomes" class="outcome" tabindex="0" role="region" aria-label="Results">
+          <LabResults :kind="value" @opened="emit('close')" />
         </div>
       </TabsContent>
     </TabsRoot>
@@ -73,7 +70,6 @@ const blocked = computed(() => {
               : blocked
         }}
       </p>
-      <button type="button" class="button" @click="emit('close')">Close</button>
       <button v-if="isTabRunning" type="button" class="button danger" @click="lab.cancel()">
         Cancel {{ jobWords[lab.tab].object }}
       </button>
@@ -88,7 +84,7 @@ const blocked = computed(() => {
 .lab {
   display: grid;
   grid-template-rows: auto minmax(0, 1fr);
-  height: min(540px, calc(100vh - 214px));
+  height: 100%;
 }
 
 .tabs {
@@ -128,13 +124,28 @@ const blocked = computed(() => {
 }
 
 .outcome {
-  margin-right: calc(-1 * var(--space-6));
-  padding-right: var(--space-6);
+  margin-right: calc(-1 * var(--dialog-side));
+  padding-right: var(--dialog-side);
   padding-left: var(--space-5);
 }
 
 .note {
   flex: 1;
-  align-self: center;
+}
+
+@media (max-width: 659px) {
+  .lab,
+  .halves {
+    display: block;
+    height: auto;
+  }
+
+  .form,
+  .outcome {
+    margin: 0;
+    padding-inline: 0;
+    border: 0;
+    overflow: visible;
+  }
 }
 </style>

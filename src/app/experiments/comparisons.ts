@@ -59,6 +59,9 @@ const THREAD_LOST_PROBLEM: MainProblem = {
   detail: 'Its thread exited unexpectedly. Restore it from Recent runs.',
 };
 
+/** Cached, because *Find* asks whenever it opens, and listing parses every file. */
+let listedStories: readonly ComparisonStory[] | undefined;
+
 const LIBRARY = { ...experiments, ...comparisonStories };
 
 export class Comparisons {
@@ -204,10 +207,10 @@ export class Comparisons {
   }
 
   get stories(): readonly ComparisonStory[] {
-    return Object.keys(LIBRARY).map((name) => {
+    return (listedStories ??= Object.keys(LIBRARY).map((name) => {
       const { title, about, sweep } = storyNamed(name);
       return { name, title, about, isExperiment: sweep !== undefined };
-    });
+    }));
   }
 
   beginStory(name: string): Promise<ComparisonInfo> {

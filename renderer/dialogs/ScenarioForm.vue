@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Saves the run as a scenario, with a title, a description, and expectations suggested from the run. */
-import { computed, ref } from 'vue';
+import { computed, onMounted, ref, useTemplateRef } from 'vue';
 import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
-import UiDialog from '../components/UiDialog.vue';
 import { slotWord } from '#view/model/words.ts';
 import { readable } from '#kit/face/face.ts';
 import { namedMembers } from '#kit/named-text.ts';
@@ -77,49 +76,44 @@ async function save(): Promise<void> {
   const written = { title: title.value.trim(), about: about.value.trim(), expect: [...selectedExpectations.value] };
   if (await files.saveScenario(written)) finish();
 }
+
+const field = useTemplateRef<HTMLInputElement>('field');
+onMounted(() => {
+  field.value?.focus();
+  field.value?.select();
+});
 </script>
 
 <template>
-  <UiDialog
-    title="Save as a scenario"
-    description="The cluster, your commands and your notes, as a file that you can read and edit."
-    width="500px"
-    @close="emit('close')"
-  >
-    <form id="scenario" class="grid-gap-2" @submit.prevent="save">
-      <label class="muted-text" for="scenario-title">Title</label>
-      <input id="scenario-title" v-model="title" class="field" maxlength="120" autocomplete="off" />
-      <label class="muted-text" for="scenario-about">What to watch for</label>
-      <textarea id="scenario-about" v-model="about" class="field" rows="4" :maxlength="ABOUT_MAX" />
-      <fieldset v-if="suggestions.length > 0">
-        <legend class="muted-text">Expectations</legend>
-        <label v-for="{ text, because } in suggestions" :key="text" class="offer muted-text"
-          ><input v-model="selectedExpectations" type="checkbox" :value="text" /><span
-            >{{ text }} <small class="muted-text">{{ because }}</small></span
-          ></label
-        >
-      </fieldset>
-    </form>
-    <template #buttons>
-      <button type="button" class="button" @click="finish">Cancel</button>
-      <button type="submit" form="scenario" class="button primary" :disabled="title.trim() === ''">Save…</button>
-    </template>
-  </UiDialog>
+  <form id="scenario" class="grid-gap-2" @submit.prevent="save" @reset.prevent="finish">
+    <label class="muted-text" for="scenario-title">Title</label>
+    <input
+      id="scenario-title"
+      ref="field"
+      required
+      pattern=".*\S.*"
+      v-model="title"
+      class="field"
+      maxlength="120"
+      autocomplete="off"
+    />
+    <label class="muted-text" for="scenario-about">What to watch for</label>
+    <textarea id="scenario-about" v-model="about" class="field" rows="4" :maxlength="ABOUT_MAX" />
+    <fieldset v-if="suggestions.length > 0">
+      <legend class="muted-text">Expectations</legend>
+      <label v-for="{ text, because } in suggestions" :key="text" class="offer muted-text"
+        ><input v-model="selectedExpectations" type="checkbox" :value="text" /><span
+          >{{ text }} <small class="muted-text">{{ because }}</small></span
+        ></label
+      >
+    </fieldset>
+  </form>
 </template>
 
 <style scoped>
-textarea {
-  height: auto;
-  padding: var(--space-2);
-  resize: vertical;
-}
-
 fieldset {
   display: grid;
-  gap: 6px;
   margin-top: var(--space-2);
-  padding: 0;
-  border: 0;
 }
 
 legend {
@@ -128,6 +122,8 @@ legend {
 
 .offer {
   display: flex;
+  align-items: center;
+  min-height: var(--control);
   gap: var(--space-2);
   color: var(--text);
   overflow-wrap: anywhere;
