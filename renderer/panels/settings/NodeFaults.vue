@@ -71,7 +71,6 @@ function nodeNow(): NodeWorld | undefined {
           <span class="left muted-text">{{ timer.left }}</span>
           <button
             v-if="run.allows('fire')"
-            v-if="run.allows('fire')"
             type="button"
             class="button ghost"
             :aria-label="`Fire timer: ${timer.text}`"
