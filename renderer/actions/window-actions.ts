@@ -47,7 +47,7 @@ export const windowActions: readonly Action[] = [
     chords: ['Y'],
     blocked: ({ run }) =>
       run.program !== null
-        ? 'Synod does not know the rules of your program. Click an event in the diagram to see what led to it.'
+        ? 'Synod does not know the rules of your program. Choose an event in the diagram to see what led to it.'
         : run.world === null || (latestSlot(run.world) === 0 && run.world.terms.length === 0 && !isStuck(run.world))
           ? 'Nothing has been requested yet.'
           : run.withholds

@@ -1,46 +1,45 @@
 <script setup lang="ts">
-import { computed } from 'vue';
-import { moveTexts, type ChallengeMove } from '#engine/cluster/commands/moves.ts';
+import { computed, useTemplateRef, watch } from 'vue';
+import { moveTexts } from '#engine/cluster/commands/moves.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
+import { TRACE_UNTIL } from '#kit/trace.ts';
 import { scoreText } from '#teaching/challenge/verdict.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import ExpectationIcon from '../components/ExpectationIcon.vue';
+import { scrollToShow } from '../lib/embedded.ts';
+import { forPointer } from '../lib/pointer.ts';
+import { useActing } from '../stores/acting.ts';
+import { useByHand } from '../stores/by-hand.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
+import { useUi } from '../stores/ui.ts';
+import { moveControls } from './move-controls.ts';
 import { useChallenge } from './use-challenge.ts';
+import './task-card.css';
+
+/** So many goals stay in sight while a long task scrolls behind them. More could hide it altogether. */
+const PINNED_GOALS_MAX = 4;
 
 const props = defineProps<{ challenge: NonNullable<RunHeader['challenge']> }>();
 
 const run = useRun();
+const ui = useUi();
+const byHand = useByHand();
+const acting = useActing();
 const files = useFiles();
 const { status, error, best, startAgain, wait, waitForCommand } = useChallenge();
 
-const controls: Readonly<Record<ChallengeMove, string>> = {
-  propose: 'P',
-  request: 'T',
-  crash: 'select it, then C',
-  restart: 'select it, then R',
-  'damage-disk': 'node menu',
-  partition: 'drag, or I and J',
-  cut: 'K, M or node menu',
-  mend: 'Heal, M or node menu',
-  drop: 'click it',
-  duplicate: 'click it',
-  delay: 'click it',
-  deliver: 'H, then pick it',
-  hold: 'click one',
-  fire: 'node menu',
-  fault: 'node menu',
-  network: 'S',
-  link: 'M',
-  members: 'A, Delete',
-  region: 'Find or do',
-  client: 'S',
-  configure: 'S',
-};
-const controlsByHand: Partial<typeof controls> = { deliver: 'click it', hold: 'while you wait' };
-
+const standing = useTemplateRef<HTMLElement>('standing');
+const allowedMoves = computed(() => {
+  // Every step in the table delivers something.
+  const table = !run.allows('deliver') ? 'byHand' : acting.hasLogs ? 'logs' : byHand.hasPhases ? 'phases' : 'byHand';
+  const controls = moveControls[byHand.active ? table : 'running'];
+  const texts = { ...moveTexts, ...(byHand.active && { deliver: 'deliver messages' }) };
+  return props.challenge.moves.map((move) => ({ text: capital(texts[move]), control: controls[move] }));
+});
+/** By hand, time passes only while the player waits for a command. */
+const hasLimit = computed(() => props.challenge.until > TRACE_UNTIL && (!byHand.active || wait.value !== null));
 const goal = computed(
   () => status.value?.goal ?? props.challenge.goal.map((text) => ({ text, state: 'open' as const, why: '' })),
 );
@@ -48,6 +47,7 @@ const isSolved = computed(() => status.value?.outcome === 'solved');
 /** A failure's reason says already what was not judged. */
 const warnings = computed(() => (isSolved.value ? (status.value?.warnings ?? []) : []));
 const par = computed(() => status.value?.par ?? props.challenge.par);
+const parSource = computed(() => status.value && (status.value.proof === null ? '(best known)' : '(proved)'));
 const movesText = (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`;
 const notes = computed(() => {
   if (status.value === null) return [];
@@ -79,180 +79,158 @@ const verdict = computed(() => {
     text: flaw === null ? explanation : `The flaw: ${flaw} ${explanation}`,
   };
 });
+
+watch(
+  () => verdict.value?.title,
+  (title) => title && scrollToShow(standing.value),
+  { flush: 'post' },
+);
 </script>
 
 <template>
-  <section class="challenge" aria-label="Challenge">
-    <div class="body" tabindex="0" role="group" aria-label="Task and rules">
-      <h2>{{ run.session?.title || 'Challenge' }}</h2>
-      <p v-if="challenge.task !== '' && !isSolved">{{ challenge.task }}</p>
-      <h3>Goal, with a time limit of {{ latencyText(challenge.until).replace(/ 0 s$/, '') }}</h3>
-      <ul>
-        <li v-for="(part, i) in goal" :key="i" :class="part.state">
-          <ExpectationIcon :of="part" />
-          <span>
-            <span class="sr-only">{{ part.state }}: </span>{{ part.text }}
-            <span v-if="part.state === 'open' && verdict === null" class="progress">{{ part.why || 'not yet' }}</span>
-          </span>
-        </li>
-      </ul>
+  <section class="challenge task-card" :class="{ compact: ui.compact }" aria-label="Challenge">
+    <div class="task-body" tabindex="0" role="group" aria-label="Task and rules">
+      <h2 :class="{ 'sr-only': ui.compact }">{{ run.session?.title || 'Challenge' }}</h2>
+      <p v-if="challenge.task !== '' && !isSolved" class="task">{{ forPointer(challenge.task) }}</p>
+      <div ref="standing" class="standing" :class="{ pinned: verdict === null && goal.length <= PINNED_GOALS_MAX }">
+        <ul aria-label="Goals">
+          <li v-for="(part, i) in goal" :key="i" :class="part.state">
+            <ExpectationIcon :of="part" />
+            <span>
+              <span class="sr-only">{{ part.state }}: </span>{{ part.text }}
+              <span v-if="part.state === 'open' && verdict === null" class="detail">{{ part.why || 'not yet' }}</span>
+            </span>
+          </li>
+        </ul>
+        <div role="status">
+          <div v-if="verdict !== null" class="verdict" :class="{ solved: isSolved }">
+            <strong>{{ verdict.title }}</strong>
+            <p v-for="warning in warnings" :key="warning" class="warn-text">Warning: {{ warning }}</p>
+            <p>{{ verdict.text }}</p>
+          </div>
+        </div>
+      </div>
+      <p v-for="note in notes" :key="note" class="detail">{{ note }}</p>
+      <p v-if="run.past !== null" class="detail">You are viewing the past. This card judges the whole branch.</p>
       <template v-if="!isSolved">
-        <h3>Allowed moves</h3>
-        <ul class="moves">
-          <li v-for="move in challenge.moves" :key="move">
-            {{ capital(moveTexts[move])
-            }}<span class="control">{{ (run.world?.byHand && controlsByHand[move]) || controls[move] }}</span>
+        <h3 class="detail">
+          Allowed moves<template v-if="hasLimit"
+            >, with a time limit of {{ latencyText(challenge.until).replace(/ 0 s$/, '') }}</template
+          >
+        </h3>
+        <ul class="moves small-text">
+          <li v-for="{ text, control } in allowedMoves" :key="text">
+            {{ text }}: <span class="detail">{{ control }}</span>
           </li>
         </ul>
         <details v-if="challenge.hint !== undefined" :key="challenge.hint">
-          <summary>Hint</summary>
-          <p>{{ challenge.hint }}</p>
+          <summary class="detail">Hint</summary>
+          <p>{{ forPointer(challenge.hint) }}</p>
         </details>
       </template>
       <details v-if="status?.proof">
-        <summary>How par was proved</summary>
+        <summary class="detail">How par was proved</summary>
         <p>{{ status.proof }}</p>
       </details>
     </div>
-    <div class="foot">
-      <div role="status">
-        <div v-if="verdict !== null" class="verdict" :class="{ solved: isSolved }">
-          <strong>{{ verdict.title }}</strong>
-          <p v-for="warning in warnings" :key="warning" class="warning">Warning: {{ warning }}</p>
-          <p>{{ verdict.text }}</p>
-        </div>
-      </div>
-      <p class="score flex-wrap">
+    <div class="task-buttons">
+      <button
+        v-if="wait !== null && verdict === null"
+        type="button"
+        class="button wait"
+        :disabled="run.locked !== null"
+        @click="waitForCommand"
+      >
+        {{ wait.holds ? 'Hold all until' : 'Wait for' }} the command at {{ latencyText(wait.at) }}
+      </button>
+      <p class="score detail flex-wrap">
         <span>Moves <b>{{ status?.moves ?? '–' }}</b></span>
-        <span
-          >Par <b>{{ par }}</b> {{ status === null ? '' : status.proof === null ? '(best known)' : '(proved)' }}</span
-        >
+        <span>Par <b>{{ par }}</b> {{ ui.compact ? '' : parSource }}</span>
         <span v-if="best !== undefined">Your best <b>{{ best }}</b></span>
       </p>
-      <p v-for="note in notes" :key="note">{{ note }}</p>
-      <p v-if="run.past !== null">You are viewing the past. This card judges the whole branch.</p>
-      <div class="buttons flex-wrap">
-        <button
-          v-if="wait !== null && verdict === null"
-          type="button"
-          class="button"
-          :disabled="run.locked !== null"
-          @click="waitForCommand"
-        >
-          {{ wait.holds ? 'Hold all until' : 'Wait for' }} the command at {{ latencyText(wait.at) }}
-        </button>
-        <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
-        <button
-          type="button"
-          class="button"
-          :class="{ primary: isSolution }"
-          :disabled="run.locked !== null"
-          @click="files.save(true)"
-        >
-          {{ isSolution ? 'Save solution…' : 'Save attempt…' }}
-        </button>
-      </div>
+      <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
+      <button
+        type="button"
+        class="button"
+        :class="{ primary: isSolution }"
+        :disabled="run.locked !== null"
+        @click="files.save(true)"
+      >
+        {{ isSolution ? 'Save solution…' : 'Save attempt…' }}
+      </button>
     </div>
   </section>
 </template>
 
 <style scoped>
-.challenge {
-  display: flex;
-  flex-direction: column;
-  min-height: 0;
-  background: var(--surface-2);
-  overflow-y: auto;
-  overflow-wrap: anywhere;
-}
-
-.body {
-  position: relative;
-  min-height: 80px;
-  padding: var(--space-3) var(--space-4);
-  overflow-y: auto;
-  outline-offset: -2px;
-}
-
-.foot {
-  flex: none;
-  padding: var(--space-2) var(--space-4) var(--space-3);
-  border-top: 1px solid var(--line);
-}
-
 h2 {
+  margin-bottom: var(--space-1);
   font-size: var(--size-l);
   font-weight: 650;
 }
 
 h3,
 summary {
-  margin-top: var(--space-2);
-  color: var(--text-2);
-  font-size: var(--size-s);
+  padding: var(--space-1) 0;
   font-weight: 600;
 }
 
 summary {
-  padding: 4px 0;
   cursor: pointer;
 }
 
-p {
+.detail {
   color: var(--text-2);
-  line-height: 1.45;
+  font-size: var(--size-s);
 }
 
-li {
+.standing {
+  padding: var(--task-gap) 0;
+  background: var(--surface);
+}
+
+.pinned {
+  position: sticky;
+  bottom: calc(-1 * var(--task-gap));
+}
+
+.standing li {
   display: flex;
-  gap: 0 var(--space-2);
-  padding: 1px 0;
+  gap: var(--space-2);
 }
 
 .moves li {
-  flex-wrap: wrap;
-  justify-content: space-between;
-  font-size: var(--size-s);
-}
-
-.progress {
-  margin-left: var(--space-1);
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.control {
-  color: var(--text-3);
+  margin-bottom: var(--space-1);
+  line-height: 16px;
 }
 
 .verdict {
-  margin-bottom: var(--space-2);
+  margin-top: var(--task-gap);
 }
 
-.verdict {
+.verdict strong {
   color: var(--danger);
 }
 
-.verdict .warning {
-  color: var(--warn);
-}
-
-.verdict.solved {
+.solved strong {
   color: var(--ok);
 }
 
-.score,
-.buttons {
-  gap: 0 var(--space-4);
+.wait,
+.score {
+  flex: 1 1 100%;
+}
+
+.score {
+  gap: 0 var(--task-inset);
+}
+
+.challenge.compact .score {
+  flex-basis: 0;
 }
 
 .score b {
   color: var(--text);
   font-variant-numeric: tabular-nums;
-}
-
-.buttons {
-  gap: var(--space-2);
-  margin-top: var(--space-2);
 }
 </style>

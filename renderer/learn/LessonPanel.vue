@@ -14,7 +14,9 @@ import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 import PracticeResult from './PracticeResult.vue';
 import { useLessonHighlight } from './use-lesson-highlight.ts';
+import './task-card.css';
 import { moveFocus, scrollToShow } from '../lib/embedded.ts';
+import { forPointer, isTouch } from '../lib/pointer.ts';
 
 /** Answers with more letters than this in all are set smaller, so that they fit below the question. */
 const WORDY_LETTERS = 240;
@@ -29,6 +31,7 @@ const hinted = ref(false);
 const showsWhys = ref(false);
 const labels = { read: '', watch: 'Watch', predict: 'Predict', action: 'Your move', goal: 'Find a way' };
 const isTask = computed(() => props.view.phase === 'task');
+const hint = computed(() => forPointer(props.view.hint));
 const isWrong = computed(() => props.view.guess !== null && props.view.guess !== props.view.right);
 
 /** Why each wrong answer is wrong. The comment on the learner's own is part of the verdict. */
@@ -106,7 +109,7 @@ async function takeFocus(): Promise<void> {
   const focused = document.activeElement;
   const isTyping = focused instanceof HTMLInputElement && focused.value !== '';
   if (ui.dialog === null && !isTyping && !focused?.closest('[role="menu"], textarea')) moveFocus(card.value);
-  scrollToShow(card.value?.querySelector(isTask.value ? '.step' : '.status'));
+  scrollToShow(card.value?.querySelector(isTask.value || props.view.kind === 'read' ? '.step' : '.status'), 'start');
 }
 
 /** Presses the primary button on Enter, unless a focused button handles the key itself. */
@@ -162,7 +165,7 @@ watch([() => props.view.id, () => props.view.index, () => props.view.phase, () =
 });
 watch(
   [hinted, notice, showsWhys],
-  () => scrollToShow(card.value?.querySelector(showsWhys.value ? '.whys' : '.status')),
+  () => scrollToShow(card.value?.querySelector(showsWhys.value ? '.whys' : '.aside')),
   {
     flush: 'post',
   },
@@ -172,7 +175,8 @@ watch(
 <template>
   <section
     ref="card"
-    class="lesson-panel flex-column"
+    class="lesson-panel task-card"
+    :class="{ compact: ui.compact }"
     aria-label="Lesson"
     tabindex="-1"
     :aria-busy="lesson.busy"
@@ -182,16 +186,16 @@ watch(
     @keydown.down="focusAnswer(1)"
     @keydown.up="focusAnswer(-1)"
   >
-    <h2>{{ view.number === null ? '' : `${view.number}. ` }}{{ view.title }}</h2>
+    <h2 :class="{ 'sr-only': ui.compact }">{{ view.number === null ? '' : `${view.number}. ` }}{{ view.title }}</h2>
     <div class="ticks" aria-hidden="true">
       <i v-for="n in view.count" :key="n" :class="{ reached: n <= view.index + 1 || lesson.result !== null }" />
     </div>
 
     <PracticeResult v-if="lesson.result && view.practice" :result="lesson.result" :protocol="view.practice.protocol" />
-    <div v-else class="text selectable" tabindex="0" role="group" aria-label="Step">
+    <div v-else class="text task-body selectable" tabindex="0" role="group" aria-label="Step">
       <div class="step" aria-live="polite" aria-atomic="true">
         <p class="count">Step {{ view.index + 1 }} of {{ view.count }} <b>{{ labels[view.kind] }}</b></p>
-        <p class="say"><NodeText :text="view.say" /></p>
+        <p class="say"><NodeText :text="forPointer(view.say)" /></p>
       </div>
       <ol v-if="view.answers.length > 0" class="answers" :class="{ wordy: isWordy }" aria-label="Answers">
         <li v-for="(answer, i) in view.answers" v-show="isListed(i)" :key="i">
@@ -219,14 +223,14 @@ watch(
           </button>
         </li>
       </ol>
-      <div class="status" aria-live="polite" :tabindex="view.phase === 'done' ? 0 : undefined">
-        <p v-if="hinted" class="aside grid-gap-2"><NodeText :text="view.hint" /></p>
+      <div class="status" aria-live="polite">
+        <p v-if="hinted" class="aside grid-gap-2"><NodeText :text="hint" /></p>
         <p v-if="view.phase === 'running' && view.drift === 'none' && run.playing" class="count">Watch the cluster…</p>
         <template v-if="view.phase === 'done'">
           <p v-if="verdict !== ''">
             <b :class="isWrong ? 'wrong' : 'correct'">{{ verdict }}</b> <NodeText :text="view.why" />
           </p>
-          <p v-if="view.explain !== ''"><NodeText :text="view.explain" /></p>
+          <p v-if="view.explain !== ''"><NodeText :text="forPointer(view.explain)" /></p>
           <HistorySteps v-if="view.history.length > 0" :steps="view.history" />
           <button
             v-if="otherWhys.some((why) => why !== '')"
@@ -257,12 +261,12 @@ watch(
       </div>
     </div>
 
-    <div v-if="lesson.result === null" class="buttons flex-wrap">
+    <div v-if="lesson.result === null" class="buttons task-buttons">
       <button v-if="view.index > 0" type="button" class="button ghost back" @click="go(-1)">
-        <ArrowLeft aria-hidden="true" />Back
+        <ArrowLeft aria-hidden="true" /><span :class="{ 'sr-only': ui.compact }">Back</span>
       </button>
       <button
-        v-if="isTask && view.hint !== ''"
+        v-if="isTask && hint !== ''"
         type="button"
         class="button"
         :aria-expanded="hinted"
@@ -288,7 +292,7 @@ watch(
         type="button"
         class="button primary"
         aria-keyshortcuts="Enter"
-        data-explain="Enter does the same."
+        :data-explain="isTouch ? undefined : 'Enter does the same.'"
         @click="primary.perform()"
       >
         {{ primary.label }}<component :is="primary.icon" aria-hidden="true" />
@@ -301,20 +305,12 @@ watch(
 </template>
 
 <style scoped>
-.lesson-panel {
-  position: relative;
-  min-height: 0;
-  background: var(--surface);
-  outline: none;
-  overflow-wrap: anywhere;
-}
-
 [aria-busy='true'],
 [aria-busy='true'] button {
   cursor: progress;
 }
 
-h2 {
+h2:not(.sr-only) {
   padding: var(--space-3) 72px var(--space-2) var(--space-4);
   font-size: var(--size-m);
   font-weight: 650;
@@ -322,7 +318,7 @@ h2 {
 
 .leave {
   position: absolute;
-  top: 7px;
+  top: calc(21px - var(--control) / 2);
   right: var(--space-2);
 }
 
@@ -341,18 +337,6 @@ h2 {
 
 .ticks .reached {
   background: var(--accent);
-}
-
-.text {
-  display: flex;
-  flex: 0 1 auto;
-  flex-direction: column;
-  padding: var(--space-3) var(--space-4) var(--space-1);
-  font-size: 14px;
-  line-height: 20px;
-  outline-offset: -2px;
-  overflow-y: auto;
-  scroll-padding: var(--space-3);
 }
 
 .count {
@@ -375,7 +359,7 @@ b {
 .answers {
   display: grid;
   gap: 6px;
-  margin-top: var(--space-3);
+  margin-top: var(--task-gap);
 }
 
 .answer {
@@ -438,15 +422,8 @@ b {
   background: var(--warn-soft);
 }
 
-/* The explanation scrolls by itself, so that the question stays in sight. */
-[data-phase='done'] .status:has(p) {
-  min-height: 72px;
-  outline-offset: -2px;
-  overflow-y: auto;
-}
-
 .status p {
-  margin-top: var(--space-3);
+  margin-top: var(--task-gap);
 }
 
 .correct {
@@ -469,14 +446,26 @@ b {
   background: var(--warn-soft);
 }
 
-.buttons {
-  gap: 6px;
-  justify-content: flex-end;
-  padding: var(--space-3) var(--space-4) var(--space-3) 6px;
-}
-
 .back {
   margin-right: auto;
+}
+
+/* Without a title, Leave joins the row of buttons. */
+.compact > .leave {
+  inset: auto auto var(--space-1) var(--space-1);
+}
+
+.lesson-panel.compact :deep(.task-buttons) {
+  padding-left: 58px;
+}
+
+.compact > .text .say {
+  margin: 0;
+  font: inherit;
+}
+
+.compact > .text .answer {
+  padding: 5px var(--space-2);
 }
 </style>
 

@@ -20,27 +20,37 @@ async function start(opening: () => Promise<unknown>): Promise<void> {
 </script>
 
 <template>
-  <section class="result" aria-label="Result" :aria-busy="busy">
-    <div class="selectable" role="status">
-      <p class="score">{{ result.right }} of {{ result.questions }} right</p>
-      <p class="note">
-        First answers count.<template v-if="unanswered > 0"> You left {{ unanswered }} unanswered.</template>
-      </p>
-      <template v-if="mistake !== null">
-        <p>Your answers to questions {{ listText(mistake.explains.map(String)) }} fit one mistaken rule:</p>
-        <blockquote>“{{ mistake.belief }}”</blockquote>
-        <p>{{ mistake.truth }}</p>
-      </template>
-      <p v-else-if="result.wrong > 1">Your wrong answers do not point to one mistaken rule.</p>
+  <section class="result flex-column" aria-label="Result" :aria-busy="busy">
+    <div class="task-body">
+      <div class="selectable" role="status">
+        <p class="score">{{ result.right }} of {{ result.questions }} right</p>
+        <p class="note">
+          First answers count.<template v-if="unanswered > 0"> You left {{ unanswered }} unanswered.</template>
+        </p>
+        <template v-if="mistake !== null">
+          <p>Your answers to questions {{ listText(mistake.explains.map(String)) }} fit one mistaken rule:</p>
+          <blockquote>“{{ mistake.belief }}”</blockquote>
+          <p>{{ mistake.truth }}</p>
+        </template>
+        <p v-else-if="result.wrong > 1">Your wrong answers do not point to one mistaken rule.</p>
+      </div>
+      <div class="next grid-gap-2">
+        <button
+          v-if="mistake !== null"
+          type="button"
+          class="button"
+          @click="start(() => lesson.openAt(mistake!.lesson, mistake!.step - 1))"
+        >
+          Open {{ mistake.lesson.replace('-', ' ') }}, step {{ mistake.step }}
+        </button>
+        <button type="button" class="button" @click="start(lesson.startAgain)">
+          Clear the answers and start again
+        </button>
+      </div>
     </div>
-    <div class="next grid-gap-2">
-      <button
-        v-if="mistake !== null"
-        type="button"
-        class="button"
-        @click="start(() => lesson.openAt(mistake!.lesson, mistake!.step - 1))"
-      >
-        Open {{ mistake.lesson.replace('-', ' ') }}, step {{ mistake.step }}
+    <div class="task-buttons">
+      <button type="button" class="button" @click="start(() => lesson.review((mistake?.explains[0] ?? 1) - 1))">
+        Review the questions
       </button>
       <button
         type="button"
@@ -49,31 +59,23 @@ async function start(opening: () => Promise<unknown>): Promise<void> {
       >
         More like these
       </button>
-      <button type="button" class="button ghost" @click="start(() => lesson.review((mistake?.explains[0] ?? 1) - 1))">
-        Review the questions
-      </button>
-      <button type="button" class="button ghost" @click="start(lesson.startAgain)">
-        Clear the answers and start again
-      </button>
     </div>
   </section>
 </template>
 
 <style scoped>
 .result {
-  padding: 0 var(--space-4) var(--space-4);
-  font-size: 14px;
-  line-height: 20px;
-  overflow-y: auto;
+  flex: 1 1 auto;
+  min-height: 0;
 }
 
 p,
 blockquote {
-  margin: var(--space-3) 0 0;
+  margin: var(--task-gap) 0 0;
 }
 
 .score {
-  margin-top: var(--space-4);
+  margin: 0;
   font-size: 22px;
   font-weight: 650;
   line-height: 28px;
@@ -92,10 +94,6 @@ blockquote {
 }
 
 .next {
-  margin-top: var(--space-4);
-}
-
-.next .button {
-  justify-content: center;
+  margin-top: var(--task-gap);
 }
 </style>

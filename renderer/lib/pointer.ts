@@ -1,5 +1,6 @@
 /** The pointer in use. A laptop may have both a mouse and a touch screen, so the latest press decides. */
 import { shallowRef } from 'vue';
+import { touchText } from '#view/model/touch-text.ts';
 
 /** Half the width of a finger's target, px. */
 export const FINGER_REACH = 22;
@@ -7,3 +8,6 @@ export const FINGER_REACH = 22;
 export const isTouch = shallowRef(globalThis.matchMedia?.('(pointer: coarse)').matches ?? false);
 
 globalThis.addEventListener?.('pointerdown', ({ pointerType }) => (isTouch.value = pointerType === 'touch'), true);
+
+/** Fits an instruction, which is written for a mouse, to the pointer in use. */
+export const forPointer = (text: string): string => (isTouch.value ? touchText(text) : text);

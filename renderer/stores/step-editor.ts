@@ -1,14 +1,15 @@
 /** *Edit as text*. The draft is kept here, because the editor can be off screen. */
 import { defineStore } from 'pinia';
-import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import { computed, nextTick, onScopeDispose, shallowRef, watch } from 'vue';
 import type { StepsText, TextRemark } from '#contract/steps.ts';
 import type { StepsDraft } from '#engine/cluster/run-file/written.ts';
 import { asSentences } from '#view/model/moment-text.ts';
-import { isScenarioText, rebasedDraft, withPasted } from '#view/model/step-draft.ts';
+import { isScenarioText, rebasedDraft, splitCluster, withPasted } from '#view/model/step-draft.ts';
 import { useDialogDraft } from './drafts.ts';
 import { useBridge } from '../run/bridge.ts';
 import { isSameRun } from '../run/same-run.ts';
 import { useByHand } from './by-hand.ts';
+import { useFiles } from './files.ts';
 import { useNotes } from './notes.ts';
 import { useRun } from './run.ts';
 import { useTimeline } from './timeline.ts';
@@ -21,6 +22,7 @@ const AUTOSAVE_MS = 500;
 export const useStepEditor = defineStore('step-editor', () => {
   const run = useRun();
   const byHand = useByHand();
+  const files = useFiles();
   const notes = useNotes();
   const timeline = useTimeline();
   const ui = useUi();
@@ -38,8 +40,6 @@ export const useStepEditor = defineStore('step-editor', () => {
   /** The number of the user's changes to the draft, and how many of them are saved with the run. */
   const [edits, savedEdits] = [shallowRef(0), shallowRef(0)];
   let autosave: number | undefined;
-  /** Whether the draft comes from the run that was open before, and has not been changed since. */
-  let isCarried = false;
 
   /** The text in the editor; `null` while it is closed. */
   const draft = computed(() => scenario.value ?? steps.value?.text ?? null);
@@ -63,9 +63,13 @@ export const useStepEditor = defineStore('step-editor', () => {
   function setDraft(draft: StepsDraft | null): void {
     steps.value = draft;
     edits.value++;
-    isCarried = false;
     if (draft === null) void save();
     else autosave ??= window.setTimeout(save, AUTOSAVE_MS);
+  }
+
+  /** Saves pending keystrokes at once, since the user may be about to open another run. */
+  function flush(): void {
+    if (autosave !== undefined) void save();
   }
 
   function cancelAutosave(): void {
@@ -87,8 +91,7 @@ export const useStepEditor = defineStore('step-editor', () => {
     const answer = await bridge.request('steps:text', undefined);
     if (!answer.ok) return;
     written.value = answer.value;
-    if (answer.value.draft && saved === edits.value && (steps.value === null || isCarried))
-      [steps.value, isCarried] = [answer.value.draft, false];
+    if (saved === edits.value) steps.value ??= answer.value.draft ?? null;
     if (steps.value === null || isBusy.value || isScenarioText(steps.value.text)) return;
     const base = answer.value.text;
     steps.value = { text: rebasedDraft(steps.value.text, steps.value.base, base), base };
@@ -98,12 +101,16 @@ export const useStepEditor = defineStore('step-editor', () => {
     () => run.session?.header,
     (header, before) => {
       if (header === undefined || before === undefined || isSameRun(header, before)) return;
-      written.value = NO_TEXT;
-      isCarried = true;
+      const left = draft.value === steps.value?.base ? null : draft.value;
       cancelAutosave();
+      written.value = NO_TEXT;
+      steps.value = scenario.value = null;
+      savedEdits.value = edits.value;
       problems.value = warnings.value = [];
-      // What was typed may be meant for the new run, so it stays whole.
-      steps.value = steps.value?.text === steps.value?.base ? null : { text: steps.value!.text, base: '' };
+      if (left === null || isBusy.value) return;
+      // What was typed may be meant for the new run.
+      const action = { label: 'Copy the text', perform: () => void files.copy(left) };
+      ui.toast({ tone: 'hint', title: 'The previous run has steps that you did not play', detail: '', action });
     },
   );
   watch(
@@ -154,6 +161,18 @@ export const useStepEditor = defineStore('step-editor', () => {
     run.begin(answer.value);
   }
 
+  /** A run's nodes keep their names, so steps with a cluster of their own begin a new run. */
+  async function playInCluster(cluster: string, text: string): Promise<void> {
+    if (run.session?.header.challenge !== undefined)
+      return fail('a challenge has its own cluster. Keep only the steps, with the names on the stage');
+    const protocol = /^protocol\b/m.test(cluster) ? '' : `protocol: ${run.protocol.name}`;
+    await openScenario(`${cluster}\nsynod: 1\ntitle: Steps by hand\ntrace: []\n${protocol}`);
+    if (problems.value.length > 0) return;
+    await nextTick();
+    type(text.trimStart());
+    await playSteps(text.trimStart(), false);
+  }
+
   async function playSteps(text: string, fromStart: boolean): Promise<void> {
     if (run.locked !== null) return fail(run.locked);
     const answer = await bridge.request('steps:play', { text, fromStart });
@@ -179,9 +198,15 @@ export const useStepEditor = defineStore('step-editor', () => {
     const text = draft.value;
     if (isBusy.value || text === null) return;
     isBusy.value = true;
-    await (isScenario.value ? openScenario(text) : playSteps(text, fromStart)).finally(() => (isBusy.value = false));
+    const parts = splitCluster(text);
+    try {
+      if (parts !== null) await playInCluster(parts.cluster, parts.steps);
+      else await (isScenario.value ? openScenario(text) : playSteps(text, fromStart));
+    } finally {
+      isBusy.value = false;
+    }
     await refresh();
   }
 
-  return { written, draft, isScenario, problems, warnings, isBusy, open, type, paste, close, cancel, play };
+  return { written, draft, isScenario, problems, warnings, isBusy, open, type, paste, flush, close, cancel, play };
 });

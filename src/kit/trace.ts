@@ -14,6 +14,8 @@ import type { SavedVotes } from './votes/saved-votes.ts';
 import type { Standing } from './standing.ts';
 
 export const TRACE_STEPS_MAX = 1000;
+/** The end of a run that stays By hand, µs. All its events happen at time 0. */
+export const TRACE_UNTIL = 1;
 export const STEP_ROUND_MAX = 1_000_000;
 /** The slot of a step that names none. */
 export const STEP_SLOT_DEFAULT = 1;

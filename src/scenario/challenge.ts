@@ -37,15 +37,26 @@ export function readGoal(text: string, vocabulary: ConditionVocabulary): Goal {
 }
 
 export function checkChallenge(
-  scenario: { readonly challenge?: WrittenChallenge; readonly until?: number | undefined; readonly mutant?: string },
+  scenario: {
+    readonly challenge?: WrittenChallenge;
+    readonly until?: number | undefined;
+    readonly mutant?: string;
+    readonly trace?: unknown;
+    readonly commands: readonly { readonly type: string; readonly at?: number | undefined }[];
+  },
   vocabulary: ConditionVocabulary,
   context: z.RefinementCtx,
 ): void {
-  const { challenge, until, mutant } = scenario;
+  const { challenge, until, mutant, trace, commands } = scenario;
   if (challenge === undefined) return;
   const refuse = (message: string, ...path: PropertyKey[]): void => context.addIssue({ code: 'custom', path, message });
   if ('steps' in scenario) refuse('cannot be combined with "steps": a file is a lesson or a challenge', 'challenge');
-  if (until === undefined) refuse('is missing: a challenge needs a time limit, such as "60 s"', 'until');
+  const isTimed = trace === undefined || commands.some(({ at }) => (at ?? 0) > 0);
+  if (until === undefined && isTimed)
+    refuse(
+      'is missing: a challenge needs a time limit, such as "60 s", unless it has a "trace" and no timed command',
+      'until',
+    );
   if (challenge.hidden === true && mutant === undefined)
     refuse('needs a flaw to hide: add "mutant" to the scenario', 'challenge', 'hidden');
   challenge.goal.forEach((text, index) => {

@@ -16,7 +16,8 @@ import { Evidence, type EvidenceState } from './judge/evidence.ts';
 import { HistoryJudge } from './judge/history-verdict.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from './quantity.ts';
-import { stepsToEnd, TRACE_UNTIL, withProposedWrites } from './trace.ts';
+import { TRACE_UNTIL } from '#kit/trace.ts';
+import { stepsToEnd, withProposedWrites } from './trace.ts';
 import { isAboutValues, strayHint, unplacedValues } from './stray-proposal.ts';
 
 export interface Expected {
@@ -366,9 +367,10 @@ export class ExpectationJudge {
         return this.decide(one, 'not-evaluated', why);
     }
     const { min } = boundsOf(subject);
-    const end = this.isByHand
-      ? 'the last step'
-      : timeText(one.deadline === until - 1 || one.deadline === null ? until : one.deadline);
+    const end =
+      this.isByHand || until === TRACE_UNTIL
+        ? 'the last step'
+        : timeText(one.deadline === until - 1 || one.deadline === null ? until : one.deadline);
     if (one.deadline === null) {
       const seen = after!.count > 1 ? ` (${one.anchors} of ${after!.count} times)` : '';
       this.decide(one, 'broken', `the condition after "after" had not come true by ${end}${seen}`);

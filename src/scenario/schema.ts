@@ -46,7 +46,8 @@ import { applyPresets, timingFor } from '#engine/cluster/presets.ts';
 import { validateNames, namesSchema } from '#engine/cluster/hand/names.ts';
 import { configWithVoters, VOTERS_FIELD } from '#protocols/roles.ts';
 import { checkNotes, notesSchema } from './notes.ts';
-import { commandStepsIn, stepsIn, TRACE_UNTIL, traceSchema, type StepRemark, type Trace } from './trace.ts';
+import { TRACE_UNTIL } from '#kit/trace.ts';
+import { commandStepsIn, stepsIn, traceSchema, type StepRemark, type Trace } from './trace.ts';
 import { configWithNative, nativeSchema } from './native.ts';
 
 export const SCENARIO_COMMANDS_MAX = 10_000;

@@ -15,9 +15,6 @@ import { actorNamed } from '#kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
 import { TRACE_STEPS_MAX, type TraceStep } from '#kit/trace.ts';
 
-/** The end of a run that stays By hand, µs. All its events happen at time 0. */
-export const TRACE_UNTIL = 1;
-
 /** A trace decides every delivery itself, so it gets one seed, and with it one digest. */
 export const TRACE_SEED_DEFAULT = 1;
 

@@ -36,7 +36,7 @@ const released = (path: string) => readFileSync(join('test/released/engine-5', p
 
 it('commands added to a library challenge count as moves, as they do for synod grade', async () => {
   await openFile('solution.synod', released('solution.synod'));
-  expect(await card()).toMatch(/Solved, at par.*Moves 8.*8 commands of this file/);
+  expect(await card()).toMatch(/Solved, at par.*8 commands of this file.*Moves 8/);
 });
 
 it('a released solution is held against the corrected par', async () => {

@@ -274,6 +274,22 @@ describe('a draft', () => {
     expect([editor.draft, draft]).toEqual([draft, TRACE.replace('n3 crashes', 'n2 cra')]);
   });
 
+  it('does not follow the user into another run', async () => {
+    const { editor, run, ui } = await begin(TRACE);
+    await paste('n2 cra');
+    await done(run.newRun({ protocol: 'raft', nodes: 3, seed: 2 }));
+    expect([editor.draft, ui.toasts.at(-1)?.action?.label]).toEqual([null, 'Copy the text']);
+  });
+
+  it('with a line of names is played in a new run of those nodes', async () => {
+    const { editor, run, byHand, edit } = await begin('names: [A, B, P1]\nP1 prepares 1 for red with A, B\nB crashes');
+    expect([editor.problems, editor.draft, byHand.count]).toEqual([[], null, 2]);
+    await edit(/^/, 'names: [A, A]\n');
+    expect(editor.problems[0]!.text).toContain('line 1');
+    await edit(/[^]*/, 'names: [X, Y]\nX crashes\nZ crashes');
+    expect([run.nodes.length, editor.draft, editor.problems[0]!.line]).toEqual([2, 'X crashes\nZ crashes', 2]);
+  });
+
   it('keeps the lines after a step that fails midway, also through a click and its undo', SLOW, async () => {
     const lines = 'n2, n3 crash\nn1 is elected by n2\nn3 restarts # late\n';
     const on = await begin(`${HEAD.replace('paxos', 'raft')}trace:\n${lines.replace(/^n/gm, '  - n')}`);

@@ -44,8 +44,8 @@ test('homework with timed proposals is solved By hand, and graded as its card sa
   await expect(page.getByRole('region', { name: 'Challenge' })).toContainText('Moves 0');
   await app.advance(1.2);
   await page.keyboard.press('h');
-  await page.getByRole('button', { name: 'Prepare', exact: true }).click();
-  await expect(page.getByText('does not let you propose a value').first()).toBeVisible();
+  await expect(page.getByRole('form', { name: 'Next step' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Prepare', exact: true })).toHaveCount(0);
   await deliver(person, '1.1', 1, [2]);
   await deliver(person, '1.1', 2, [1]);
   await expectAccessible(app, 'a challenge By hand', '.challenge');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { conditionForms } from '#scenario/conditions.ts';
 import { expectationForms } from '#scenario/expectations.ts';
-import { TRACE_UNTIL } from '#scenario/trace.ts';
+import { TRACE_UNTIL } from '#kit/trace.ts';
 import { tracePrefixes } from '../support/random-trace.ts';
 import { auditVerdicts, type VerdictAudit } from './verdicts/audit.ts';
 import { references } from './verdicts/conditions.ts';

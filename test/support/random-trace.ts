@@ -3,9 +3,9 @@ import { handViewIn } from '#engine/cluster/hand/cluster-view.ts';
 import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { sampleStep } from '#explore/fuzz/full/by-hand.ts';
-import type { TraceStep } from '#kit/trace.ts';
+import { TRACE_UNTIL, type TraceStep } from '#kit/trace.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
-import { scriptOf, TRACE_UNTIL } from '#scenario/trace.ts';
+import { scriptOf } from '#scenario/trace.ts';
 import { createRandom, nextFloat, nextItem, type Random } from '#util/random.ts';
 import { headerWith, Played } from './trace.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The steps as text, a line each. A whole scenario may be pasted too. */
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
-import { isScenarioText } from '#view/model/step-draft.ts';
+import { isScenarioText, splitCluster } from '#view/model/step-draft.ts';
 import { nameOf } from '#kit/protocol.ts';
 import { votersOf } from '#view/model/voters.ts';
 import { useByHand } from '../../stores/by-hand.ts';
@@ -32,10 +32,10 @@ async function play(fromStart = false): Promise<void> {
   tried.value = editor.warnings.length > 0 ? typed : null;
 }
 
-/** A scenario cannot stand among steps. */
+/** A scenario cannot stand among steps, but a line of names can. */
 function paste(event: ClipboardEvent): void {
   const pasted = event.clipboardData?.getData('text/plain') ?? '';
-  if (editor.isScenario || !isScenarioText(pasted)) return;
+  if (editor.isScenario || !isScenarioText(pasted) || splitCluster(pasted)?.steps.trim() === '') return;
   event.preventDefault();
   editor.paste(pasted);
 }
@@ -79,6 +79,7 @@ const example = computed(() => {
       @keydown.meta.enter.prevent="play()"
       @keydown.esc="field?.blur()"
       @paste="paste"
+      @blur="editor.flush()"
     />
     <div class="remarks">
       <p v-for="(one, i) in editor.problems" :key="i" class="problem" role="alert">
@@ -99,7 +100,9 @@ const example = computed(() => {
         Play from time 0
       </button>
       <button type="submit" class="button primary" :disabled="editor.isBusy">
-        {{ editor.isScenario ? 'Open the scenario' : isPlayed ? 'Done' : 'Play the steps' }}
+        {{
+          editor.isScenario && splitCluster(text) === null ? 'Open the scenario' : isPlayed ? 'Done' : 'Play the steps'
+        }}
       </button>
     </div>
   </form>

@@ -10,6 +10,7 @@ import { expectedOf, type ExpectationJudge } from '#scenario/expect.ts';
 import { isAboutLinearizability, type Expectation } from '#scenario/expectations.ts';
 import { RunJudge, warningsOf } from '#scenario/judge/run-judge.ts';
 import { timeText } from '#scenario/quantity.ts';
+import { TRACE_UNTIL } from '#kit/trace.ts';
 import { latencyText } from '#util/format.ts';
 import { ENGINE_OUT_OF_REACH } from './engines.ts';
 import { OverwriteDetector } from './overwrites.ts';
@@ -140,7 +141,8 @@ export class GoalTracker {
       const since = this.#until;
       if (this.#overwrites!.copies >= copies) return { text, state: 'met', why: 'it happened', since };
       if (this.#now < this.#until) return { text, state: 'open', why: '', since };
-      return { text, state: 'broken', why: `it had not happened by ${timeText(this.#until)}`, since };
+      const end = this.#until === TRACE_UNTIL ? 'the last step' : timeText(this.#until);
+      return { text, state: 'broken', why: `it had not happened by ${end}`, since };
     });
   }
 
@@ -161,6 +163,7 @@ export class GoalTracker {
 function progressText({ subject }: Expectation, occurred: number, end: number | null, isByHand: boolean): string {
   if (end === null) return 'the condition after “after” has not come true yet';
   if (subject.type !== 'occurs') return '';
-  if (occurred >= subject.min) return `true so far; ${isByHand ? 'let it run' : 'play on'} to ${timeText(end)}`;
+  const limit = end === TRACE_UNTIL ? 'end the attempt' : timeText(end);
+  if (occurred >= subject.min) return `true so far; ${isByHand ? 'let it run' : 'play on'} to ${limit}`;
   return occurred > 0 ? `${occurred} of ${subject.min} so far` : '';
 }

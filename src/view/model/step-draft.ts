@@ -1,9 +1,24 @@
 /** The text in the editor of steps, while the user has not played it. */
+import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { alignLines, commonStart } from '#util/align.ts';
 
 /** Whether a text is a whole scenario, as YAML or JSON. A trace may have colons too, as in `P2: learns`. */
 export function isScenarioText(text: string): boolean {
   return /^[ \t{]*["']?(?:synod|protocol|nodes|names)["']?[ \t]*:/im.test(text);
+}
+
+const CLUSTER_LINE = new RegExp(`^\\s*(names|protocol|nodes|clients|config|${VOTERS_FIELD})\\s*:`);
+
+/**
+ * Splits plain steps from the lines that describe their cluster, such as `names: [A, B]`. Both parts keep their line
+ * numbers. Returns `null` for steps alone, and for a whole scenario.
+ */
+export function splitCluster(text: string): { readonly cluster: string; readonly steps: string } | null {
+  const rows = text.split('\n');
+  if (!isScenarioText(text) || /(^|[{,])\s*["']?(synod|title|trace|commands)["']?\s*:/im.test(text)) return null;
+  const cluster = rows.map((row) => (CLUSTER_LINE.test(row) ? row.trim() : '')).join('\n');
+  const steps = rows.map((row) => (CLUSTER_LINE.test(row) ? '' : row)).join('\n');
+  return isScenarioText(steps) ? null : { cluster, steps };
 }
 
 export function withPasted(draft: string, pasted: string): string {

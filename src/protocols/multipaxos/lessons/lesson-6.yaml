@@ -13,16 +13,18 @@ steps:
       A database must give each transaction an ID that no other has, so these servers keep a counter together. First
       they need a leader. Right-click n1 and choose “Fire timer”, then “election timeout”.
     point: n1
-    hint: By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
+    hint: >
+      “Fire timer” lists the timers that are running. By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
     do:
       - { type: fire, node: n1, timer: election }
     for: 2.2 s
     expect: n1 leads
     explain: That was phase 1 of Paxos, prepare and promise. n1 has a majority of promises and wears the crown.
 
-  - say: The squares are clients. Press Shift+T to have c1 begin a transaction.
+  - say: >
+      The squares are clients. Have c1 begin a transaction: right-click c1, choose “Send a request”, and then “Begin”.
     point: c1
-    hint: Or open “Database” at the top, and begin a transaction there through c1.
+    hint: “Begin” is in the view “Database”, under “Transaction”. By keyboard, press Shift+T.
     do:
       - { type: request, node: c1, request: { type: operate, operation: begin } }
     until: 'c1 answered #1'
@@ -75,7 +77,8 @@ steps:
     commands:
       - { type: request, node: c1, request: { type: operate, operation: begin, server: n1 } }
     skip: 1.7 s
-    hint: By keyboard, go to c1 with Tab and the arrows, and press Enter and then I.
+    hint: >
+      Or right-click c1 and choose “Isolate”. By keyboard, go to c1 with Tab and the arrows, and press Enter and then I.
     do:
       - { type: partition, groups: [[n1, n2, n3, c2], [c1]] }
     for: 1 s
@@ -110,7 +113,7 @@ steps:
     commands:
       - { type: request, node: c1, request: { type: operate, operation: begin, server: n1 } }
     skip: 700 ms
-    hint: By keyboard, press 1 and then I.
+    hint: Or right-click n1 and choose “Isolate”. By keyboard, press 1 and then I.
     do:
       - { type: partition, groups: [[n1], [n2, n3, c1, c2]] }
     for: 1 s

@@ -20,14 +20,14 @@ steps:
 
   - say: Give the cluster something to agree on. Right-click n1, choose “Propose a value”, and enter red.
     point: [n1, logs]
-    hint: By keyboard, press 1 and then P, type red, and press Enter.
+    hint: Type red in small letters, and choose “Propose”. By keyboard, press 1 and then P, type red, and press Enter.
     do:
       - { type: propose, node: n1, value: red }
     for: 2.3 s
     expect: ['n1, n2, n3 and n4 learn red', n5 learns nothing]
     explain: >
       The servers voted, and red is chosen: that decision is final. They did not wait for n5, because it might never
-      come back. The table below has a row per server, and shows four votes.
+      come back. The table has a row per server, and shows four votes.
 
   - say: Four servers were enough. Now drag n4 onto n5, so that three are on one side and two on the other.
     point: [n4, n5]
@@ -108,7 +108,7 @@ steps:
   - say: 'Here is a fresh cluster. Servers can also crash: right-click n4 and choose “Crash”, then do the same to n5.'
     start: {}
     point: [n4, n5]
-    hint: By keyboard, press 4 and then C, 5 and then C.
+    hint: Right-click each and choose “Crash”. By keyboard, press 4 and then C, 5 and then C.
     do:
       - { type: crash, node: n4 }
       - { type: crash, node: n5 }
@@ -137,7 +137,9 @@ steps:
 
   - say: n1 has not given up. Repair as little as you can, then run the cluster until a value is chosen.
     point: [n3, n4, n5]
-    hint: Right-click any crashed server and choose “Restart”, or press its number and then R. Space runs the cluster.
+    hint: >
+      Right-click any crashed server and choose “Restart”. Then choose “Run it”. By keyboard, press its number, then R,
+      then Space.
     do:
       - { type: restart, node: n5 }
     done: chosen

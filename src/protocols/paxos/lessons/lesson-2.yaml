@@ -11,14 +11,14 @@ steps:
       Paxos reaches a decision in two round trips, and we will stop after each message. Right-click n1, choose “Propose
       a value”, and enter red.
     point: [n1, logs]
-    hint: By keyboard, press 1 and then P, type red, and press Enter.
+    hint: Type red in small letters, and choose “Propose”. By keyboard, press 1 and then P, type red, and press Enter.
     do:
       - { type: propose, node: n1, value: red }
     for: 250 ms
     expect: 4 prepares from n1 sent
     explain: >
       n1 is now a proposer, and its attempt is called a ballot. This one is ballot 1.1: round 1 of server 1. It has a
-      column in the table below, and its first messages say “prepare”.
+      column in the table, and its first messages say “prepare”.
 
   - say: The servers that vote are called acceptors, and here all five are. What do they do when the prepare arrives?
     point: [n2, n3, n4, n5, logs]
@@ -40,7 +40,7 @@ steps:
 
   - say: Four promises are on their way, and n1 already has its own. Lose two of them by dragging n4 and n5 away, each to its own island.
     point: [n4, n5]
-    hint: By keyboard, press 4 and then I, 5 and then I.
+    hint: Or right-click each and choose “Isolate”. By keyboard, press 4 and then I, 5 and then I.
     do:
       - { type: partition, groups: [[n1, n2, n3], [n4], [n5]] }
     explain: Only the promises of n2 and n3 can still arrive. The table marks the other two as unheard.
@@ -65,7 +65,7 @@ steps:
 
   - say: n1 has voted for red itself, and its accepts are in flight. Crash n1 now, at the worst moment.
     point: n1
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     explain: Its vote stays on its disk, and the messages that it has sent fly on.
@@ -106,7 +106,7 @@ steps:
       - { type: cut, links: [{ from: n1, to: n5 }, { from: n5, to: n1 }] }
       - { type: propose, node: n1, value: red }
     skip: 400 ms
-    hint: Right-click n5 and choose “Propose a value”, or press 5 and then P.
+    hint: Right-click n5 and choose “Propose a value”. By keyboard, press 5 and then P.
     do:
       - { type: propose, node: n5, value: blue }
     for: 800 ms

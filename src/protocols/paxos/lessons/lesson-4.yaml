@@ -11,7 +11,7 @@ steps:
       Paxos never chooses two values, but does it always choose one? The proposers in this cluster are impatient: when
       one is overtaken, it tries again at once. Propose red at n1.
     point: n1
-    hint: Right-click n1 and choose “Propose a value”, or press 1 and then P.
+    hint: Right-click n1 and choose “Propose a value”. By keyboard, press 1 and then P.
     do:
       - { type: propose, node: n1, value: red }
     for: 750 ms
@@ -20,7 +20,7 @@ steps:
 
   - say: Before they arrive, propose blue at n5.
     point: [n5, logs]
-    hint: Right-click n5 and choose “Propose a value”, or press 5 and then P.
+    hint: Right-click n5 and choose “Propose a value”. By keyboard, press 5 and then P.
     do:
       - { type: propose, node: n5, value: blue }
     for: 400 ms
@@ -89,7 +89,7 @@ steps:
 
   - say: End the duel. Do whatever you like, and run the cluster until a value is chosen.
     point: [n1, n5]
-    hint: A duel takes two. Crash one of them or drag it away, then press Space.
+    hint: A duel takes two. Crash one of them or drag it away, then choose “Run it”.
     do:
       - { type: crash, node: n5 }
     done: chosen
@@ -172,7 +172,7 @@ steps:
 
   - say: Does everything depend on that one server now? Crash n1 and see.
     point: n1
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     until: leader changes

@@ -16,7 +16,7 @@ steps:
       - { type: partition, groups: [[n1, n2, n3], [n4, n5]] }
       - { type: propose, node: n1, value: red }
     skip: 2.2 s
-    hint: Right-click each and choose “Crash”, or press 2 and then C, 3 and then C.
+    hint: Right-click each and choose “Crash”. By keyboard, press 2 and then C, 3 and then C.
     do:
       - { type: crash, node: n2 }
       - { type: crash, node: n3 }
@@ -24,7 +24,7 @@ steps:
 
   - say: Restart n3, and drag it over to n5, which has never heard of red.
     point: [n3, n5]
-    hint: “Restart” is in the menu of n3. By keyboard, press 3, then R, then J.
+    hint: Right-click n3 and choose “Restart”. By keyboard, press 3, then R, then J.
     do:
       - { type: restart, node: n3 }
       - { type: partition, groups: [[n1, n2], [n3, n4, n5]] }
@@ -62,7 +62,8 @@ steps:
         - { at: 2.2 s, type: partition, groups: [[n1, n2], [n3, n4, n5]] }
     skip: 2.3 s
     point: [n3, logs]
-    hint: By keyboard, press 3, then Ctrl+K, and type “erased”.
+    hint: >
+      The menu of a crashed server lists the ways to restart it. By keyboard, press 3, then Ctrl+K, and type “erased”.
     do:
       - { type: restart, node: n3, disk: erased }
     explain: >
@@ -104,7 +105,7 @@ steps:
         - { at: 1.1 s, type: propose, node: n5, value: blue }
     skip: 1.8 s
     point: n3
-    hint: By keyboard, press 3, then C, then R.
+    hint: Right-click n3 and choose “Crash”. “Restart” then takes its place. By keyboard, press 3, then C, then R.
     do:
       - { type: crash, node: n3 }
       - { type: restart, node: n3 }
@@ -140,7 +141,7 @@ steps:
         - { at: 2.1 s, type: partition, groups: [[n1, n3, n4], [n2, n5]] }
     skip: 2.2 s
     point: n1
-    hint: Right-click n1 and choose “Restart”, or press 1 and then R.
+    hint: Right-click n1 and choose “Restart”. By keyboard, press 1 and then R.
     do:
       - { type: restart, node: n1 }
     explain: n1 is back, with whatever it had saved. The vote for red is still on the disk of n2.

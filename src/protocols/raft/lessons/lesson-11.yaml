@@ -16,7 +16,7 @@ steps:
       append-entries. Make that harder by dragging n3 away.
     skip: 3.7 s
     point: n3
-    hint: By keyboard, press 3 and then I.
+    hint: Or right-click n3 and choose “Isolate”. By keyboard, press 3 and then I.
     do:
       - { type: partition, groups: [[n1, n2, c1], [n3]] }
     explain: n1 cannot tell whether n3 is slow, cut off or dead, so it will keep trying.
@@ -56,7 +56,8 @@ steps:
       commands:
         - { at: 0 s, type: partition, groups: [[n1, n2], [n3]] }
     point: [n1, logs]
-    hint: By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
+    hint: >
+      “Fire timer” lists the timers that are running. By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
     do:
       - { type: fire, node: n1, timer: election }
     until: n1 leads in term 4
@@ -211,7 +212,7 @@ steps:
         n4: { term: 3, log: [1, 1, 2, 2] }
         n5: { term: 3, log: [1] }
     point: logs
-    hint: Only a leader spreads entries. Fire the election timeout of the server that has it, then press Space.
+    hint: Only a leader spreads entries. Fire the election timeout of the server that has it, then choose “Run it”.
     do:
       - { type: fire, node: n4, timer: election }
     done: entry 4 of term 2 committed
@@ -234,7 +235,9 @@ steps:
         - { at: 5.3 s, type: mend }
     skip: 5.4 s
     point: [n2, logs]
-    hint: By keyboard, press 2, then Ctrl+K, and type “without its last save”.
+    hint: >
+      The menu of a crashed server lists the ways to restart it. By keyboard, press 2, then Ctrl+K, and type “without
+      its last save”.
     do:
       - { type: restart, node: n2, disk: last-lost }
     explain: The log of n2 is one entry shorter. It looks like any follower that has fallen behind.

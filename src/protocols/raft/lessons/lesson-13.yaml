@@ -15,10 +15,10 @@ commands:
 steps:
   - say: >
       n3 has died, and one more failure would stop this cluster. The list of members, called the configuration, can be
-      changed while it runs. Press A to add a server.
+      changed while it runs. Add the spare server by dragging it onto the island.
     skip: 5.3 s
     point: n3
-    hint: Or drag the spare server onto the island.
+    hint: Or click the spare server. By keyboard, press A.
     do:
       - { type: add, node: n4 }
     for: 200 ms
@@ -44,7 +44,7 @@ steps:
 
   - say: Entry 3 is on its way to n2 and n4. Drag n4 away before it arrives.
     point: n4
-    hint: By keyboard, press 4 and then I.
+    hint: Or right-click n4 and choose “Isolate”. By keyboard, press 4 and then I.
     do:
       - { type: partition, groups: [[n1, n2, n3, c1], [n4]] }
     explain: n1 and n2 are left, as they were when n3 died.
@@ -74,7 +74,7 @@ steps:
       A dead member raises the majority and never helps to reach it. Get n3 out of the configuration, any way you like,
       and run the cluster.
     point: [n3, n4]
-    hint: A change needs a majority too. Drag n4 back, right-click n3 and choose “Remove n3”, then press Space.
+    hint: A change needs a majority too. Drag n4 back, right-click n3 and choose “Remove n3”, then choose “Run it”.
     do:
       - { type: partition, groups: [[n1, n2, n3, n4, c1]] }
       - { type: retire, node: n3 }
@@ -140,7 +140,7 @@ steps:
         - { at: 0 s, type: request, node: n1, request: { type: campaign } }
     skip: 3.2 s
     point: n1
-    hint: By keyboard, press 1 and then Delete.
+    hint: Or drag n1 into the bin. By keyboard, press 1 and then Delete.
     do:
       - { type: retire, node: n1 }
     for: 200 ms
@@ -212,7 +212,7 @@ steps:
         - { at: 4.5 s, type: request, node: n1, request: { type: change-members, add: [n4, n5], remove: [n1, n2] } }
     skip: 7.5 s
     point: [n1, n2, logs]
-    hint: By keyboard, press 1 and then C, 2 and then C.
+    hint: Right-click each and choose “Crash”. By keyboard, press 1 and then C, 2 and then C.
     do:
       - { type: crash, node: n1 }
       - { type: crash, node: n2 }

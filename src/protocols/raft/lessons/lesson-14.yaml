@@ -17,7 +17,7 @@ steps:
         - { at: 0 s, type: request, node: n1, request: { type: campaign } }
     skip: 3.7 s
     point: n1
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     explain: Until there is a new leader, the cluster can commit nothing.
@@ -103,7 +103,7 @@ steps:
         - { at: 0 s, type: request, node: n1, request: { type: campaign } }
     skip: 100 ms
     point: n1
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     for: 300 ms
@@ -136,7 +136,9 @@ steps:
 
   - say: Get a leader elected, any way you like. The timers are under “Settings”.
     point: latency
-    hint: In “Settings”, scroll down and open “Elections”. Set the longest timeout to 4000 ms and the shortest to 2000 ms, then press Space.
+    hint: >
+      In “Settings”, scroll down and open “Elections”. Set the longest timeout to 4000 ms and the shortest to 2000 ms,
+      then choose “Run it”.
     do:
       - { type: configure, config: { electionMin: 2 s, electionMax: 4 s } }
     done: a node leads
@@ -152,7 +154,7 @@ steps:
         - { at: 0 s, type: request, node: n1, request: { type: campaign } }
     skip: 3.7 s
     point: n3
-    hint: By keyboard, press 3 and then I.
+    hint: Or right-click n3 and choose “Isolate”. By keyboard, press 3 and then I.
     do:
       - { type: partition, groups: [[n1, n2], [n3]] }
     until: n3 enters term 3

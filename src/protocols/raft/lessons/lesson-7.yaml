@@ -12,7 +12,8 @@ steps:
       In Raft, every server starts as a follower, and stands for election when its timer runs out. Hurry one along:
       right-click n1 and choose “Fire timer”, then “election timeout”.
     point: n1
-    hint: By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
+    hint: >
+      “Fire timer” lists the timers that are running. By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
     do:
       - { type: fire, node: n1, timer: election }
     for: 2.2 s
@@ -40,7 +41,7 @@ steps:
 
   - say: Stop the heartbeats by dragging n1 away.
     point: n1
-    hint: By keyboard, press 1 and then I.
+    hint: Or right-click n1 and choose “Isolate”. By keyboard, press 1 and then I.
     do:
       - { type: partition, groups: [[n1], [n2, n3]] }
     until: leader changes
@@ -131,7 +132,7 @@ steps:
 
   - say: Get a leader elected, and run the cluster. Watch what becomes of the log of n1.
     point: logs
-    hint: Fire the election timeout of n2 or n3, then press Space.
+    hint: Fire the election timeout of n2 or n3, then choose “Run it”.
     do:
       - { type: fire, node: n2, timer: election }
     done: a node leads
@@ -149,7 +150,7 @@ steps:
         - { at: 1.1 s, type: partition, groups: [[n1], [n2, n3]] }
     skip: 1.6 s
     point: n2
-    hint: Both are in the menu of n2. By keyboard, press 2, then C, then R.
+    hint: Right-click n2 and choose “Crash”. “Restart” then takes its place. By keyboard, press 2, then C, then R.
     do:
       - { type: crash, node: n2 }
       - { type: restart, node: n2 }

@@ -10,7 +10,7 @@ steps:
       n2, n3 and n4 each hold part of a transaction, and all must commit it or none. n1 is their coordinator. Start a
       transaction by proposing red at n1.
     point: n1
-    hint: Right-click n1 and choose “Propose a value”, or press 1 and then P.
+    hint: Right-click n1 and choose “Propose a value”. By keyboard, press 1 and then P.
     do:
       - { type: propose, node: n1, value: red }
     for: 750 ms
@@ -25,7 +25,7 @@ steps:
 
   - say: Now drag n4 away.
     point: n4
-    hint: By keyboard, press 4 and then I.
+    hint: Or right-click n4 and choose “Isolate”. By keyboard, press 4 and then I.
     do:
       - { type: partition, groups: [[n1, n2, n3], [n4]] }
     explain: Three of four servers are still together.
@@ -55,7 +55,7 @@ steps:
     commands:
       - { type: propose, node: n1, value: red }
     skip: 750 ms
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     explain: All participants are up, and the network is whole.
@@ -78,7 +78,7 @@ steps:
 
   - say: Unblock them, and run the cluster until n2 knows the outcome.
     point: n1
-    hint: Only one server can decide. Restart it, then press Space.
+    hint: Only one server can decide. Restart it, then choose “Run it”.
     do:
       - { type: restart, node: n1 }
     done: n2 learns in transaction 1
@@ -120,7 +120,7 @@ steps:
         - { at: 1.6 s, type: partition, groups: [[n1, n2, n3, n4, n5]] }
     skip: 2.1 s
     point: n1
-    hint: Right-click n1 and choose “Crash”, or press 1 and then C.
+    hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
     explain: Again, the server in charge has vanished half-way.

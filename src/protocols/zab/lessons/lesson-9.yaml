@@ -31,7 +31,7 @@ steps:
 
   - say: Let one follower fall behind. Drag n2 away.
     point: n2
-    hint: By keyboard, press 2 and then I.
+    hint: Or right-click n2 and choose “Isolate”. By keyboard, press 2 and then I.
     do:
       - { type: partition, groups: [[n1, n3, c1], [n2]] }
     explain: The leader has one follower left.
@@ -59,7 +59,7 @@ steps:
 
   - say: Crash the leader, n3, and then bring n2 back.
     point: [n2, n3]
-    hint: Press 3, then C, then Shift+J to heal the network.
+    hint: Right-click n3 and choose “Crash”. “Heal” is on the water. By keyboard, press 3, then C, then Shift+J.
     do:
       - { type: crash, node: n3 }
       - { type: partition, groups: [[n1, n2, n3, c1]] }
@@ -118,7 +118,8 @@ steps:
 
   - say: Right-click n1 and choose “Fire timer”, then “election timeout”.
     point: [n1, logs]
-    hint: By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
+    hint: >
+      “Fire timer” lists the timers that are running. By keyboard, go to n1 with Tab, and open its menu with Shift+F10.
     do:
       - { type: fire, node: n1, timer: election }
     until: n1 leads

@@ -24,6 +24,17 @@ function warningsOf(fields: object, rules: object): string[] {
   return [...scenario.remarks, ...challengeWarnings(scenario, text, 'a')];
 }
 
+test('By hand, a challenge needs a time limit only for timed commands', () => {
+  const untimed = { ...OPENING, until: undefined };
+  const rules = (...goal: string[]) => ({ goal, moves: ['deliver'], par: 1 });
+  const graded = (goal: string[], ...lines: string[]) => gradeLines(homework(untimed, rules(...goal)), lines);
+  expect(warningsOf(untimed, rules('red chosen'))).toEqual([]);
+  expect(brief(graded(['red chosen'], 'n1 sends accept to n1, n2'))).toBe('solved in 1');
+  expect(brief(graded(['n1 accepts red', 'never red chosen'], RED[1]!, 'let it run'))).toBe('solved in 1');
+  expect(graded(['red chosen'], RED[1]!, 'let it run').reason).toContain('had not happened by the last step');
+  expect(() => homework({ trace: [], until: undefined })).toThrow('until is missing');
+});
+
 describe('with timed commands', () => {
   const setup = homework();
 
