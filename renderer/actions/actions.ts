@@ -124,6 +124,13 @@ export function useActions() {
     return unmet ? asSentences(unmet) : (forbidden?.(context(null)) ?? null);
   }
 
+  /** Tells the user why the action is ruled out, and returns whether it is. */
+  function refuseIfForbidden(action: Action): boolean {
+    const detail = whyForbidden(action);
+    if (detail !== null) ui.toast({ tone: 'hint', title: 'That move is not allowed', detail });
+    return detail !== null;
+  }
+
   const allowedActions = (): Action[] => actions.filter((action) => whyForbidden(action) === null);
 
   /** Returns why the run forbids the action (it lacks a feature, or is locked), or `null`. */
@@ -151,9 +158,7 @@ export function useActions() {
   function perform(action: Action, node?: NodeId | null, key: string | null = null): void {
     const override = ui.cover?.actions[action.id];
     if (override !== undefined) return void override.perform();
-    const forbidden = whyForbidden(action);
-    if (forbidden !== null)
-      return void ui.toast({ tone: 'hint', title: 'That move is not allowed', detail: forbidden });
+    if (refuseIfForbidden(action)) return;
     const lock = lockReason(action);
     if (lock !== null) return run.refuse('', lock);
     const about = context(node, key);
@@ -173,6 +178,7 @@ export function useActions() {
       allowedActions()
         .filter((action) => action.perNode === true)
         .map((action) => bindTo(action, node)),
+    refuseIfForbidden: (id: string): boolean => refuseIfForbidden(actionNamed(id)),
     perform: (id: string, node?: NodeId | null, key: string | null = null): void => perform(actionNamed(id), node, key),
   };
 }

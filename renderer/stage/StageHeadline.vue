@@ -10,6 +10,7 @@ import { withRecovery } from '#view/model/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
 import { onDemand } from '../lib/on-demand.ts';
+import { forPointer } from '../lib/pointer.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
@@ -108,10 +109,12 @@ function detailSentences(): readonly string[] {
   if (failure.value !== null) return failure.value.facts;
   const isScripted = run.session?.header.script?.some(({ command }) => command.type === 'propose');
   const rivals = props.values?.split('\n');
-  return detailOf(
+  const sentences = detailOf(
     headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted, false, rivals),
     situation.value,
   );
+  // Before the first slot, the line is an instruction. Later ones may quote the user's values.
+  return props.slotNumber === 0 ? sentences.map(forPointer) : sentences;
 }
 
 /** The length of the lines that the headline leaves, px. */

@@ -12,7 +12,7 @@ import { useLesson } from '#renderer/stores/lesson.ts';
 import { useStage } from '#renderer/stores/stage.ts';
 import { SLOW } from '../support/tiers.ts';
 import { flushThrottled, one, play, scene, settled, show } from './mounting.ts';
-import { clearStage, node, stubStageLayout } from './stage/stage-scene.ts';
+import { clearStage, drag, node, stubStageLayout } from './stage/stage-scene.ts';
 
 afterEach(clearStage);
 
@@ -104,4 +104,13 @@ it.each([
   actions.perform(id, 1);
   await settled();
   expect([ui.toasts.at(-1)!.detail, run.changes]).toEqual([expect.stringContaining(why), 0]);
+});
+
+it('a drag that a challenge forbids ends before the drop, and says why', SLOW, async () => {
+  stubStageLayout();
+  const { ui } = await open('fewest-cuts');
+  show(StageView);
+  await settled();
+  await drag(5, { x: 20, y: 20 });
+  expect(ui.toasts.at(-1)!.detail).toContain('does not let you move nodes between islands');
 });

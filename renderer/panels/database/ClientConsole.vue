@@ -54,7 +54,7 @@ const isDown = computed(() => database.client !== null && run.world?.nodes.get(d
         @update:model-value="database.server = $event === 'leader' ? 'leader' : Number($event)"
       />
     </div>
-    <RunFieldset>
+    <RunFieldset move="request">
       <TransactionForm v-if="database.form === 'transaction'" :down="isDown" />
       <RegisterForm v-else :down="isDown" />
     </RunFieldset>

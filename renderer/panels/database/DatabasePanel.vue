@@ -23,7 +23,7 @@ const isWide = computed(() => size.value.width >= WIDE);
 const views = computed(() => [
   // Synod cannot see a program's data.
   ...(run.program === null ? [{ value: 'tables', label: 'Servers’ copies' } as const] : []),
-  ...(isWide.value ? [] : [{ value: 'mine', label: 'Send a request' } as const]),
+  ...(isWide.value || !run.allows('request') ? [] : [{ value: 'mine', label: 'Send a request' } as const]),
   { value: 'all', label: 'All requests' } as const,
 ]);
 const view = computed({
@@ -40,7 +40,7 @@ const view = computed({
       </LowerTools>
       <DatabaseTable v-if="view === 'tables'" class="grow" />
       <OperationList v-else-if="view === 'all'" class="part grow inset-focus" tabindex="0" />
-      <ClientConsole v-show="isWide || view === 'mine'" class="part grow">
+      <ClientConsole v-if="run.allows('request')" v-show="isWide || view === 'mine'" class="part grow">
         <h3 v-if="isWide" class="small-text semibold">Send a request</h3>
       </ClientConsole>
     </template>

@@ -52,7 +52,10 @@ async function submit(): Promise<void> {
     );
   const busy = own.whyBusy(node);
   if (busy !== null)
-    return run.refuse('Propose the value', `${busy} Wait for it, or name another ${slotName.value}: press P.`);
+    return run.refuse(
+      'Propose the value',
+      `${busy} Wait for it, or name another ${slotName.value} with “Propose a value…” in its menu.`,
+    );
   const operation = isWrite.value ? parseWriteText(value, usualKey.value) : null;
   if (typeof operation === 'string') return run.refuse(`${verb.value} the value`, operation);
   if (operation !== null && !canSendOperation(run, operation)) return;

@@ -77,11 +77,7 @@ useFindable(() =>
         </button>
       </template>
     </header>
-    <UiEmpty
-      v-if="node === null"
-      title="No node is selected"
-      text="Click a node, or press its number, to read its log."
-    >
+    <UiEmpty v-if="node === null" title="No node is selected" text="Select a node to read its log.">
       <div class="choices flex-wrap">
         <button
           v-for="id in run.actors"

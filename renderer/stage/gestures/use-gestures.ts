@@ -1,9 +1,11 @@
 /** Turns the pointer and the keys on the stage into drags, cuts, clicks and menus, and carries out what they ask for. */
 import { nextTick, shallowRef, watch, type Ref } from 'vue';
 import { shownIslands } from '#engine/network/bridges.ts';
+import { sameGroups } from '#engine/network/topology.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { islandKey } from '#view/stage/layout/layout.ts';
+import { useActions } from '../../actions/actions.ts';
 import { allowsBridge, plannedTopology, rearrange, withCompanions } from '../../actions/partition.ts';
 import { FINGER_REACH, isTouch } from '../../lib/pointer.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
@@ -39,6 +41,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   const ui = useUi();
   const stage = useStage();
   const members = useMembers();
+  const actions = useActions();
   const { layout, shown } = arrangement;
 
   /** The multi-selection: nodes that are dragged together. */
@@ -71,6 +74,13 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
   const dock = useDock(drag.drag, arrangement);
 
   watch(shown, () => drag.follow());
+  // A drag must not preview islands that a challenge forbids, unless it may be on its way to the bin.
+  watch(drag.drag, (now) => {
+    if (run.allows('partition') || run.allows('members')) return;
+    if (now.phase !== 'dragging' || sameGroups(now.preview, shown.value)) return;
+    drag.cancel();
+    actions.refuseIfForbidden('isolate');
+  });
   watch(
     () => run.session?.run,
     () => {

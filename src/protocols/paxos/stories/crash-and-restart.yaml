@@ -3,7 +3,7 @@ synod: 1
 title: Crash and restart
 about: >
   n2 and n3 crash: one between two steps, the other after it has saved a promise and before it could send it. Two of
-  five may be down, so the next value is chosen without them. Both restart with their disks. Click n3 and read its
+  five may be down, so the next value is chosen without them. Both restart with their disks. Select n3 and read its
   log: it saved its promise, although that never arrived anywhere.
 protocol: paxos
 nodes: 5
