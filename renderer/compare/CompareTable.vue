@@ -16,6 +16,7 @@ import {
   type TitledMeasurement,
   type RepeatedComparison,
 } from '#contract/index.ts';
+import { withMoments } from '#util/format.ts';
 import UiTip from '../components/UiTip.vue';
 import { MAIN_COLUMNS, tableCell } from './table.ts';
 import { useComparison } from './store.ts';
@@ -142,7 +143,7 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
       </tbody>
     </table>
     <p v-if="notes.length > 0" class="notes small-print" :class="{ live: repeated === null }">
-      {{ notes.join(' ') }}
+      {{ withMoments(notes.join(' ')) }}
     </p>
   </div>
 </template>

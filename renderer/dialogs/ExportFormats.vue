@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue';
 import type { ExportFormat } from '#contract/index.ts';
 import { placeOfStep } from '#engine/cluster/place.ts';
+import { typedMoment } from './typed-moment.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
@@ -59,12 +60,12 @@ const groups: readonly {
  */
 const blocked = computed(() => (run.isRecording || run.session?.recording ? null : run.locked));
 
-/** The time range, in virtual seconds. Empty means the start or the end of the run. */
-const from = ref<number | ''>('');
-const until = ref<number | ''>('');
+/** The time range, as typed. Empty means the start or the end of the run. */
+const from = ref('');
+const until = ref('');
 const timeRange = computed(() => ({
-  ...(from.value !== '' && { from: Math.round(from.value * 1_000_000) }),
-  ...(until.value !== '' && { until: Math.round(until.value * 1_000_000) }),
+  ...(from.value !== '' && { from: typedMoment(from.value) ?? NaN }),
+  ...(until.value !== '' && { until: typedMoment(until.value) ?? NaN }),
 }));
 /** The last step to export. Empty means the end of the run. */
 const step = ref<number | ''>('');
@@ -78,12 +79,14 @@ const hasTimes = stepCount.value === 0 || run.liveWorld()!.at > 0;
 const rangeError = computed(() => {
   if (!hasTimes) return '';
   const { from: first = 0, until: last = Infinity } = timeRange.value;
-  if (first < 0) return 'The start must be 0 s or later.';
+  if (Number.isNaN(first + last)) return 'Write a moment such as 0:35.4.';
   return first >= last ? 'The end must be after the start.' : '';
 });
 
 const lesson = useLesson();
-const hasRange = computed(() => (hasTimes && (Boolean(from.value) || until.value !== '')) || stepEnd.value !== null);
+const hasRange = computed(
+  () => (hasTimes && (Boolean(timeRange.value.from) || until.value !== '')) || stepEnd.value !== null,
+);
 const pageMeaning = computed(() => {
   if (hasRange.value) return 'A live page holds the whole run. Clear the range to export one.';
   const exercise = lesson.view?.practice ? 'practice set' : 'lesson';
@@ -127,13 +130,8 @@ async function copyCommand(): Promise<void> {
   <p v-if="blocked !== null" role="alert">{{ blocked }}</p>
   <fieldset v-if="hasTimes" class="flex-row flex-wrap gap-2">
     <legend class="muted-text">Time range</legend>
-    <label class="muted-text"
-      >from <input v-model.number="from" class="field" type="number" min="0" step="any" placeholder="0" /> s</label
-    >
-    <label class="muted-text"
-      >until
-      <input v-model.number="until" class="field" type="number" min="0" step="any" placeholder="the end" /> s</label
-    >
+    <label class="muted-text">from <input v-model.trim="from" class="field" placeholder="0:00.0" /></label>
+    <label class="muted-text">until <input v-model.trim="until" class="field" placeholder="the end" /></label>
     <span v-if="rangeError !== ''" class="wrong danger-text" role="alert">{{ rangeError }}</span>
   </fieldset>
   <fieldset v-if="stepCount > 0" class="flex-row flex-wrap gap-2">

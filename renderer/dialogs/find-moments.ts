@@ -6,7 +6,7 @@ import { momentDecimals } from '#view/model/moment-text.ts';
 import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#engine/cluster/place.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
-import { timeUs } from '#scenario/quantity.ts';
+import { typedMoment } from './typed-moment.ts';
 import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';
@@ -67,12 +67,6 @@ export function sentenceEntries(
       kind: whenText(run, { at, seq }),
       perform: () => timeline.seek(seq + 1),
     }));
-}
-
-/** Parses `0:35.4`, `00:35.418`, `35.4`, `35.4 s` or `1 min 40 s` into µs. */
-function typedMoment(typed: string): number | null {
-  const text = typed.trim().replace(/^(\d+):/, '$1 min ');
-  return /^\d/.test(text) ? (timeUs(text) ?? timeUs(`${text}s`)) : null;
 }
 
 export function timeEntries(typed: string, run: RunStore, timeline: TimelineStore): PaletteEntry[] {

@@ -16,6 +16,7 @@ import { useTrace } from '#renderer/stores/trace.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import type { DecisionPoint } from '#contract/index.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { type } from './typing.ts';
 import { eventually } from '../support/eventually.ts';
 import { eventsOf } from '../support/events.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
@@ -315,6 +316,22 @@ describe('export', () => {
     await settled();
     // Flags alone would give this run the client of a default run.
     expect(on.bridge.copied).toEqual({ text: expect.stringContaining('client:\n  enabled: true\nuntil: 12 s') });
+  });
+
+  it('the range of an export takes moments as the clock shows them', async () => {
+    show(ExportDialog);
+    await settled();
+    const [from, until] = document.querySelectorAll<HTMLInputElement>('fieldset input');
+    type(from!, '0:05.5');
+    for (const [typed, error] of [
+      ['soon', 'Write a moment such as 0:35.4.'],
+      ['5', 'The end must be after the start.'],
+      ['0:06.0', undefined],
+    ] as const) {
+      type(until!, typed);
+      await settled();
+      expect(document.querySelector('.wrong')?.textContent).toBe(error);
+    }
   });
 
   it('a default run is copied as a command with flags alone', async () => {

@@ -4,6 +4,7 @@ import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
 import { commandLineOf } from '#contract/fuzz-command.ts';
 import type { LabFinding } from '#contract/index.ts';
 import { countText } from '#view/model/moment-text.ts';
+import { withMoments } from '#util/format.ts';
 import { useLab, type LabJobState } from '../../stores/lab.ts';
 import { counted, sizeText } from './lab-text.ts';
 
@@ -35,7 +36,7 @@ const isWindows = navigator.platform.startsWith('Win');
           >seed {{ finding.seed }}</span
         >
       </p>
-      <p class="text selectable">{{ finding.violation.text }}</p>
+      <p class="text selectable">{{ withMoments(finding.violation.text) }}</p>
       <p class="size small-print flex-row flex-wrap">
         <span v-if="finding.before !== null"><span class="sr-only">was: </span>{{ sizeText(finding.before) }}</span>
         <ArrowRight v-if="finding.before !== null" class="arrow" role="img" aria-label="shrunk to:" />
