@@ -4,7 +4,7 @@ import { moveTexts } from '#engine/cluster/commands/moves.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { TRACE_UNTIL } from '#kit/trace.ts';
 import { scoreText } from '#teaching/challenge/verdict.ts';
-import { capital, latencyText } from '#util/format.ts';
+import { capital, latencyText, momentText } from '#util/format.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import ExpectationIcon from '../components/ExpectationIcon.vue';
 import { scrollToShow } from '../lib/embedded.ts';
@@ -114,9 +114,7 @@ watch(
       <p v-if="run.past !== null" class="detail">You are viewing the past. This card judges the whole branch.</p>
       <template v-if="!isSolved">
         <h3 class="detail">
-          Allowed moves<template v-if="hasLimit"
-            >, with a time limit of {{ latencyText(challenge.until).replace(/ 0 s$/, '') }}</template
-          >
+          Allowed moves<template v-if="hasLimit">, with a time limit of {{ latencyText(challenge.until) }}</template>
         </h3>
         <ul class="moves small-text">
           <li v-for="{ text, control } in allowedMoves" :key="text">
@@ -141,7 +139,8 @@ watch(
         :disabled="run.locked !== null"
         @click="waitForCommand"
       >
-        {{ wait.holds ? 'Hold all until' : 'Wait for' }} the command at {{ latencyText(wait.at) }}
+        {{ wait.holds ? 'Hold all until' : 'Wait for' }} the command at
+        {{ momentText(wait.at, wait.at % 100_000 === 0 ? 1 : 3) }}
       </button>
       <p class="score detail flex-wrap">
         <span>Moves <b>{{ status?.moves ?? '–' }}</b></span>

@@ -16,7 +16,6 @@ import { useTrace } from '#renderer/stores/trace.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import type { DecisionPoint } from '#contract/index.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
-import { type } from './typing.ts';
 import { eventually } from '../support/eventually.ts';
 import { eventsOf } from '../support/events.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
