@@ -98,7 +98,7 @@ function save(kind: 'csv' | 'svg'): void {
 .bar {
   gap: 0 var(--space-3);
   min-height: 48px;
-  padding: 0 var(--space-4);
+  padding: var(--space-1) var(--space-4);
   border-bottom: 1px solid var(--line);
 }
 

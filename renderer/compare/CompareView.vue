@@ -383,7 +383,8 @@ h1 {
 
 @media (min-width: 740px) {
   .inspecting .clusters {
-    grid-template-columns: repeat(var(--count), minmax(240px, 1fr));
+    grid-template-columns: repeat(var(--count), minmax(225px, 1fr));
+    padding-inline: var(--space-2);
     gap: var(--space-2);
   }
 }

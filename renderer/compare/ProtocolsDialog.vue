@@ -111,7 +111,7 @@ async function begin(number: number): Promise<void> {
 </script>
 
 <template>
-  <UiDialog title="Compare protocols" width="680px" height="440px" @close="emit('close')">
+  <UiDialog title="Compare protocols" width="680px" height="540px" @close="emit('close')">
     <form id="compare-protocols" ref="form" class="grid-gap-3" @submit.prevent="submit">
       <h3 ref="heading" class="flex-row space-between" tabindex="-1">
         <span class="semibold">{{ QUESTIONS[step] }}</span> <span v-if="source === 'own'" class="small-print"

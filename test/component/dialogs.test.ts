@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { actions } from '#renderer/actions/actions.ts';
 import HelpDialog from '#renderer/dialogs/manual/HelpDialog.vue';
 import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
@@ -147,4 +147,17 @@ describe('the help’s About page', () => {
     await settled();
     expect(one('dl').textContent).toContain('linux x64');
   });
+});
+
+it.each([true, false])('in a frame, a dialog takes the focus only if the frame has it (%s)', async (hasFocus) => {
+  await scene();
+  vi.stubGlobal('parent', {});
+  const spy = vi.spyOn(document, 'hasFocus').mockReturnValue(hasFocus);
+  onTestFinished(() => {
+    spy.mockRestore();
+    vi.unstubAllGlobals();
+  });
+  show(ProposeDialog, { node: 1 });
+  await settled();
+  expect(document.activeElement).toBe(hasFocus ? one('#propose-value') : document.body);
 });

@@ -69,7 +69,7 @@ it('standard error is shown as plain text, also for a crashed node', async () =>
 it('the logs of a reporting program stay available at the start of the run', async () => {
   const { run, timeline, ui } = await opened('lock-step', { term: 1, commit: 1, log: [{ term: 1, value: 7 }] });
   show(ChecksPanel);
-  expect(one('h2').textContent).toMatch(/checks hold$/);
+  expect(one('.figure h2').textContent).toMatch(/checks hold$/);
   timeline.seek(0);
   await advanceClock(500);
   expect([run.hasLeaders, run.hasLogs]).toEqual([false, true]);
