@@ -65,7 +65,7 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
       :key="chartKey"
       @vue:mounted="focusChart"
       class="chart"
-      :style="{ height: `max(200px, min(${height}px, 100vh - 214px))` }"
+      :style="{ minHeight: `max(200px, min(${height}px, 100vh - 214px))` }"
       :picture="picture"
       :judged="judged"
       :history="() => file.history"
@@ -83,6 +83,12 @@ onUnmounted(() => void bridge.request('history-file:close', undefined));
 </template>
 
 <style scoped>
+/* The dialog scrolls, so the chart must not. */
+.history-chart.chart {
+  height: auto;
+  overflow: clip;
+}
+
 .chart :deep(.tools) {
   flex: none;
   padding-bottom: var(--space-1);
