@@ -15,7 +15,8 @@ const directions = [
 const cone = useCone();
 const text = computed(() => {
   const what = `${countText(cone.count)} ${cone.count === 1 ? 'packet' : 'packets'}`;
-  return cone.direction === 'causes' ? `${what} led to this` : `${what} followed from this`;
+  const steps = cone.count === 0 ? '' : ` in ${plural(cone.levels.length, 'step')}`;
+  return `${what} ${cone.direction === 'causes' ? 'led to' : 'followed from'} this${steps}`;
 });
 </script>
 
@@ -23,7 +24,7 @@ const text = computed(() => {
   <div v-if="cone.step !== null" class="cone flex-row">
     <UiSegments v-model="cone.direction" class="no-shrink" label="Highlighted events" :choices="directions" />
     <IconButton :icon="Minus" label="One step fewer" side="top" :disabled="cone.depth === 1" @click="cone.grow(-1)" />
-    <span class="small-print" role="status">{{ text }} in {{ plural(cone.levels.length, 'step') }}</span>
+    <span class="small-print" role="status">{{ text }}</span>
     <IconButton :icon="Plus" label="One step more" side="top" :disabled="!cone.canGrow" @click="cone.grow(1)" />
     <IconButton :icon="X" label="Clear the highlight" side="top" @click="cone.select(null, null)" />
   </div>
@@ -31,6 +32,7 @@ const text = computed(() => {
 
 <style scoped>
 span {
+  padding-inline: 2px;
   line-height: 14px;
   text-align: center;
 }

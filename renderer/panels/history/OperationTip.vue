@@ -32,8 +32,9 @@ const role = computed(() => {
       {{ call.result === null ? 'no answer' : describeResult(call.result) }}
     </p>
     <p class="muted-text">{{ timesText(call, record) }}</p>
-    <p v-if="canSeek" class="muted-text">
-      {{ isTouch ? 'Tap' : 'Click' }}
+    <!-- A tap has gone there already, and a taller tooltip would hide the chart. -->
+    <p v-if="canSeek && !isTouch" class="muted-text">
+      Click
       {{ bar.open ? 'to go to the request' : 'the left half to go to the request, the right half for the reply' }}
     </p>
   </div>

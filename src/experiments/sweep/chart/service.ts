@@ -60,6 +60,7 @@ export function serviceOption(all: readonly NamedSeries[], frame: ChartFrame, he
       type: 'value',
       min: 0,
       max: until,
+      splitNumber: plotWidth < 400 ? 3 : 5,
       splitLine: { show: false },
       axisLabel: {
         ...style.axisLabel,
