@@ -194,7 +194,9 @@ watch(
     <PracticeResult v-if="lesson.result && view.practice" :result="lesson.result" :protocol="view.practice.protocol" />
     <div v-else class="text task-body selectable" tabindex="0" role="group" aria-label="Step">
       <div class="step" aria-live="polite" aria-atomic="true">
-        <p class="count">Step {{ view.index + 1 }} of {{ view.count }} <b>{{ labels[view.kind] }}</b></p>
+        <p class="count" :class="{ 'sr-only': ui.compact }">
+          Step {{ view.index + 1 }} of {{ view.count }} <b>{{ labels[view.kind] }}</b>
+        </p>
         <p class="say"><NodeText :text="forPointer(view.say)" /></p>
       </div>
       <ol v-if="view.answers.length > 0" class="answers" :class="{ wordy: isWordy }" aria-label="Answers">
@@ -325,7 +327,7 @@ h2:not(.sr-only) {
 .ticks {
   display: flex;
   gap: 2px;
-  padding: 0 var(--space-4);
+  padding: 2px var(--task-inset) 0;
 }
 
 .ticks i {
@@ -358,7 +360,7 @@ b {
 
 .answers {
   display: grid;
-  gap: 6px;
+  gap: min(6px, var(--task-gap));
   margin-top: var(--task-gap);
 }
 
