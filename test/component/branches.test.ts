@@ -103,7 +103,7 @@ describe('branches', () => {
     expect(textContent).toMatch(/\d+ events in common/);
     expect(textContent).toContain('the network is partitioned: n1 and n2 | n3 and n4 | n5');
     expect(textContent).toContain('prepare');
-    const rows = [...document.querySelectorAll('.scroll tbody tr')];
+    const rows = [...document.querySelectorAll('table[aria-label]:not(.facts, .messages) tbody tr')];
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.some((row) => row.classList.contains('differs'))).toBe(true);
   });

@@ -41,7 +41,7 @@ const view = computed({
       <DatabaseTable v-if="view === 'tables'" class="grow" />
       <OperationList v-else-if="view === 'all'" class="part grow inset-focus" tabindex="0" />
       <ClientConsole v-if="run.allows('request')" v-show="isWide || view === 'mine'" class="part grow">
-        <h3 v-if="isWide" class="small-text semibold">Send a request</h3>
+        <p v-if="isWide" class="semibold">Send a request</p>
       </ClientConsole>
     </template>
     <UiEmpty
