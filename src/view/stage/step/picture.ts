@@ -194,6 +194,7 @@ function placeCount(
     const size = { width: Math.max(COUNT_HEIGHT, widthOf(text, COUNT_SIZE) + 14), height: COUNT_HEIGHT };
     // Straight outwards, it may also stand beyond the node's words.
     const ways = [...TURNS.map((turn) => ({ turn, beyond: 0 })), ...BEYOND.map((beyond) => ({ turn: 0, beyond }))];
+    if (layout.width < NARROW_STAGE) ways.push(...TURNS.map((turn) => ({ turn, beyond: 16 })));
     return ways.map(({ turn, beyond }) => {
       const way = polar({ x: 0, y: 0 }, outwards + turn, 1);
       // On a narrow stage, a count at the corner of its disc would pass for a neighbour's.
