@@ -56,6 +56,8 @@ export function isTakingKeys(event: KeyboardEvent): boolean {
   const { target } = event;
   if (!(target instanceof HTMLElement)) return false;
   if ((target.isContentEditable || target.matches('textarea, select, input')) && isForField(event)) return true;
+  // A shortcut can put the focus into such a list, whose keys must then work without a Tab first.
+  if (/^(Arrow|Home$|End$|Enter$)/.test(event.key) && target.closest('[data-takes-keys]') !== null) return true;
   return target.closest('[aria-modal="true"], [role="menu"], [role="listbox"], [role="alertdialog"]') !== null;
 }
 

@@ -201,7 +201,6 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
     id: `view ${tab}`,
     title: labelOfPanel(tab, run.protocol),
     kind: 'View',
-    ...(tab === 'chosen' && { about: `${run.face.words.chosen} ${run.face.table.title}` }),
     ...(tab === 'node' && { about: 'log inspector memory disk' }),
     perform: () => ui.showBeside(tab),
   }));
@@ -216,7 +215,20 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
       ui.legendOpen = true;
     },
   };
-  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: ui.showFrame }, ...below, ...beside, legend];
+  const messages = { ...legend, id: 'view messages', title: 'Messages', about: 'counts by kind, cost, round trips' };
+  const column: PaletteEntry = {
+    id: 'view column',
+    title: capital(slotWord(run.protocol)),
+    kind: 'View',
+    about: `detail of a column: ${run.face.words.chosen} ${run.face.table.title}`,
+    perform() {
+      if (ui.isPresentation) ui.present(false);
+      ui.showBelow('rows');
+      ui.columnOpen = true;
+    },
+  };
+  const details = [...(run.program === null || ui.runFeatures.log ? [column] : []), legend, messages];
+  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: ui.showFrame }, ...below, ...beside, ...details];
 }
 
 function fileEntries(files: PaletteSources['files']): PaletteEntry[] {

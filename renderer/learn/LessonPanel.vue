@@ -155,7 +155,8 @@ watch(
 );
 watch(
   () => props.view.point.includes('legend'),
-  (isPointed) => (ui.legendOpen = isPointed),
+  // On a small stage the legend would hide the nodes, so only its button is pointed at.
+  (isPointed) => (ui.legendOpen = isPointed && !ui.slim && !ui.compact),
   { immediate: true },
 );
 onMounted(takeFocus);

@@ -227,7 +227,7 @@ describe('the violation card', () => {
 
   it('the violation card has buttons to seek, list the events, open the panel and save the run', SLOW, async () => {
     const { on, violation } = await violated();
-    on.ui.tab = 'chosen';
+    on.ui.tab = 'branches';
     await settled();
     button('Show the moment').click();
     await settled();

@@ -2,7 +2,7 @@ import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
 import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
 import { throughput } from '#renderer/panels/database/operations.ts';
-import { thumbPositionsOf, mixOf, sharesOf } from '#renderer/panels/settings/load-mix.ts';
+import { boundsOf, mixOf, sharesOf, withShare } from '#renderer/panels/settings/load-mix.ts';
 import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import { clear, one, press, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
@@ -42,10 +42,18 @@ describe('the load settings', () => {
         expect(mix.reads + mix.swaps).toBeLessThanOrEqual(100);
         expect(sharesOf(mix).reduce((sum, share) => sum + share, 0)).toBe(100);
         if (bounds[0] < 100)
-          thumbPositionsOf(mix).forEach((place, i) => expect(Math.abs(place - bounds[i]!)).toBeLessThanOrEqual(1));
+          boundsOf(mix).forEach((place, i) => expect(Math.abs(place - bounds[i]!)).toBeLessThanOrEqual(1));
       }),
     );
   });
+});
+
+it.each([
+  [1, 10, [50, 10, 10, 30]],
+  [1, 45, [50, 45, 5, 0]],
+  [2, 70, [30, 0, 70, 0]],
+])('setting share %i of a load to %i changes the puts first', (index, share, shares) => {
+  expect(sharesOf(withShare({ transactions: 50, reads: 40, swaps: 20 }, index, share))).toEqual(shares);
 });
 
 describe('settings of the protocol', () => {

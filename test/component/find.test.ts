@@ -193,6 +193,8 @@ it.each([
   ['diagram', { presenting: false, lowerOpen: true }],
   ['latency', { presenting: false, settingsOpen: true }],
   ['checks', { presenting: false, sideOpen: true, tab: 'checks' }],
+  ['instance', { presenting: false, lowerTab: 'rows', columnOpen: true }],
+  ['messages', { presenting: false, legendOpen: true }],
   ['n3', { presenting: true }],
 ])('Find ends a presentation only to show a panel: %s', SLOW, async (typed, then) => {
   const { ui } = await scene();

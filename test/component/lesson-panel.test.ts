@@ -138,6 +138,7 @@ describe('while a question is open', () => {
         if (!LONG && step !== questions.at(-1)) continue;
         on.selection.selectNode(2);
         on.selection.selectSlot(1);
+        on.ui.columnOpen = true;
         useQuorums().toggle();
         for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
         for (const view of on.ui.views) {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '#view/model/headline.ts';
 import { countTexts, islandStatus } from '#view/model/islands.ts';
-import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { captionOf } from '#view/stage/captions.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
@@ -267,7 +267,7 @@ it.each(['multipaxos', 'raft', 'zab'])(
     await on.run.switchRun('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));
     await play(on, 12 * SECOND);
     useSelection().selectSlot([...on.run.world!.chosen.values()].find(({ value }) => /^c\d/.test(value))!.slot);
-    show(DecisionsPanel);
+    show(ColumnDetail);
     await settled();
     expect(document.querySelector('.value.chosen')?.textContent).toMatch(/\bc\d: /);
   },

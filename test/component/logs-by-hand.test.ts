@@ -1,8 +1,9 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import NextStep from '#renderer/panels/steps/NextStep.vue';
 import { useByHand } from '#renderer/stores/by-hand.ts';
 import { useDatabase } from '#renderer/stores/database.ts';
+import { isTouch } from '#renderer/lib/pointer.ts';
 import { controlAt } from '#renderer/panels/rows/control-cells.ts';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
@@ -12,7 +13,7 @@ import { AuditScene } from '../property/claims/scene.ts';
 import { FIGURE_8_PARTS, FIGURE_8_START } from '../support/figure-8-clicks.ts';
 import { SLOW } from '../support/tiers.ts';
 import { headerWith } from '../support/trace.ts';
-import { clear, flushThrottled, one, scene, show } from './mounting.ts';
+import { advanceClock, clear, flushThrottled, one, scene, show } from './mounting.ts';
 
 const control = (place: string) => one(`[data-log-control="${place}"]`);
 const steps = () => useByHand().steps.map(({ step }) => useByHand().textOf(step));
@@ -54,6 +55,22 @@ async function begin(protocol: string) {
 }
 
 afterEach(clear);
+
+it('a finger that rests on a cell opens its menu, and takes no step', SLOW, async () => {
+  await begin('raft');
+  const grid = Object.assign(one('[role="grid"]'), { setPointerCapture() {} });
+  const [x, y] = control('1:stand')
+    .getAttribute('transform')!
+    .match(/[\d.]+/g)!
+    .map(Number);
+  const at = { clientX: x + 5, clientY: y + 5, pointerType: 'touch' };
+  onTestFinished(() => void (isTouch.value = false));
+  grid.dispatchEvent(new PointerEvent('pointerdown', at));
+  await advanceClock(600);
+  grid.dispatchEvent(new PointerEvent('pointerup', at));
+  await drawn();
+  expect([one('[role="menu"]').textContent, steps()]).toEqual(['Let n1 stand for election', []]);
+});
 
 it('figure 8 takes at most 28 clicks, and a handout keeps all but the buttons', () => {
   const run = new AuditScene(headerWith(FIGURE_8_START));

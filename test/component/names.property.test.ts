@@ -53,14 +53,13 @@ async function shown(header: RunHeader, until: number) {
     const isSplit = (one: Element) => sentences.has(one) || sentences.has(one.parentElement);
     const isFitted = (one: Element) => one.closest('svg, button[data-node] *, .headline .why') !== null;
     // The mean number of messages, such as 12.5, is no rank.
-    const isMean = (one: Element) =>
-      ui.tab === 'messages' && one.closest('aside.right') && /^[\d.]+$/.test(one.textContent.trim());
+    const isMean = (one: Element) => one.closest('.legend-card') && /^[\d.]+$/.test(one.textContent.trim());
     fitted.push(...pageTexts(app, (one) => isFitted(one) || isSplit(one)));
     texts.push(...pageTexts(app, (one) => !isFitted(one) && !isSplit(one) && !isMean(one)));
     for (const one of sentences) if (!isFitted(one!)) texts.push(one!.textContent);
   };
   const { digest } = bridge.cluster;
-  ui.settingsOpen = true;
+  ui.legendOpen = ui.columnOpen = true;
   selection.selectNode(run.nodes[1]!);
   selection.selectSlot([...run.world!.special].findLast(([, sort]) => sort === 'members')?.[0] ?? null);
   for (let at = 0; at < 6; at++) {

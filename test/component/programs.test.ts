@@ -73,7 +73,7 @@ it('the logs of a reporting program stay available at the start of the run', asy
   timeline.seek(0);
   await advanceClock(500);
   expect([run.hasLeaders, run.hasLogs]).toEqual([false, true]);
-  expect(ui.panels).toContain('chosen');
+  expect(ui.runFeatures.log).toBe(true);
 });
 
 it('a run of a lock-step program can be forked, but blocks searches and accepts only numeric database keys', async () => {

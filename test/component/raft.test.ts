@@ -5,7 +5,7 @@ import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { logExtent, serverRows, stateOf, type ServerRow } from '#view/model/server-rows.ts';
 import { findableEntries } from '#renderer/actions/findable.ts';
-import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { entryFacts, slotTipFactsOf, slotFactsText } from '#renderer/panels/rows/slot-facts.ts';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
@@ -187,7 +187,7 @@ describe('entries', () => {
   it('a Raft entry shows the terms in which it was appended and committed', SLOW, async () => {
     const on = await cluster(12 * SECOND);
     show(ServerRows);
-    show(DecisionsPanel);
+    show(ColumnDetail);
     on.selection.selectSlot(3);
     await settled();
     expect(one('.outcome').textContent.replace(/\s+/g, ' ')).toContain(

@@ -3,6 +3,7 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { PLAIN_WRITES } from '#service/client/config.ts';
 import { findableEntries } from '#renderer/actions/findable.ts';
 import { leaderOf } from '#view/model/leader.ts';
+import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '../support/breadth.ts';
 import { clear, one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
@@ -141,10 +142,36 @@ it('a click selects a column or opens a fold', async () => {
   const slot = Number(attributes('data-fold')[0]!.split('-')[1]);
   await click('[data-fold]');
   await click(`[data-column="${slot}"]`);
-  expect([on.selection.slot, on.ui.tab]).toEqual([slot, 'chosen']);
+  expect([on.selection.slot, on.ui.columnOpen]).toEqual([slot, true]);
   await click(`[data-column="${slot}"]`);
   expect(on.selection.slot).toBeNull();
 });
+
+it('a column’s detail opens in the table’s view, and closing it returns the focus to the table', SLOW, async () => {
+  const on = await scene({ us: 12 * SECOND });
+  show(ServerRows);
+  await click('[data-column="1"]');
+  await expect.poll(() => document.querySelector('.rows-view .outcome')?.textContent).toContain('is chosen');
+  one('[aria-label="Close Instance 1"]').click();
+  await expect.poll(() => document.activeElement).toBe(one('[role="grid"]'));
+  expect([on.selection.slot, document.querySelector('.outcome')]).toEqual([null, null]);
+});
+
+it.each(['paxos', 'raft', 'twophase'])(
+  'the table of 15 %s servers has no small print, and fits a phone',
+  SLOW,
+  async (protocol) => {
+    const { run } = await scene({ protocol, nodes: 15, us: 12 * SECOND });
+    for (const width of [320, 360, 1064]) {
+      const table = rowsTable(run.world!, { width, height: 180 });
+      const markup = Object.values(drawRows(table))
+        .flatMap((part) => part.flatMap(([, , draw]) => draw()))
+        .join('');
+      expect(Math.min(...[...markup.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)))).toBe(12);
+      expect(table.columns.at(-1)!.x + table.columns.at(-1)!.width).toBeLessThanOrEqual(width);
+    }
+  },
+);
 
 it('two chosen values show as a conflict, however old the instance is', async () => {
   const on = await scene({ us: 120 * SECOND });

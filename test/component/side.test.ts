@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import NodePanel from '#renderer/panels/side/NodePanel.vue';
 import { useWhy } from '#renderer/stores/why.ts';
 import { latestSlot } from '#view/model/slots.ts';
@@ -14,16 +14,16 @@ const SECOND = 1_000_000;
 
 afterEach(clear);
 
-describe('decisions panel', () => {
+describe('the outcome of a column', () => {
   it('the panel shows a placeholder before the first instance', async () => {
     await scene();
-    show(DecisionsPanel);
+    show(ColumnDetail);
     expect(document.body.textContent).toContain('No ballots yet');
   });
 
   it('the panel shows the voters of the selected instance, and asks why about that instance', SLOW, async () => {
     const on = await scene({ us: 40 * SECOND });
-    show(DecisionsPanel);
+    show(ColumnDetail);
     expect(on.run.world!.chosen.size).toBeGreaterThan(2);
     for (const { slot, value, rank, quorum } of on.run.world!.chosen.values()) {
       on.selection.selectSlot(slot);
@@ -42,7 +42,7 @@ describe('decisions panel', () => {
   it('a crashed learner no longer counts as knowing the value', async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectSlot(1);
-    show(DecisionsPanel);
+    show(ColumnDetail);
     await on.run.command({ type: 'crash', node: 3 });
     await settled();
     expect(one('.outcome').textContent).toContain('known to n1, n2, n4, n5.');
@@ -50,7 +50,7 @@ describe('decisions panel', () => {
 
   it('the panel shows an alert when two values are chosen', async () => {
     const on = await scene({ us: 12 * SECOND });
-    show(DecisionsPanel);
+    show(ColumnDetail);
     on.selection.selectSlot(1);
     // The conflict is faked, since a correct protocol never produces one.
     const { chosen } = on.run.world!;
@@ -62,12 +62,12 @@ describe('decisions panel', () => {
   });
 });
 
-describe('ballots panel', () => {
-  it('the Ballots panel shows promise and vote of every node in the latest instance', async () => {
+describe('the servers of a column', () => {
+  it('a column’s detail shows promise and vote of every node in the latest instance', async () => {
     const on = await scene({ us: 12 * SECOND });
-    show(DecisionsPanel);
-    const rows = [...document.querySelectorAll('tbody tr')];
-    expect(rows).toHaveLength(5);
+    show(ColumnDetail);
+    const rows = on.run.nodes.map((node) => one(`[data-server="${node}"]`).closest('tr'));
+    expect(new Set(rows).size, 'servers that agree share a row').toBeLessThan(5);
     const slot = latestSlot(on.run.world!);
     expect(document.body.textContent).toContain(`Instance ${slot}`);
     for (const [i, node] of [...on.run.world!.nodes.values()].entries()) {
@@ -77,25 +77,25 @@ describe('ballots panel', () => {
     }
   });
 
-  it('the Ballots panel follows the selected instance, and returns to the latest', SLOW, async () => {
+  it('a column’s detail follows the selected instance, and returns to the latest', SLOW, async () => {
     const on = await scene({ us: 40 * SECOND });
-    show(DecisionsPanel);
+    show(ColumnDetail);
     on.selection.selectSlot(2);
     await settled();
     expect(document.body.textContent).toContain('Instance 2');
     expect(document.body.textContent).toContain(on.run.world!.chosen.get(2)!.value);
-    one<HTMLButtonElement>('button', 'Latest').click();
+    on.selection.selectSlot(null);
     await settled();
     expect(document.body.textContent).toContain(`Instance ${latestSlot(on.run.world!)}`);
   });
 
-  it('the Ballots panel marks nodes that are not acceptors', async () => {
+  it('a column’s detail marks nodes that are not acceptors', async () => {
     await scene({
       nodes: 3,
       us: 9 * SECOND,
       config: { roles: [['proposer', 'learner'], ['acceptor'], ['acceptor', 'learner']] },
     });
-    show(DecisionsPanel);
+    show(ColumnDetail);
     expect(document.querySelectorAll('tbody tr')[0]!.textContent).toContain('not an acceptor');
   });
 });

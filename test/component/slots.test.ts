@@ -3,7 +3,7 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { leaderOf } from '#view/model/leader.ts';
 import { logExtent, serverRows, stateOf } from '#view/model/server-rows.ts';
 import { slotTipFactsOf } from '#renderer/panels/rows/slot-facts.ts';
-import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { findableEntries } from '#renderer/actions/findable.ts';
 import { logCells } from '../support/log-cells.ts';
 import type { World } from '#engine/cluster/world/world.ts';
@@ -109,7 +109,7 @@ describe('panel of slots', () => {
 
   it('the slot chart says who leads, and for how many slots phase 1 was skipped', SLOW, async () => {
     const on = await busy(60 * SECOND);
-    show(DecisionsPanel);
+    show(ColumnDetail);
     await settled();
     const { node, rank } = on.run.world!.terms.at(-1)!;
     const { skipped } = on.run.world!.nodes.get(node)!.view!.replica!;

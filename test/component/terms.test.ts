@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import MessagesPanel from '#renderer/panels/messages/MessagesPanel.vue';
+import LegendCard from '#renderer/stage/packets/LegendCard.vue';
 import {
   packetCountsOf,
   packetsPerValue,
   perValueText,
   packetsText,
   purposeOf,
-} from '#renderer/panels/messages/counters.ts';
+} from '#renderer/stage/packets/counters.ts';
 import { TermMemory } from '#renderer/panels/timeline/terms.ts';
 import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
 import { TimeScale } from '#renderer/run/time-scale.ts';
@@ -168,24 +168,32 @@ describe('message counts', () => {
     expect(packetsPerValue(counters, 'phase2')).toBeCloseTo(8, 0);
   });
 
-  it('message counts appear in the Messages panel', SLOW, async () => {
+  it('message counts appear in the legend', SLOW, async () => {
     const on = await busy(60 * SECOND);
-    show(MessagesPanel);
+    show(LegendCard);
     await advanceClock(250);
     const counters = packetCountsOf(on.run.world!, on.run.protocol);
     const agreement = counters.purposes[0]!;
-    expect(one('.big').textContent).toBe(`${perValueText(agreement.each)} messages per slot`);
+    expect(one('.cost').textContent).toBe(`${perValueText(agreement.each)} messages per slot`);
     const row = [...document.querySelectorAll('tbody tr')].find(
-      (each) => each.querySelector('th')!.textContent === 'Aaccept',
+      (each) => each.querySelector('.name')?.textContent === 'accept',
     )!;
     const accept = agreement.kinds.find(({ kind }) => kind.name === 'accept')!;
     const cells = [...row.querySelectorAll('td')].map((cell) => cell.textContent);
     expect(cells).toEqual([packetsText(accept.total), packetsText(accept.recent), perValueText(accept.each)]);
   });
 
+  it('during a question, the legend counts messages but no decisions', SLOW, async () => {
+    const on = await scene({ us: 12 * SECOND });
+    Object.defineProperty(on.run, 'withholds', { value: true });
+    show(LegendCard);
+    await advanceClock(250);
+    expect([one('thead').textContent, document.querySelector('.costs')]).toEqual(['MessagesTotal', null]);
+  });
+
   it('single-decree Paxos counts phase-1 messages for every instance', SLOW, async () => {
     const on = await scene({ us: 60 * SECOND });
-    show(MessagesPanel);
+    show(LegendCard);
     await advanceClock(250);
     const counters = packetCountsOf(on.run.world!, on.run.protocol);
     expect(counters.term).toBeNull();

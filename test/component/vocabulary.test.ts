@@ -16,7 +16,6 @@ import { opened } from './program-scene.ts';
 import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
-const SIDE = ['story', 'chosen', 'node', 'messages', 'checks', 'branches'] as const;
 
 /** For each protocol, the terms of other protocols that must not appear in its views. */
 const foreign: { readonly [protocol: string]: RegExp } = {
@@ -64,11 +63,11 @@ describe.each(breadth(['raft', 'zab'], Object.keys(foreign)))('a run of %s', (pr
     await look('the stage, parted');
     if (protocol !== 'program') await on.run.command({ type: 'partition', groups: [[...on.run.actors]] });
     if (protocol !== 'program') await play(on, 8 * SECOND);
-    on.ui.settingsOpen = true;
+    on.ui.legendOpen = on.ui.columnOpen = true;
     on.selection.selectNode(1);
     for (const slot of [null, 3]) {
       on.selection.selectSlot(slot);
-      for (const tab of SIDE) {
+      for (const tab of on.ui.panels) {
         on.ui.tab = tab;
         await vi.dynamicImportSettled();
         await advanceClock(300);
@@ -99,7 +98,6 @@ describe.each(breadth(['raft', 'zab'], Object.keys(foreign)))('a run of %s', (pr
     expect(Object.fromEntries(found)).toEqual({});
     if (on.run.face.entries === undefined) return;
     // Confirms that the scan sees panels and their tooltips.
-    on.ui.tab = 'messages';
     const text = `Each: messages per committed ${on.run.face.words.slot![0]}. Messages that a node sends to itself are included.`;
     await eventually(async () => {
       await settled();

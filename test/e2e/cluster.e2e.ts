@@ -25,6 +25,7 @@ test('five nodes choose values, and stage, panels and log agree about each of th
     expect(votes.map(({ node }) => node)).toEqual(expect.arrayContaining([...quorum]));
     expect(quorum.length).toBeGreaterThanOrEqual(3);
     await expect(person.panel('chosen')).toContainText(`"${value}" is chosen, known to`);
+    await page.getByRole('button', { name: `Close Instance ${slot}` }).click();
 
     for (const node of [1, 2, 3, 4, 5]) {
       const knows = new RegExp(`knows ${value} is chosen`);

@@ -261,20 +261,22 @@ export class Person {
     return this.page.locator('.preview');
   }
 
-  /** Reads the table of ballots, which must be visible. */
+  /** Reads the servers of a column's detail, which must be visible. */
   async ballots(): Promise<BallotRow[]> {
-    const rows = this.page.getByRole('table', { name: /^Ballots of instance/ }).locator('tbody tr');
+    const rows = this.page.getByRole('table', { name: /^Ballots of instance/ }).locator('[data-server]');
     return rows.evaluateAll((all) =>
-      all.map((row) => {
-        const [promise, vote] = row.querySelectorAll('td');
-        const text = (cell: Element | undefined, part: string) => cell?.querySelector(part)?.textContent ?? '';
-        return {
-          node: Number(/\d+/.exec(row.querySelector('button')!.getAttribute('aria-label')!)![0]),
-          promised: text(promise, '.rank'),
-          accepted: text(vote, '.rank'),
-          value: text(vote, '.value'),
-        };
-      }),
+      all
+        .map((server) => {
+          const [promise, vote] = server.closest('tr')!.querySelectorAll('td');
+          const text = (cell: Element | undefined, part: string) => cell?.querySelector(part)?.textContent ?? '';
+          return {
+            node: Number(server.getAttribute('data-server')),
+            promised: text(promise, '.rank'),
+            accepted: text(vote, '.rank'),
+            value: text(vote, '.value'),
+          };
+        })
+        .sort((a, b) => a.node - b.node),
     );
   }
 

@@ -38,12 +38,12 @@ for (const theme of sample(['Light', 'Dark'], 0)) {
     await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
     await app.pick('Window and help', `${theme} theme`);
     await expect(page.getByRole('button', { name: 'Window and help' })).toBeFocused();
-    await person.show('Messages');
+    await person.show('Legend');
     await person.app.advance(150);
     await expect.poll(() => applied(person, 1)).toBeGreaterThan(250);
     await app.request('session:command', { type: 'crash', node: 2 });
     await page.getByRole('grid').focus();
-    await expectAccessible(person, 'slots and messages', '[data-logs], .side, .strip');
+    await expectAccessible(person, 'slots and messages', '[data-logs], .legend, .side, .strip');
   });
 }
 

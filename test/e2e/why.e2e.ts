@@ -34,6 +34,8 @@ test('Why explains a chosen value, and the diagram traces its causes @page @slow
   await expect.poll(async () => (await diagram.boundingBox())!.height).toBeGreaterThan(400);
   await page.getByRole('button', { name: 'Show the stage' }).click();
   await why.getByRole('button', { name: 'Back' }).click();
+  await expect(why).toBeHidden();
+  await person.show('Ballots');
   await expect(person.panel('chosen')).toBeVisible();
 });
 
@@ -68,7 +70,7 @@ test("a question appears on the timeline, and digit keys count the audience's an
   await expect(question).toBeVisible();
   await page.keyboard.press('2');
   await expect(question.getByRole('button', { name: 'blue: 1' })).toBeVisible();
-  await expect(person.panel('chosen'), 'the digit selects no node').toBeVisible();
+  await expect(person.panel('node'), 'the digit selects no node').toBeHidden();
   await expectAccessibleInThemes(person, 'a question');
   await page.keyboard.press(' ');
   await expect(question).toHaveCount(0);

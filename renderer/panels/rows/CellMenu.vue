@@ -3,11 +3,13 @@
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot } from 'reka-ui';
 import type { CellOffer } from '#view/stage/rows/attempts/controls.ts';
 import { useByHand } from '../../stores/by-hand.ts';
+import { useUi } from '../../stores/ui.ts';
 
 defineProps<{ offers: readonly CellOffer[]; anchor: HTMLElement }>();
 const emit = defineEmits<{ close: [] }>();
 
 const byHand = useByHand();
+const ui = useUi();
 </script>
 
 <template>
@@ -16,7 +18,7 @@ const byHand = useByHand();
       <DropdownMenuContent
         class="menu"
         aria-label="Steps of the cell"
-        side="right"
+        :side="ui.compact ? 'top' : 'right'"
         align="end"
         :collision-padding="8"
         :reference="anchor"

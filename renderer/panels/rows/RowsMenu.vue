@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { Check, Ellipsis } from '@lucide/vue';
+import { Check } from '@lucide/vue';
 import { DropdownMenuCheckboxItem, DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { PLAIN_WRITES, type LoadConfig } from '#service/client/config.ts';
-import { rowsLegend } from '#view/stage/rows/legend.ts';
-import MenuButton from '../../components/MenuButton.vue';
+import TextMenu from '../../components/TextMenu.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
-import UiDialog from '../../components/UiDialog.vue';
 import { useFindable } from '../../actions/findable.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
@@ -24,11 +22,11 @@ interface Offer {
 const ZOOM = 1.6;
 
 const { view, svg } = defineProps<{ view: RowsView; svg: () => string }>();
+const emit = defineEmits<{ legend: [] }>();
 
 const run = useRun();
 const selection = useSelection();
 const lesson = useLesson();
-const legend = shallowRef<ReturnType<typeof rowsLegend> | null>(null);
 const load = computed(() => (run.world?.config as { readonly load?: LoadConfig } | undefined)?.load);
 const pictures = usePictureOffers({
   get name() {
@@ -38,7 +36,7 @@ const pictures = usePictureOffers({
   canvas: () => canvasOf(svg()),
 });
 const looks = computed<Offer[]>(() => [
-  { title: 'Legend of the rows', perform: () => (legend.value = run.world && rowsLegend(run.world)) },
+  { title: 'Legend of the rows', perform: () => emit('legend') },
   { title: 'Wider cells', perform: () => view.zoom(ZOOM) },
   { title: 'Narrower cells', perform: () => view.zoom(1 / ZOOM) },
   { title: 'Fit the whole log', checked: view.isFitted.value, perform: view.toggleFit },
@@ -75,12 +73,12 @@ useFindable(() => [
   <button
     v-if="!view.isFollowing.value || (selection.slot !== null && !lesson.shown)"
     type="button"
-    class="button ghost word"
+    class="back button ghost word"
     @click="showLatest"
   >
     Back to latest
   </button>
-  <MenuButton label="Options of the rows" :icon="Ellipsis">
+  <TextMenu text="Options" aria-label="Options of the rows">
     <template v-for="(group, i) in groups" :key="i">
       <DropdownMenuSeparator v-if="i > 0" class="menu-line" />
       <template v-for="{ title, checked, perform } in group" :key="title">
@@ -92,16 +90,7 @@ useFindable(() => [
         </DropdownMenuCheckboxItem>
       </template>
     </template>
-  </MenuButton>
-  <UiDialog v-if="legend !== null" title="Legend of the rows" width="600px" @close="legend = null">
-    <dl data-log-legend>
-      <template v-for="[sign, meaning] in legend" :key="sign"
-        ><dt class="semibold">{{ sign }}</dt>
-        <dd>{{ meaning }}</dd></template
-      >
-    </dl>
-    <template #buttons><button type="button" class="button" @click="legend = null">Close</button></template>
-  </UiDialog>
+  </TextMenu>
 </template>
 
 <style scoped>
@@ -112,9 +101,15 @@ useFindable(() => [
   white-space: nowrap;
 }
 
-dl {
-  display: grid;
-  grid-template-columns: max-content 1fr;
-  gap: var(--space-2) var(--space-4);
+@container (max-width: 429px) {
+  .mark-key:has(~ .back) {
+    display: none;
+  }
+}
+
+@container (max-width: 299px) {
+  .mark-key {
+    display: none;
+  }
 }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** What each server holds. The drawing is shared with the exports; this adds pointer, keyboard and screen readers. */
-import { computed, ref } from 'vue';
+import { computed, nextTick, ref, watch } from 'vue';
 import { capital } from '#util/format.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { logExtent } from '#view/model/server-rows.ts';
@@ -8,11 +8,15 @@ import { slotWord } from '#view/model/words.ts';
 import { clamp } from '#view/stage/layout/geometry.ts';
 import { phaseBox } from '#view/stage/rows/attempts/draw.ts';
 import { columnAt, drawRows } from '#view/stage/rows/draw-rows.ts';
-import { drawLegendLine, LEGEND_HEIGHT } from '#view/stage/rows/legend.ts';
+import { drawLegendLine, LEGEND_HEIGHT, rowsLegend } from '#view/stage/rows/legend.ts';
 import { NOTES_HEIGHT } from '#view/stage/rows/placed-rows.ts';
 import { resolveColours, svgFile } from '#view/stage/svg/markup.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
+import { useUi } from '../../stores/ui.ts';
+import { moveFocus } from '../../lib/embedded.ts';
+import { onDemand } from '../../lib/on-demand.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { useSize } from '../../lib/use-size.ts';
 import LowerTools from '../lower/LowerTools.vue';
@@ -20,6 +24,7 @@ import { attemptAtPlace, attemptText, offersAt } from './attempt-cells.ts';
 import CellMenu from './CellMenu.vue';
 import { controlAt, controlText, entryCellText } from './control-cells.ts';
 import type { RowsPosition } from './place.ts';
+import RowsAside from './RowsAside.vue';
 import RowsMenu from './RowsMenu.vue';
 import { columnText, entryFacts, rowText, slotFactsText, slotTipFactsOf, stateAt } from './slot-facts.ts';
 import SlotTip from './SlotTip.vue';
@@ -29,17 +34,32 @@ import { useRowsPointer } from './use-rows-pointer.ts';
 import { useRowsView } from './use-rows-view.ts';
 import { elementBounds } from '../../lib/scale.ts';
 
+const ColumnDetail = onDemand(() => import('./ColumnDetail.vue'));
+
 const TIP_WIDTH = 300;
+/** A narrower view has no room for a pane beside the table, px. */
+const BOTH_WIDTH_MIN = 680;
 
 const run = useRun();
 const selection = useSelection();
+const ui = useUi();
+const root = ref<HTMLElement | null>(null);
 const panel = ref<HTMLElement | null>(null);
 const field = ref<HTMLElement | null>(null);
 const anchor = ref<HTMLElement | null>(null);
 const colour = useTokens(panel, () => {});
 const view = useRowsView(useSize(panel));
 const { table, shown } = view;
-const { pointed, focused, menu, handlers } = useRowsPointer(panel, field, view);
+const { pointed, focused, isHeld, menu, handlers, closeColumn } = useRowsPointer(panel, field, view);
+const size = useSize(root);
+const hasLegend = ref(false);
+const aside = computed(() => {
+  if (ui.isPresentation || run.world === null) return null;
+  if (hasLegend.value) return 'legend';
+  return ui.columnOpen && (run.program === null || ui.runFeatures.log) ? 'column' : null;
+});
+const isReplaced = computed(() => aside.value !== null && size.value.width > 0 && size.value.width < BOTH_WIDTH_MIN);
+watch([() => ui.columnOpen, () => selection.slot], () => (hasLegend.value = false));
 const layers = computed(() => table.value && drawRows(table.value));
 const title = computed(() => `${capital(slotWord(run.protocol, 2))} by server`);
 const servers = computed(() => {
@@ -47,7 +67,7 @@ const servers = computed(() => {
   return rows.map((row) => ({
     node: row.node,
     text: rowText(row, logExtent(rows).applied, slotWord(run.protocol)),
-    style: box(16, row.y, table.value!.left - 20, row.height),
+    style: box(table.value!.nameLeft - 8, row.y, table.value!.left - table.value!.nameLeft + 4, row.height),
   }));
 });
 
@@ -71,8 +91,8 @@ const tip = computed(() => {
 const hint = computed(() => {
   const { click, menu: more } = offersAt(shown.value.world!, table.value!, pointed.value);
   const hints = [
-    click && `Click or Enter: ${click.title[0]!.toLowerCase()}${click.title.slice(1)}.`,
-    more.length > (click ? 1 : 0) && 'Its menu has more.',
+    click && `${isTouch.value ? 'Tap' : 'Click or Enter'}: ${click.title[0]!.toLowerCase()}${click.title.slice(1)}.`,
+    more.length > (click ? 1 : 0) && (isTouch.value ? 'Hold for more.' : 'Its menu has more.'),
   ];
   return hints.filter(Boolean).join(' ');
 });
@@ -130,7 +150,15 @@ function frame(place: RowsPosition | null): Record<string, string> {
 
 function closeMenu(): void {
   menu.value = null;
-  field.value?.focus();
+  moveFocus(field.value);
+}
+
+function closeAside(): void {
+  if (hasLegend.value) hasLegend.value = false;
+  // The column stays selected, since the user has yet to see it unfolded.
+  else if (isReplaced.value) ui.columnOpen = false;
+  else closeColumn();
+  void nextTick(() => moveFocus(field.value));
 }
 
 function svg(): string {
@@ -142,76 +170,96 @@ function svg(): string {
 </script>
 
 <template>
-  <section
-    ref="panel"
-    class="server-rows"
-    :aria-label="rowsTitle(run.protocol)"
-    data-controls
-    data-logs
-    data-point="logs"
-  >
-    <template v-if="table !== null && layers !== null">
-      <LowerTools><RowsMenu :view="view" :svg="svg" /></LowerTools>
-      <div
-        ref="field"
-        class="field-of-slots"
-        role="grid"
-        tabindex="0"
-        :aria-label="`${title}: arrow keys go from one to the next, Enter selects one`"
-        :aria-rowcount="table.rows.length"
-        :aria-colcount="table.end"
-        :aria-activedescendant="focused ? 'slot-in-focus' : undefined"
-        :style="{ height: `${table.height}px` }"
-        v-on="handlers"
-      >
-        <SvgLayers class="cells" :layers="[...layers.ground, ...layers.cells]" />
-        <SvgLayers class="heading" :layers="layers.head" :height="table.headHeight" />
-        <SvgLayers class="marks" :layers="layers.marks" />
-        <div class="frame" :style="frame(selection.slot === null ? null : { row: -1, slot: selection.slot })" />
-        <div class="frame pointed" data-control :style="frame(pointed)" />
-        <div ref="anchor" class="frame" :style="frame(menu?.place ?? null)" />
-        <div role="row" class="sr-only" :aria-rowindex="Math.max(0, pointed?.row ?? 0) + 1">
-          <span
-            id="slot-in-focus"
-            role="gridcell"
-            :aria-colindex="pointed?.slot ?? 1"
-            :aria-selected="selection.slot === pointed?.slot"
-            >{{ spoken }}</span
-          >
+  <div ref="root" class="rows-view">
+    <section
+      v-show="!isReplaced"
+      ref="panel"
+      class="server-rows grow"
+      :class="{ touched: isTouch, overflows: view.overflows.value }"
+      :aria-label="rowsTitle(run.protocol)"
+      data-controls
+      data-logs
+      data-point="logs"
+    >
+      <template v-if="table !== null && layers !== null">
+        <LowerTools v-if="!isReplaced"><RowsMenu :view="view" :svg="svg" @legend="hasLegend = true" /></LowerTools>
+        <div
+          ref="field"
+          class="field-of-slots"
+          role="grid"
+          tabindex="0"
+          :aria-label="`${title}: arrow keys go from one to the next, Enter selects one`"
+          :aria-rowcount="table.rows.length"
+          :aria-colcount="table.end"
+          :aria-activedescendant="focused ? 'slot-in-focus' : undefined"
+          :style="{ width: `${table.width}px`, height: `${table.height}px` }"
+          v-on="handlers"
+        >
+          <SvgLayers class="cells" :layers="[...layers.ground, ...layers.cells]" />
+          <SvgLayers class="heading" :layers="layers.head" :height="table.headHeight" />
+          <SvgLayers class="marks" :layers="layers.marks" />
+          <div class="frame" :style="frame(selection.slot === null ? null : { row: -1, slot: selection.slot })" />
+          <div class="frame pointed" data-control :style="frame(pointed)" />
+          <div ref="anchor" class="frame" :style="frame(menu?.place ?? null)" />
+          <div role="row" class="sr-only" :aria-rowindex="Math.max(0, pointed?.row ?? 0) + 1">
+            <span
+              id="slot-in-focus"
+              role="gridcell"
+              :aria-colindex="pointed?.slot ?? 1"
+              :aria-selected="selection.slot === pointed?.slot"
+              >{{ spoken }}</span
+            >
+          </div>
         </div>
-      </div>
-      <div
-        v-if="tip !== null || phrase !== null"
-        class="slot-tip"
-        data-control
-        :style="tipPlace(pointed!)"
-        aria-hidden="true"
-      >
-        <div v-if="phrase !== null" class="picture-tip"><p v-for="text in phrase" :key="text">{{ text }}</p></div>
-        <SlotTip v-else-if="tip !== null" v-bind="tip" :hint="hint" />
-      </div>
-      <CellMenu v-if="menu !== null && anchor !== null" :offers="menu.offers" :anchor="anchor" @close="closeMenu" />
-      <ul aria-label="Servers">
-        <li
-          v-for="{ node, text, style } in servers"
-          :key="node"
-          class="server"
-          :class="{ selected: selection.node === node }"
-          :style="style"
-          :aria-label="text"
-          :data-explain="text"
-          @click="selection.selectNode(selection.node === node ? null : node)"
-        />
-      </ul>
-    </template>
-  </section>
+        <div
+          v-if="(tip !== null || phrase !== null) && (!isTouch || isHeld)"
+          class="slot-tip"
+          data-control
+          :style="tipPlace(pointed!)"
+          aria-hidden="true"
+        >
+          <div v-if="phrase !== null" class="picture-tip"><p v-for="text in phrase" :key="text">{{ text }}</p></div>
+          <SlotTip v-else-if="tip !== null" v-bind="tip" :hint="hint" />
+        </div>
+        <CellMenu v-if="menu !== null && anchor !== null" :offers="menu.offers" :anchor="anchor" @close="closeMenu" />
+        <ul aria-label="Servers">
+          <li
+            v-for="{ node, text, style } in servers"
+            :key="node"
+            class="server"
+            :class="{ selected: selection.node === node }"
+            :style="style"
+            :aria-label="text"
+            :data-explain="text"
+            @click="selection.selectNode(selection.node === node ? null : node)"
+          />
+        </ul>
+      </template>
+    </section>
+    <ColumnDetail v-if="aside === 'column'" :alone="isReplaced" @close="closeAside" />
+    <RowsAside
+      v-else-if="aside === 'legend'"
+      title="Legend of the rows"
+      :alone="isReplaced"
+      data-log-legend
+      @close="closeAside"
+    >
+      <p v-for="[sign, meaning] in rowsLegend(shown.world!)" :key="sign">
+        <b class="semibold">{{ sign }}:</b> {{ meaning }}
+      </p>
+    </RowsAside>
+  </div>
 </template>
 
 <style scoped>
-.server-rows {
-  position: relative;
+.rows-view {
+  display: flex;
   height: 100%;
   min-height: 0;
+}
+
+.server-rows {
+  position: relative;
   overflow: hidden auto;
   background: var(--surface);
   font-weight: 500;
@@ -226,6 +274,14 @@ function svg(): string {
   touch-action: pan-y;
   /* A separate compositing layer, so that the rows and the stage do not repaint each other. */
   will-change: transform;
+}
+
+.overflows {
+  overflow-x: auto;
+}
+
+.overflows .field-of-slots {
+  touch-action: pan-x pan-y;
 }
 
 .cells,
@@ -283,8 +339,8 @@ function svg(): string {
   pointer-events: none;
 }
 
-.field-of-slots:not(:hover, :focus-visible) + .slot-tip,
-.field-of-slots:not(:hover, :focus-visible) .pointed {
+:not(.touched) > .field-of-slots:not(:hover, :focus-visible) + .slot-tip,
+:not(.touched) > .field-of-slots:not(:hover, :focus-visible) .pointed {
   display: none;
 }
 </style>

@@ -22,7 +22,8 @@ export function controlBeside({ controls, end }: RowsTable, place: RowsPosition,
   const { row, slot, attempt, control } = place;
   if (controls === null || (control === undefined && (slot < end || step < 0 || attempt !== undefined))) return null;
   const next = (control === undefined ? -1 : CONTROL_COLUMNS.indexOf(control)) + step;
-  return { row, slot: end, control: CONTROL_COLUMNS[Math.min(next, CONTROL_COLUMNS.length - 1)] };
+  const last = CONTROL_COLUMNS.findLastIndex((kind) => controls.columns[kind].width > 0);
+  return { row, slot: end, control: CONTROL_COLUMNS[Math.min(next, last)] };
 }
 
 export function entryCellText(

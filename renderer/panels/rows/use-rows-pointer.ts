@@ -1,11 +1,13 @@
-/** Mouse and keyboard input for the rows. */
-import { computed, shallowRef, watch, type Ref } from 'vue';
+/** Mouse, touch and keyboard input for the rows. */
+import { computed, onScopeDispose, shallowRef, watch, type Ref } from 'vue';
 import { clamp } from '#view/stage/layout/geometry.ts';
 import { hasWords } from '#view/stage/rows/attempts/block.ts';
 import type { CellOffer } from '#view/stage/rows/attempts/controls.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
+import { isTouch } from '../../lib/pointer.ts';
 import { useActing } from '../../stores/acting.ts';
 import { useByHand } from '../../stores/by-hand.ts';
+import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -17,17 +19,22 @@ import type { RowsView } from './use-rows-view.ts';
 type Box = Readonly<Ref<HTMLElement | null>>;
 
 const START: RowsPosition = { row: 0, slot: 1 };
+/** A finger that rests this long gets a cell's tip and its menu, wall ms. */
+const HOLD_MS = 500;
 
 export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
   const ui = useUi();
   const selection = useSelection();
   const run = useRun();
   const byHand = useByHand();
+  const lesson = useLesson();
   const acting = useActing();
   /** The open menu of a cell, By hand. */
   const menu = shallowRef<{ readonly place: RowsPosition; readonly offers: readonly CellOffer[] } | null>(null);
   const cursor = shallowRef(START);
-  const chart = useChartPointer({ field, pan: view.pan, zoom: view.zoom, pick, act });
+  const isHeld = shallowRef(false);
+  let holdTimer: ReturnType<typeof setTimeout> | undefined;
+  const chart = useChartPointer({ field, pan, zoom: view.zoom, pick, act });
   const { pointer, focused } = chart;
   const rows = () => view.table.value?.rows ?? [];
   const columnUnder = (at: number) => view.table.value?.columns.find(({ x, width }) => x <= at && at < x + width);
@@ -49,6 +56,24 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
     () => acting.hasLogs,
     () => (cursor.value = START),
   );
+
+  onScopeDispose(endHold);
+
+  function hold(): void {
+    chart.cancel();
+    isHeld.value = true;
+    openMenu(pointed.value);
+  }
+
+  function endHold(): void {
+    clearTimeout(holdTimer);
+    isHeld.value = false;
+  }
+
+  function pan(pixels: number): void {
+    endHold();
+    if (!(isTouch.value && view.overflows.value)) view.pan(pixels);
+  }
 
   function pick({ x }: { readonly x: number }): void {
     const column = columnUnder(x);
@@ -78,8 +103,14 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
   }
 
   function select(slot: number): void {
-    selection.selectSlot(selection.slot === slot && ui.tab === 'chosen' ? null : slot);
-    ui.tab = selection.slot === null ? 'story' : 'chosen';
+    if (selection.slot === slot && ui.columnOpen) return closeColumn();
+    selection.selectSlot(slot);
+    ui.columnOpen = true;
+  }
+
+  function closeColumn(): void {
+    ui.columnOpen = false;
+    selection.selectSlot(lesson.shown ? lesson.view!.slot : null);
   }
 
   function act(key: string, shift: boolean): boolean {
@@ -97,6 +128,7 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
     else if (right) moveTo({ row, slot: slot + right });
     else if (down) moveTo({ ...cursor.value, row: row + down });
     else if (key === 'Enter' || key === ' ') open(cursor.value);
+    else if (key === 'Escape' && ui.columnOpen) closeColumn();
     else if (key === 'Escape' && selection.slot !== null) selection.selectSlot(null);
     else return false;
     return true;
@@ -112,11 +144,22 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
   }
 
   const handlers = {
-    pointerdown: chart.press,
+    pointerdown(event: PointerEvent): void {
+      endHold();
+      chart.press(event);
+      if (event.pointerType === 'touch') holdTimer = setTimeout(hold, HOLD_MS);
+    },
+    touchend(event: TouchEvent): void {
+      // The click that follows a tap would land on whatever the tap has opened.
+      if (event.cancelable) event.preventDefault();
+    },
     pointermove: chart.move,
     pointerup: chart.release,
     pointercancel: chart.cancel,
-    pointerleave: chart.leave,
+    pointerleave(): void {
+      endHold();
+      chart.leave();
+    },
     keydown: chart.key,
     contextmenu: (event: MouseEvent) => openMenu(pointed.value) && event.preventDefault(),
     blur: () => (focused.value = false),
@@ -136,11 +179,11 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
     wheel(event: WheelEvent): void {
       const { scrollHeight, clientHeight } = scroller.value!;
       const isVertical = event.deltaX === 0 && !(event.shiftKey || event.ctrlKey || event.metaKey);
-      if (isVertical && scrollHeight > clientHeight) return;
+      if (isVertical ? scrollHeight > clientHeight : view.overflows.value && !event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
       chart.wheel(event);
     },
   };
 
-  return { pointed, focused, menu, handlers };
+  return { pointed, focused, isHeld, menu, handlers, closeColumn };
 }

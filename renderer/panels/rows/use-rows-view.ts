@@ -13,6 +13,7 @@ import { useLesson } from '../../stores/lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
+import { mediaQuery } from '../../stores/persisted-ref.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
 
@@ -31,6 +32,8 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   const lecture = useLecture();
   const acting = useActing();
   const byHand = useByHand();
+  // Not the pointer in use: rows that grew at a press would move under the finger.
+  const isCoarse = mediaQuery('(pointer: coarse)');
   const own = useOwnValue();
   /** The last slot in sight, or `null` to follow the end. It is fractional, so that small wheel movements add up. */
   const last = shallowRef<number | null>(null);
@@ -51,6 +54,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
     if (world === null) return null;
     return rowsTable(world, {
       ...(size.value.width > 0 ? size.value : USUAL),
+      isTouched: isCoarse.value,
       withholds: run.withholds,
       unfolds:
         (lesson.shown && lesson.view!.kind === 'predict') || run.withholds || run.session?.header.given !== undefined,
@@ -114,6 +118,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
     table,
     end,
     page,
+    overflows: computed(() => size.value.width > 0 && (table.value?.width ?? 0) > size.value.width),
     isFollowing: computed(() => last.value === null && attempt.value === null),
     isFitted: computed(() => scale.value === 0),
     pan,

@@ -30,7 +30,7 @@ async function resetAll(): Promise<void> {
 
 <template>
   <div class="grid-gap-3">
-    <RovingFocusGroup class="grid-gap-2" role="toolbar" aria-label="Links" data-controls>
+    <RovingFocusGroup class="grid-gap-2" role="toolbar" aria-label="Links" data-takes-keys>
       <div v-for="{ text, links } in groups" :key="text" class="links flex-wrap" role="group" :aria-label="text">
         <p class="muted-text">{{ capital(text) }}</p>
         <RovingFocusItem

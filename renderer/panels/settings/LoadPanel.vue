@@ -59,7 +59,6 @@ function set(patch: Partial<LoadConfig>): void {
         <LoadMix
           :without-transactions="run.program !== null"
           :model-value="load"
-          :disabled="run.locked !== null"
           @update:model-value="(mix: Mix) => set(mix)"
         />
         <NumberSetting :field="keysField" :model-value="load.keys" @update:model-value="(keys) => set({ keys })" />

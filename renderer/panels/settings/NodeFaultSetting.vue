@@ -33,7 +33,7 @@ function trigger(): void {
 </script>
 
 <template>
-  <div v-if="!once || run.allows('fault')" class="setting">
+  <div class="setting">
     <template v-if="once">
       <FaultFields v-model="prepared" :fault="fault" move="fault" />
       <button

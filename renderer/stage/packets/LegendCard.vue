@@ -1,16 +1,28 @@
 <script setup lang="ts">
-/** The packet kinds with their counts, and how to read the stage. It stays open while the user works on the stage. */
+/** The packet kinds with their counts and costs, and how to read the stage. It stays open while the user works on the stage. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { isHollow, shapePath } from '#picture/signs.ts';
+import { inRank } from '#kit/face/face.ts';
+import { nameOf } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
-import UiTip from '../../components/UiTip.vue';
+import { slotWord } from '#view/model/words.ts';
+import KindGlyph from '../../components/KindGlyph.vue';
+import { isTouch } from '../../lib/pointer.ts';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
 import { useCardBounds } from '../layout/use-card-bounds.ts';
+import {
+  packetCountsOf,
+  packetsPerValue,
+  packetsText,
+  perValueText,
+  type Count,
+  type PacketCounts,
+} from './counters.ts';
 import LossCount from './LossCount.vue';
+import RoundTrips from './RoundTrips.vue';
 
 /** Counts change constantly, so they update at this interval (wall ms), in step with the timeline. */
 const COUNT_MS = 600;
@@ -19,12 +31,33 @@ const run = useRun();
 const shown = usePacketKinds();
 useCardBounds('legend', useTemplateRef<HTMLElement>('card'));
 
-const counts = shallowRef<readonly number[]>([]);
+const counts = shallowRef<PacketCounts | null>(null);
 const count = throttledTogether<null>(
   () => run.updateInterval(COUNT_MS, COUNT_MS),
-  () => (counts.value = [...(run.world?.counters.byKind ?? [])]),
+  () => (counts.value = run.world && packetCountsOf(run.world, run.protocol)),
 );
 watch([() => run.session?.run, () => run.world?.seq, () => run.playing], () => count(null), { immediate: true });
+
+/** Costs would tell what is chosen during a question, and Synod cannot tell what a program's messages are for. */
+const hasCosts = computed(() => !run.withholds && run.program === null);
+const slotName = computed(() => slotWord(run.protocol));
+const purposes = computed(() => ({
+  agreement: { title: 'Agreement', meaning: run.face.costs.agreement },
+  clients: { title: 'Clients', meaning: 'Requests and replies, including forwarded ones.' },
+  rest: { title: 'Other', meaning: 'Heartbeats, catch-up messages and announcements of decisions.' },
+}));
+const columns = computed(() => {
+  const total = { title: 'Total', text: (one: Count) => packetsText(one.total) };
+  const recent = { title: `This ${run.face.words.rank}`, text: (one: Count) => packetsText(one.recent) };
+  const each = { title: 'Each', text: (one: Count) => perValueText(one.each) };
+  if (!hasCosts.value) return [total];
+  return counts.value?.term ? [total, recent, each] : [total, each];
+});
+const cost = computed(() => counts.value?.purposes.find(({ purpose }) => purpose === 'agreement')?.each ?? null);
+const since = computed(() => {
+  const term = counts.value?.term;
+  return term ? `${nameOf(term.node)} became leader ${inRank(run.face, term.rank)}` : 'the run started';
+});
 
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
 const crown = computed(() =>
@@ -36,27 +69,59 @@ const crown = computed(() =>
 
 <template>
   <section ref="card" class="legend-card" aria-label="How to read the stage">
-    <p>Packets sent. Click a kind to hide or show it.</p>
-    <ul class="kinds" aria-label="Kinds of packets">
-      <li v-for="(kind, i) in run.protocol.messages" :key="kind.name" v-memo="[kind, counts[i], shown.hidden.has(i)]">
-        <UiTip :text="kind.meaning" side="right">
-          <button
-            type="button"
-            class="kind bare-button flex-row flex-wrap hover-tint"
-            :aria-pressed="!shown.hidden.has(i)"
-            @click="shown.toggle(i)"
-          >
-            <svg viewBox="-9 -9 18 18" aria-hidden="true">
-              <path :d="shapePath(kind.shape, 6.5)" :fill="isHollow(kind) ? 'none' : 'currentcolor'" />
-            </svg>
-            <span class="name">{{ kind.name }}</span>
-            <span class="count" aria-hidden="true">{{ countText(counts[i] ?? 0) }}</span>
-            <span class="sr-only">{{ kind.meaning }}</span>
-          </button>
-        </UiTip>
-      </li>
-    </ul>
+    <p>{{ isTouch ? 'Tap' : 'Click' }} a kind to hide or show it.</p>
+    <table class="kinds" aria-label="Kinds of packets">
+      <thead>
+        <tr>
+          <th scope="col">Messages</th>
+          <th v-for="{ title } in columns" :key="title" scope="col">{{ title }}</th>
+        </tr>
+      </thead>
+      <tbody v-for="group in counts?.purposes" :key="group.purpose">
+        <tr v-if="run.program === null" class="group" :data-explain="purposes[group.purpose].meaning">
+          <th scope="rowgroup">{{ purposes[group.purpose].title }}</th>
+          <td v-for="{ title, text } in columns" :key="title">{{ text(group) }}</td>
+        </tr>
+        <template v-for="one in group.kinds" :key="one.index">
+          <tr class="counts">
+            <th scope="row">
+              <button
+                type="button"
+                class="kind bare-button flex-row hover-tint"
+                :aria-pressed="!shown.hidden.has(one.index)"
+                :aria-description="one.kind.meaning"
+                :data-explain="isTouch ? undefined : one.kind.meaning"
+                @click="shown.toggle(one.index)"
+              >
+                <KindGlyph :kind="one.kind" /><span class="name wrap-anywhere">{{ one.kind.name }}</span>
+              </button>
+            </th>
+            <td v-for="{ title, text } in columns" :key="title">{{ text(one) }}</td>
+          </tr>
+          <tr v-if="isTouch">
+            <td class="small-text" :colspan="columns.length + 1">{{ one.kind.meaning }}</td>
+          </tr>
+        </template>
+      </tbody>
+    </table>
     <LossCount />
+    <div v-if="hasCosts && counts !== null" class="costs">
+      <p v-if="cost !== null" class="cost"><b>{{ perValueText(cost) }}</b> messages per {{ slotName }}</p>
+      <p :data-explain="counts.term && run.face.rank(counts.term.rank).meaning">
+        {{ countText(counts.recentlyChosen) }} {{ run.face.words.chosen }} since {{ since }}
+      </p>
+      <p class="small-text">
+        Each: messages per {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are
+        included.
+      </p>
+      <RoundTrips
+        :phase1="packetsPerValue(counts, 'phase1')"
+        :phase2="packetsPerValue(counts, 'phase2')"
+        :leaders="run.protocol.leaders"
+        :lesson="run.face.costs.lesson"
+        :labels="run.face.words.phases"
+      />
+    </div>
     <div class="primer">
       <p v-for="[role, { duty }] in roles" :key="role"><b>{{ capital(role) }}</b>: {{ duty }}.</p>
       <p v-if="crown !== undefined"><Crown role="img" aria-label="Crown" /> {{ crown }}</p>
@@ -76,7 +141,7 @@ const crown = computed(() =>
   z-index: 6;
   bottom: calc(100% + 2px);
   left: 4px;
-  width: clamp(220px, 38cqw, 400px);
+  width: clamp(280px, 38cqw, 400px);
   max-height: calc(100cqh - 92px);
   padding: var(--space-2) var(--space-3);
   border: 1px solid var(--line);
@@ -84,26 +149,51 @@ const crown = computed(() =>
   background: var(--surface);
   box-shadow: var(--shadow-2);
   color: var(--text-2);
-  font-size: var(--size-frame);
+  font-size: var(--size-m);
   line-height: 19px;
   overflow-y: auto;
+  touch-action: pan-y;
   pointer-events: auto;
 }
 
+/* The islands have no room beside the card, so it takes the whole stage. */
+@container (max-width: 599px) {
+  .legend-card {
+    width: calc(100cqw - 24px);
+    max-height: calc(100cqh - 44px);
+  }
+}
+
 .kinds {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(165px, 1fr));
-  gap: 0 var(--space-4);
-  margin: var(--space-1) 0;
+  width: 100%;
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+}
+
+th {
+  font-weight: inherit;
+  text-align: left;
+}
+
+th ~ * {
+  padding-left: var(--space-2);
+  text-align: right;
+}
+
+.group {
+  border-top: 1px solid var(--line);
+  color: var(--text);
+  font-weight: 600;
 }
 
 .kind {
   gap: 0 6px;
   width: 100%;
-  min-height: 24px;
+  min-height: calc(var(--control) - 4px);
   padding: 0;
   color: var(--text);
   font: inherit;
+  text-align: left;
 }
 
 .kind[aria-pressed='false'] .name {
@@ -111,22 +201,14 @@ const crown = computed(() =>
   text-decoration: line-through;
 }
 
-.count {
-  margin-left: auto;
-  color: var(--text-2);
-  font-variant-numeric: tabular-nums;
-}
-
-svg {
+.primer svg {
   display: inline;
   width: 16px;
   height: 16px;
-  stroke: currentcolor;
-  stroke-linejoin: round;
-  stroke-width: 1.75;
   vertical-align: -3px;
 }
 
+.costs,
 .primer {
   margin-top: var(--space-1);
   padding-top: var(--space-1);

@@ -2,7 +2,7 @@ import { useByHand } from '#renderer/stores/by-hand.ts';
 import { afterEach, expect, it } from 'vitest';
 import { countTexts, islandStatus } from '#view/model/islands.ts';
 import { slotInFocus, tallyAt } from '#view/model/slots.ts';
-import DecisionsPanel from '#renderer/panels/side/DecisionsPanel.vue';
+import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { clear, play, settled, show, type TestScene } from '../mounting.ts';
 import { opened, fullHeadline } from '../headline.ts';
@@ -60,7 +60,7 @@ it('the headline says that a new leader re-proposes a slot that it does not know
 
 it('a vote in the table is coloured as chosen only once its value is chosen', async () => {
   const on = await at('adopted-value', 3);
-  show(DecisionsPanel);
+  show(ColumnDetail);
   await settled();
   const values = () => [...document.querySelectorAll('.value')].map(({ classList }) => classList.contains('chosen'));
   expect(new Set(values())).toEqual(new Set([false]));

@@ -154,7 +154,7 @@ describe('the stage', () => {
     for (const line of lines()) expect(line.getAttribute('d')).toMatch(/^M[-\d]/);
     expect(text('.card header')).toBe('Quorums in reach of n2');
     expect(text('.card .phase1')).toMatch(/^Phase 1 any 3 of 5/);
-    ui.tab = 'chosen';
+    ui.tab = 'story';
     await settled();
     expect(text('.card header')).not.toContain('n2');
   });

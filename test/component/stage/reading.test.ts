@@ -16,7 +16,8 @@ describe('the legend', () => {
     one('.legend button').click();
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 4_000_000);
-    const counts = () => [...document.querySelectorAll('.count')].slice(0, 5).map(({ textContent }) => textContent);
+    const counts = () =>
+      [...document.querySelectorAll('.counts th + td')].slice(0, 5).map(({ textContent }) => textContent);
     await eventually(() => expect(counts()).toEqual(['5', '5', '5', '25', '0']));
   });
 
@@ -31,7 +32,7 @@ describe('the legend', () => {
     one('.legend button').click();
     await settled();
     const names = [...document.querySelectorAll('.kinds .name')].map((name) => name.textContent);
-    expect(names).toEqual(run.protocol.messages.map((kind) => kind.name));
+    expect(names.sort()).toEqual(run.protocol.messages.map((kind) => kind.name).sort());
     expect(one('.primer').textContent).toMatch(words);
   });
 });

@@ -7,8 +7,8 @@ import { drawAttempts } from './attempts/draw.ts';
 import { cellText, drawCell, drawHeading } from './draw-cell.ts';
 import { drawLogControls, drawServer } from './hand/draw.ts';
 import { abridger, emsOf } from './labels.ts';
-import { HEAD_HEIGHT, NAME_LEFT, NOTES_HEIGHT } from './placed-rows.ts';
-import { MARGIN, NAMES_WIDTH, type Column, type ColumnNote, type RowsTable, type TableRow } from './table.ts';
+import { HEAD_HEIGHT, LINE_OFFSET, NOTES_HEIGHT } from './placed-rows.ts';
+import { MARGIN, type Column, type ColumnNote, type RowsTable, type TableRow } from './table.ts';
 
 const GAP = 3;
 const QUIET = { fill: '--text-2' };
@@ -64,7 +64,8 @@ export function drawRows(table: RowsTable, top = 0): RowsLayers {
     const markup = element('g', data, drawHeading(column, width - GAP, height, isLog ? null : abridge));
     return layer(`heading ${place}`, NOTES_HEIGHT, markup);
   });
-  const title = line(NAME_LEFT, height / 2 + 1, 14, { ...BOLD, fill: '--chosen-text' }, span(table.heading));
+  const [titleLeft, titleSize] = table.isNarrow ? [2, 12] : [table.nameLeft, 14];
+  const title = line(titleLeft, height / 2 + 1, titleSize, { ...BOLD, fill: '--chosen-text' }, span(table.heading));
   const attempts = table.unfolded.map((one, place) => drawAttempts({ rows, gap, top }, one, place));
   const controls = drawLogControls(table, gap, top);
   return {
@@ -91,9 +92,11 @@ export function columnAt({ columns }: RowsTable, slot: number | null | undefined
 }
 
 /** The water, the server's name and status, and the parts of its log that have no cells. */
-function drawRow({ columns, notes, width, controls }: RowsTable, row: TableRow, index: number, gap: number): string {
+function drawRow(table: RowsTable, row: TableRow, index: number, gap: number): string {
+  const { columns, notes, width, controls } = table;
   const { node, height, snapshot, forgotten } = row;
-  const [y, size] = [height / 2, Math.min(14, height - 2)];
+  const [y, size] = [height / 2, table.isNarrow ? 12 : clamp(height - 2, 12, 14)];
+  const small = Math.max(12, size - 1);
   const band = (from: number, to: number, ...texts: string[]): string => {
     const runs: { x: number; width: number }[] = [];
     for (const column of columns) {
@@ -107,9 +110,9 @@ function drawRow({ columns, notes, width, controls }: RowsTable, row: TableRow, 
       else runs.push({ x: column.x, width: column.width - GAP });
     }
     const drawn = runs.map((run) => {
-      const text = texts.find((one) => emsOf(one) * (size - 1) + 6 <= run.width) ?? '…';
+      const text = texts.find((one) => emsOf(one) * small + 6 <= run.width) ?? '…';
       const box = element('rect', { ...run, y: gap / 2, height: height - gap, rx: 4, fill: '--line' });
-      return box + line(run.x + run.width / 2, y, size - 1, { ...CENTRED, ...QUIET }, text);
+      return box + line(run.x + run.width / 2, y, small, { ...CENTRED, ...QUIET }, text);
     });
     return drawn.join('');
   };
@@ -118,38 +121,36 @@ function drawRow({ columns, notes, width, controls }: RowsTable, row: TableRow, 
     'g',
     { 'data-row': node, 'data-leading': row.leading ?? undefined, 'data-water': row.isOnWater ? '' : undefined },
     row.isOnWater ? element('rect', { y: -1, width, height: height + 2, fill: '--sea' }) : '',
-    controls === null ? drawName(row, size) : drawServer(controls, row, index),
-    row.isUnreported ? line(NAMES_WIDTH + 8, y, size, QUIET, unreported) : '',
+    controls === null ? drawName(table, row, size) : drawServer(table, row, index),
+    row.isUnreported ? line(table.left + 8, y, size, QUIET, unreported) : '',
     // The snapshot may reach further, because a log keeps some of the entries that it covers.
     band(1, snapshot, `snapshot; log from ${snapshot + 1}`, 'snapshot'),
     band(snapshot + 1, forgotten, 'too old to show', 'too old'),
   );
 }
 
-function drawName(row: TableRow, size: number): string {
+function drawName({ isNarrow, nameLeft, left }: RowsTable, row: TableRow, size: number): string {
   const { node, up } = row;
   const y = row.height / 2;
   const colour = `--node-${node}`;
-  const [name, status] = nameAndStatus(row, size);
+  const room = (left - nameLeft - 2) / size;
+  const [name, status] = isNarrow
+    ? [nameAndStatus({ ...row, status: '' }, room)[0], abridger([])(row.status, room)]
+    : nameAndStatus(row, room);
+  const offset = isNarrow && status !== '' ? LINE_OFFSET : 0;
+  const indent = isNarrow ? 0 : Math.max(32, row.name === null ? 0 : 1.13 * size * emsOf(`${name} `));
   return [
-    line(NAME_LEFT, y, size, { ...BOLD, fill: up ? colour : '--text-3' }, span(name)),
-    line(
-      NAME_LEFT + Math.max(32, row.name === null ? 0 : 1.13 * size * emsOf(`${name} `)),
-      y,
-      size,
-      { fill: up ? '--text-2' : '--danger' },
-      status,
-    ),
+    line(nameLeft, y - offset, size, { ...BOLD, fill: up ? colour : '--text-3' }, span(name)),
+    line(nameLeft + indent, y + offset, size, { fill: up ? '--text-2' : '--danger' }, status),
     row.isCutOff && row.leading !== null && row.name === null
-      ? translated(NAME_LEFT + 84, y, element('path', { d: CROWN, fill: colour }))
+      ? translated(left - 26, y - offset, element('path', { d: CROWN, fill: colour }))
       : '',
   ].join('');
 }
 
-/** Returns a server's name, as on its disc, and its status. A long name leaves only a status that is bad news. */
-function nameAndStatus({ node, name, status, up, isCutOff }: TableRow, size: number): [string, string] {
+/** Returns a server's name, as on its disc, and its status, in `room` ems. A long name leaves only bad news. */
+function nameAndStatus({ node, name, status, up, isCutOff }: TableRow, room: number): [string, string] {
   if (name === null) return [nameOf(node), status];
-  const room = (NAMES_WIDTH - NAME_LEFT - 2) / size;
   const rest = !up || isCutOff || 1.13 * emsOf(`${name} `) + emsOf(status) <= room ? status : '';
   const ems = Math.max(1, (room - emsOf(rest && ` ${rest}`)) / 1.13);
   return [emsOf(name) <= ems ? name : (initialsOf(node) ?? abridger([])(name, ems)), rest];
@@ -171,7 +172,9 @@ function drawNotes(table: RowsTable): string {
     const width = 12 * emsOf(text);
     return text === '' ? [] : { kind: 'caption' as const, slot, text, width, x: columns[0]!.x + width / 2 };
   });
-  const all = [...placed, ...captions].sort((a, b) => b.x - a.x);
+  // The most important come first, and take the room.
+  let room = table.width - MARGIN;
+  const all = [...placed, ...captions].filter(({ width }) => (room -= width) >= 0).sort((a, b) => b.x - a.x);
   let [right, rest] = [table.width - MARGIN, all.reduce((sum, { width }) => sum + width, 0)];
   const texts = all.map(({ kind, slot, text, x, width }) => {
     const before = right;

@@ -8,6 +8,10 @@ import { clamp } from '../layout/geometry.ts';
 import { hasLog } from './cells.ts';
 
 export const NAME_LEFT = 24;
+/** A table below this `width` has slim margins, and each server's status under its name. */
+export const NARROW = { width: 600, nameLeft: 8, namesWidth: 68, margin: 2 };
+/** The distance of those two lines from the middle of their row. */
+export const LINE_OFFSET = 6.5;
 /** The line of notes, and the heading with that line. */
 export const NOTES_HEIGHT = 15;
 export const HEAD_HEIGHT = 40;
@@ -15,7 +19,7 @@ export const HEAD_HEIGHT = 40;
 export const PHASES_HEIGHT = 14;
 /** Above this many servers, rows are thin and show no values. */
 export const FULL_ROWS_MAX = 7;
-const ROW = { min: 18, thinMin: 14, phased: 28, usual: 31, max: 40 };
+const ROW = { min: 18, thinMin: 14, phased: 28, tall: 28, usual: 31, max: 40 };
 const ISLAND_GAP = 5;
 const HEIGHT_MAX = 260;
 
@@ -37,8 +41,11 @@ export function preferredRowsHeight(servers: number, hasPhases = false): number 
   return Math.min(most, Math.max(least, HEAD_HEIGHT + ISLAND_GAP + ROW.usual * servers));
 }
 
-/** @param head the height of the heading */
-export function placeRows(world: World, room: number, withholds: boolean, head: number): PlacedRow[] {
+/**
+ * @param head the height of the heading
+ * @param isTall whether a row must hold two lines, or a finger
+ */
+export function placeRows(world: World, room: number, withholds: boolean, head: number, isTall: boolean): PlacedRow[] {
   const servers = serverRows(world);
   // The order depends on the partition alone, so that a crash or an election moves no row.
   const islands = world.groups
@@ -48,7 +55,8 @@ export function placeRows(world: World, room: number, withholds: boolean, head: 
   const share = (room - head - ISLAND_GAP * Math.max(1, islands.length - 1)) / servers.length;
   // Thin rows give up the room that the line of phases takes.
   const thin = head > HEAD_HEIGHT ? ROW.thinMin - 1 : ROW.thinMin;
-  const height = clamp(Math.floor(share), servers.length > FULL_ROWS_MAX ? thin : ROW.min, ROW.max);
+  const least = servers.length > FULL_ROWS_MAX ? thin : ROW.min;
+  const height = clamp(Math.floor(share), isTall ? ROW.tall : least, ROW.max);
   const able = islands.map(
     (rows) =>
       !withholds &&

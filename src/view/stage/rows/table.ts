@@ -16,15 +16,23 @@ import type { Wording } from './attempts/words.ts';
 import { foldContents, hasLog, slotContents, type Cell, type CellSource, type ColumnContents } from './cells.ts';
 import { divergence, firstMissing } from './differences.ts';
 import { fold, slotsFrom, totalWidth, type Span } from './folding.ts';
-import { logControls, withPhrases, type LogControls } from './hand/log-controls.ts';
+import { logControls, widened, withPhrases, type LogControls } from './hand/log-controls.ts';
 import { abridger, emsOf } from './labels.ts';
 import { logCell, marksOf, type LogMarks } from './logs.ts';
-import { FULL_ROWS_MAX, HEAD_HEIGHT, PHASES_HEIGHT, placeRows, type PlacedRow } from './placed-rows.ts';
+import {
+  FULL_ROWS_MAX,
+  HEAD_HEIGHT,
+  NAME_LEFT,
+  NARROW,
+  PHASES_HEIGHT,
+  placeRows,
+  type PlacedRow,
+} from './placed-rows.ts';
 import { ledRanks, rankColours } from './rank-colour.ts';
 
-export const NAMES_WIDTH = 134;
+const NAMES_WIDTH = 134;
 export const MARGIN = 12;
-const ENTRY = { min: 72, max: 170, thin: 40, clickable: 52 };
+const ENTRY = { min: 72, max: 170, thin: 40, clickable: 52, tappable: 28 };
 const INSTANCE = { least: 84, beside: 96, min: 128, open: 220, max: 320 };
 /** The most that the column of an unfolded slot takes from its attempts. */
 const UNFOLDED_MAX = 150;
@@ -42,6 +50,8 @@ const SEARCHED_MAX = 800;
 export interface RowsRequest {
   readonly width: number;
   readonly height: number;
+  /** Keeps the rows tall enough for a finger. */
+  readonly isTouched?: boolean;
   readonly withholds?: boolean;
   /** Squeezes short logs instead of folding them, because their shape is the subject. */
   readonly unfolds?: boolean;
@@ -95,7 +105,10 @@ export interface TableRow extends PlacedRow, LogMarks {
 }
 
 export interface RowsTable {
+  /** A narrow table is wider than requested if the columns that it must show do not fit. */
   readonly width: number;
+  readonly isNarrow: boolean;
+  readonly nameLeft: number;
   readonly height: number;
   readonly headHeight: number;
   /** The left edge of the first column. */
@@ -124,7 +137,8 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const isLog = hasLog(world);
   const hasPhases = face.phases !== undefined && (!isLog || (request.selected ?? request.attempt ?? null) !== null);
   const headHeight = HEAD_HEIGHT + (hasPhases ? PHASES_HEIGHT : 0);
-  const placed = placeRows(world, height, withholds, headHeight);
+  const isNarrow = width < NARROW.width;
+  const placed = placeRows(world, height, withholds, headHeight, isNarrow || request.isTouched === true);
   const { highest } = logExtent(placed);
   const rows = placed.map((row): TableRow => {
     const unviewed = isLog || row.slots.size < VIEWED_MIN ? 0 : row.slots.keys().next().value! - 1;
@@ -139,11 +153,14 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const marked = [...notes.map(({ slot }) => slot), ...rows.map(({ next = 0 }) => next)];
   const begun = isLog ? [] : (world.attempts?.slots.keys() ?? []);
   const last = Math.max(isOpaque ? 0 : 1, highest, ...marked, ...begun, ...(withholds ? [] : world.chosen.keys()));
-  const controls = hasLogSteps(world) ? logControls(world, rows, width - MARGIN, request.picked ?? null, allows) : null;
-  const { left, right } = controls ?? { left: NAMES_WIDTH, right: width - MARGIN };
+  const edge = width - (isNarrow ? NARROW.margin : MARGIN);
+  let controls = hasLogSteps(world) ? logControls(world, rows, edge, isNarrow, request.picked ?? null, allows) : null;
+  const { left, right } = controls ?? { left: isNarrow ? NARROW.namesWidth : NAMES_WIDTH, right: edge };
   const end = controls ? Math.max(last, Math.floor((right - left) / ENTRY_BY_HAND)) : Math.ceil(last / step) * step;
   const source = { world, rows, withholds, colourOf: rankColours(ledRanks(world)) };
   const { columns, blocks } = columnsOf(source, request, notes, { end, left, right, controls });
+  const excess = isNarrow ? Math.max(0, ...columns.map((column) => column.x + column.width - right)) : 0;
+  if (controls !== null && excess > 0) controls = widened(controls, excess);
   const unfolded = blocks.map(({ block, x }): UnfoldedSlot => {
     const { slot, attempts, wording, brief } = block;
     const placed = block.columns(x);
@@ -169,7 +186,9 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
     left,
     controls,
     allows,
-    width,
+    isNarrow,
+    nameLeft: isNarrow ? NARROW.nameLeft : NAME_LEFT,
+    width: width + excess,
     height: Math.max(0, ...rows.map((row) => row.y + row.height)),
     heading: withholds || end === 0 || unfolded[0]?.slot === 1 ? '' : capital(words.chosen),
     isLog,
@@ -245,6 +264,7 @@ function columnsOf(
 
   const blocks = unfoldSlots(world, rows, {
     withholds,
+    isNarrow: request.width < NARROW.width,
     pinned: request.attempt ?? null,
     picked: selected !== null && selected <= end ? [selected] : [],
     marked: notes.map(({ slot }) => slot),
@@ -259,7 +279,8 @@ function columnsOf(
   const room = whole - blocks.reduce((sum, block) => sum + block.width, 0);
   const mayFit = end === newest.length && end * at(end).least <= room;
   // By hand, a folded entry cannot be clicked.
-  const squeezes = unfolds || (controls !== null && end * ENTRY.clickable <= room);
+  const squeezes =
+    unfolds || (controls !== null && end * (request.width < NARROW.width ? ENTRY.tappable : ENTRY.clickable) <= room);
   const isShort = last === null && squeezes && zoom === 1 && end <= SHORT_LOG && mayFit;
   const required = [...unfolded, ...needed, ...(isShort ? newest : [])];
 

@@ -53,7 +53,7 @@ export class AttemptBlock {
   readonly #isByHand: boolean;
 
   /** @param pinned the ID of an attempt that the user points at */
-  constructor(world: World, slot: number, withholds: boolean, pinned?: number) {
+  constructor(world: World, slot: number, withholds: boolean, pinned?: number, isNarrow = false) {
     const face = faceIn(world);
     this.slot = slot;
     this.attempts = new AttemptList(world, slot, { withholds, withElections: true });
@@ -64,7 +64,7 @@ export class AttemptBlock {
     const label = (value: string): string => (face.phases!.isShared ? labelOf(face, value, values) : value);
     const abridge = abridger(values.map(label));
     const shown = (value: string): string => abridge(label(value), VALUE_EMS_MAX);
-    this.wording = { face, shown, isByHand: this.#isByHand };
+    this.wording = { face, shown, isByHand: this.#isByHand, isNarrow };
     this.brief = (value) => abridge(label(value), BRIEF_EMS_MAX);
   }
 
@@ -153,7 +153,10 @@ export class AttemptBlock {
     const [first, second] = ([1, 2] as const).map((phase) => {
       const cells = facts.cells[phase - 1]!.flatMap((cell) => (cell ? pick(cellTexts(wording, cell)) : []));
       const texts = [...new Set(cells), ...(phase === 2 && detail === 'full' ? [vote] : [])];
-      return Math.max(cellTextWidth(phaseText(face, phase)), ...texts.map((one) => cellTextWidth(one) + CELL_PADDING));
+      return Math.max(
+        cellTextWidth(phaseText(wording, phase)),
+        ...texts.map((one) => cellTextWidth(one) + CELL_PADDING),
+      );
     }) as [number, number];
     const heading = rank + cellTextWidth(pick(headingTexts(wording, facts))) + 22;
     const spare = Math.ceil(Math.max(0, heading - first - second - GAP) / 2);

@@ -174,7 +174,7 @@ function drawHeading(column: AttemptColumn, { attempts, wording, brief, inkOf }:
   const size = 13 * emsOf(text) + 3 <= room ? 13 : TEXT_SIZE;
   const phases = PHASES.map((phase) => {
     const { x, width: own } = phaseBox(column, phase);
-    return below(x - column.x + own / 2, phaseText(face, phase));
+    return below(x - column.x + own / 2, phaseText(wording, phase));
   });
   return (
     box +

@@ -5,6 +5,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import type { ServerRow } from '#view/model/server-rows.ts';
 import { AttemptBlock, DETAILS, SIGNS_MIN, type Detail } from './block.ts';
+import { isControl } from './controls.ts';
 
 /** At most this many slots are unfolded at the price of each other's words. */
 const LEADING_MAX = 3;
@@ -17,6 +18,7 @@ export interface PinnedAttempt {
 
 export interface UnfoldRequest {
   readonly withholds: boolean;
+  readonly isNarrow: boolean;
   readonly pinned: PinnedAttempt | null;
   /** Slots that the user has picked. */
   readonly picked: readonly number[];
@@ -40,7 +42,13 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   /** Adds a slot, with its most important attempt and its newest, or with all, if that fits. */
   function admit(slot: number, detail: Detail, isWhole: boolean): boolean {
     if (blocks.some((block) => block.slot === slot)) return true;
-    const block = new AttemptBlock(world, slot, withholds, pinned?.slot === slot ? pinned.id : undefined);
+    const block = new AttemptBlock(
+      world,
+      slot,
+      withholds,
+      pinned?.slot === slot ? pinned.id : undefined,
+      request.isNarrow,
+    );
     const { length } = block.attempts;
     if (length === 0) return true;
     const slots = [...blocks.map((one) => one.slot), slot];
@@ -72,7 +80,11 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   ]);
   for (const slot of [...leading].slice(0, LEADING_MAX)) {
     admit(slot, 'signs', false);
-    if (blocks.length === 1) raise(blocks[0]!, 'short', 1);
+    if (blocks.length !== 1) continue;
+    // Only an attempt in words has buttons, so a narrow table scrolls rather than do without.
+    if (request.isNarrow && (pinned !== null || isControl(world)))
+      for (const i of blocks[0]!.byImportance(1)) blocks[0]!.setDetail(i, 'short');
+    else raise(blocks[0]!, 'short', 1);
   }
   if (blocks.length > 0) raise(blocks[0]!, 'short', 2);
   for (const block of blocks) raise(block, 'short', 1);

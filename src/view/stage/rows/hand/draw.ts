@@ -1,8 +1,9 @@
 /** Draws what the rows of a replicated log gain By hand, as SVG. */
+import { clamp } from '../../layout/geometry.ts';
 import { BOLD, CENTRED, control, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
 import { drawButton } from '../draw-cell.ts';
-import { emsOf } from '../labels.ts';
-import { HEAD_HEIGHT, NAME_LEFT, NOTES_HEIGHT } from '../placed-rows.ts';
+import { abridger, emsOf } from '../labels.ts';
+import { HEAD_HEIGHT, LINE_OFFSET, NOTES_HEIGHT } from '../placed-rows.ts';
 import { TINT } from '../rank-colour.ts';
 import type { RowsTable, TableRow } from '../table.ts';
 import { CONTROL_COLUMNS, type LogControls } from './log-controls.ts';
@@ -25,16 +26,32 @@ function fitted(x: number, { width, height }: Box, texts: readonly string[], loo
 }
 
 /** A server's name, role and rank, with a bar beside the server for which clicks act. */
-export function drawServer({ acting, statusLeft, left, rows }: LogControls, row: TableRow, index: number): string {
+export function drawServer({ controls, isNarrow, nameLeft }: RowsTable, row: TableRow, index: number): string {
+  const { acting, statusLeft, left, rows } = controls!;
   const { node, up, height } = row;
-  const { name, status } = rows[index]!;
+  const { name, status, rank } = rows[index]!;
   const hue = `--node-${node}`;
-  const bar = { x: NAME_LEFT - 12, y: 2, width: 4, height: height - 4, rx: 2, fill: hue, 'data-acting': node };
+  const bar = {
+    x: Math.max(1, nameLeft - 12),
+    y: 2,
+    width: 4,
+    height: height - 4,
+    rx: 2,
+    fill: hue,
+    'data-acting': node,
+  };
   const ink = !up ? '--danger' : node === acting ? '--text' : '--text-2';
-  return (
+  const y = height / 2 - (isNarrow ? LINE_OFFSET : 0);
+  const named =
     (node === acting ? element('rect', bar) : '') +
-    line(NAME_LEFT, height / 2, Math.min(14, height - 2), { ...BOLD, fill: up ? hue : '--text-3' }, span(name)) +
-    fitted(statusLeft, { width: left - statusLeft - 6, height }, status, { fill: ink })
+    line(nameLeft, y, isNarrow ? 12 : clamp(height - 2, 12, 14), { ...BOLD, fill: up ? hue : '--text-3' }, span(name));
+  if (!isNarrow) return named + fitted(statusLeft, { width: left - statusLeft - 6, height }, status, { fill: ink });
+  const number = rank.find((one) => 12 * emsOf(one) <= left - statusLeft) ?? rank.at(-1) ?? '';
+  const role = abridger([])(status.at(-1)!, (left - nameLeft) / 12);
+  return (
+    named +
+    line(statusLeft, y, 12, { fill: ink }, span(number)) +
+    line(nameLeft, height / 2 + LINE_OFFSET, 12, { fill: ink }, span(role))
   );
 }
 

@@ -10,7 +10,7 @@ import { allowedOffers, type StepFilter } from '../attempts/controls.ts';
 import type { Cell, ColumnContents } from '../cells.ts';
 import type { Span } from '../folding.ts';
 import { abridger, emsOf } from '../labels.ts';
-import { NAME_LEFT, type PlacedRow } from '../placed-rows.ts';
+import { NAME_LEFT, NARROW, type PlacedRow } from '../placed-rows.ts';
 import { changesOfStep, type EntryChange } from './changes.ts';
 import { entryControls, NO_CONTROL, powerControl, standControl, voteControl, type CellControl } from './offers.ts';
 import { voteCell, votesHeading, type VoteCell } from './votes.ts';
@@ -24,6 +24,8 @@ const NAME_EMS_MAX = 5;
 const NAME_SIZE = 15.5;
 const BUTTON_WIDTH = 68;
 const VOTES_GAP = 10;
+/** The widths in a narrow table. Below `withPower`, Crash and Restart are left to the stage. */
+const SLIM = { names: 78, rank: 30, votes: 74, button: 56, withPower: 480 };
 /** The room that a cell's text leaves for the sign of a click. */
 const SIGN_ROOM = 24;
 
@@ -31,6 +33,8 @@ export interface ControlRow extends Record<ControlColumn, CellControl> {
   readonly name: string;
   /** Its role and rank, longest first. */
   readonly status: readonly string[];
+  /** Its rank alone, longest first. */
+  readonly rank: readonly string[];
   readonly answer: VoteCell | null;
 }
 
@@ -54,12 +58,14 @@ export function logControls(
   world: World,
   placed: readonly PlacedRow[],
   width: number,
+  isNarrow: boolean,
   picked: PickedServer | null,
   allows: StepFilter,
 ): LogControls {
   const acting = actingServer(world, picked);
   const answers = acting === null ? null : answersTo(world, acting);
   const entryAt = entryControls(world, acting);
+  const hasPower = width >= SLIM.withPower;
   const logs = serverLogs(world);
   const names = placed.map(({ node }) => nameOf(node));
   const abridge = abridger(names);
@@ -69,26 +75,30 @@ export function logControls(
     const log = logs.find((one) => one.node === node)!;
     return {
       name: abridge(names[i]!, NAME_EMS_MAX),
-      status: statusOf(world, row, log),
+      ...statusOf(world, row, log),
       answer,
       vote: answer === null ? NO_CONTROL : allowedControl(voteControl(world, acting!, node, answer), allows),
       stand: allowedControl(standControl(world, acting, node), allows),
-      power: allowedControl(powerControl(row), allows),
+      power: allowedControl(hasPower ? powerControl(row) : NO_CONTROL, allows),
     };
   });
-  const statusLeft = NAME_LEFT + Math.ceil(NAME_SIZE * Math.max(...rows.map(({ name }) => emsOf(name)))) + 8;
-  const votesWidth = clamp(Math.round(0.28 * width) - 80, 84, 280);
-  const buttons = width - 2 * BUTTON_WIDTH;
+  const nameWidth = Math.ceil(NAME_SIZE * Math.max(...rows.map(({ name }) => emsOf(name))));
+  const statusLeft = nameWidth + (isNarrow ? NARROW.nameLeft + 1 : NAME_LEFT + 8);
+  const votesWidth = isNarrow ? SLIM.votes : clamp(Math.round(0.28 * width) - 80, 84, 280);
+  const button = isNarrow ? SLIM.button : BUTTON_WIDTH;
+  const buttons = width - (hasPower ? 2 : 1) * button;
   return {
     acting,
     heading: votesHeading(world, acting),
     statusLeft,
-    left: statusLeft + clamp(Math.round(0.16 * width), 90, 166),
-    right: buttons - votesWidth - VOTES_GAP,
+    left: isNarrow
+      ? Math.max(SLIM.names, statusLeft + SLIM.rank)
+      : statusLeft + clamp(Math.round(0.16 * width), 90, 166),
+    right: buttons - votesWidth - (isNarrow ? 0 : VOTES_GAP),
     columns: {
       vote: { x: buttons - votesWidth, width: votesWidth },
-      stand: { x: buttons, width: BUTTON_WIDTH },
-      power: { x: buttons + BUTTON_WIDTH, width: BUTTON_WIDTH },
+      stand: { x: buttons, width: button },
+      power: { x: buttons + button, width: hasPower ? button : 0 },
     },
     rows,
     changes: changesOfStep(world),
@@ -105,7 +115,18 @@ function allowedControl<Control extends CellControl>(control: Control, allows: S
   return { ...control, ...offers, label: offers.click === control.click ? control.label : '' };
 }
 
-function statusOf(world: World, { leading, memberStatus, isCutOff }: PlacedRow, { role, rank }: ServerLog): string[] {
+/** Gives the entries more room, and moves the columns after them. */
+export function widened(controls: LogControls, by: number): LogControls {
+  const columns = { ...controls.columns };
+  for (const kind of CONTROL_COLUMNS) columns[kind] = { ...columns[kind], x: columns[kind].x + by };
+  return { ...controls, right: controls.right + by, columns };
+}
+
+function statusOf(
+  world: World,
+  { leading, memberStatus, isCutOff }: PlacedRow,
+  { role, rank }: ServerLog,
+): Pick<ControlRow, 'status' | 'rank'> {
   const face = faceIn(world);
   const outsider = memberStatus === 'member' ? null : memberStatus;
   const special: Partial<Record<ServerLog['role'], string | null | undefined>> = {
@@ -115,8 +136,9 @@ function statusOf(world: World, { leading, memberStatus, isCutOff }: PlacedRow, 
   };
   const word = special[role] ?? role;
   const number = rank && face.rank(rank).text;
-  const texts = number === null ? [word] : [`${word}, ${face.words.rank} ${number}`, `${word}, ${number}`, word];
-  return isCutOff && role !== 'down' ? [`${texts[0]}, cut off`, ...texts] : texts;
+  const ranks = number === null ? [] : [`${face.words.rank} ${number}`, number];
+  const texts = [...ranks.map((text) => `${word}, ${text}`), word];
+  return { status: isCutOff && role !== 'down' ? [`${texts[0]}, cut off`, ...texts] : texts, rank: ranks };
 }
 
 /** Spells out the entries' ranks if all have the room, and names the rank that the shown step has overwritten. */

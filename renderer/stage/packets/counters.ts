@@ -5,7 +5,7 @@ import type { AnyProtocol, MessageKind } from '#kit/protocol.ts';
 export const purposes = ['agreement', 'clients', 'rest'] as const;
 export type Purpose = (typeof purposes)[number];
 
-interface Count {
+export interface Count {
   readonly total: number;
   /** Packets since the current leader took over, or since the run began if there is no leader. */
   readonly recent: number;
@@ -15,6 +15,8 @@ interface Count {
 
 interface KindCount extends Count {
   readonly kind: MessageKind;
+  /** The kind's place among the protocol's messages. */
+  readonly index: number;
 }
 
 interface PurposeCount extends Count {
@@ -45,6 +47,7 @@ export function packetCountsOf(world: World, { messages }: Pick<AnyProtocol, 'me
   };
   const all = messages.map((kind, index) => ({
     kind,
+    index,
     ...count(world.counters.byKind[index] ?? 0, base?.byKind[index] ?? 0),
   }));
   return {

@@ -14,11 +14,11 @@ import { latestSlot, slotOf } from '#view/model/slots.ts';
 import { rankPhrase, readable, slotWord } from '#view/model/words.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
-import UiEmpty from '../../components/UiEmpty.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useWhy } from '../../stores/why.ts';
+import RowsAside from './RowsAside.vue';
 import SlotTable from './SlotTable.vue';
 import { usePlaces } from '../../stores/places.ts';
 
@@ -65,26 +65,26 @@ const leader = computed(() => {
 </script>
 
 <template>
-  <div class="decisions">
-    <UiEmpty v-if="slot === 0" :title="`No ${run.face.table.title.toLowerCase()} yet`" :text="run.face.table.none" />
+  <RowsAside
+    data-panel="chosen"
+    :title="slot === 0 ? `No ${run.face.table.title.toLowerCase()} yet` : capital(name)"
+    :meaning="slot === 0 ? undefined : run.face.slotMeaning(slot)"
+  >
+    <template #actions>
+      <button
+        v-if="slot > 0 && run.program === null && !run.withholds"
+        type="button"
+        class="button"
+        :aria-label="`Why is ${name} ${chosen === null ? 'not ' : ''}${run.face.words.chosen}?`"
+        @click="why.ask({ type: 'slot', slot })"
+      >
+        Why?
+      </button>
+    </template>
+    <p v-if="slot === 0" class="muted-text">{{ run.face.table.none }}</p>
     <template v-else>
-      <header class="line">
-        <strong class="which" tabindex="0" :data-explain="run.face.slotMeaning(slot)">{{ capital(name) }}</strong>
-        <button v-if="selection.slot !== null" type="button" class="button ghost" @click="selection.selectSlot(null)">
-          Latest
-        </button>
-        <button
-          v-if="run.program === null && !run.withholds"
-          type="button"
-          class="button"
-          :aria-label="`Why is ${name} ${chosen === null ? 'not ' : ''}${run.face.words.chosen}?`"
-          @click="why.ask({ type: 'slot', slot })"
-        >
-          Why?
-        </button>
-      </header>
       <p v-if="!run.withholds" class="line outcome" :role="chosen?.conflict ? 'alert' : undefined">{{ outcome }}</p>
-      <p v-if="chosen !== null && isDecided(chosen)" class="line quiet voters muted-text">
+      <p v-if="chosen !== null && isDecided(chosen)" class="line voters muted-text">
         <template v-if="chosen.quorum.length > 0">
           {{ capital(run.face.words.held) }} by
           <span class="decided" data-explain="The quorum that decided">
@@ -105,36 +105,24 @@ const leader = computed(() => {
       </p>
       <SlotTable :index="slot" :chosen="chosen" :aria-label="`${run.face.table.title} of ${name}`" />
       <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">
-        <li v-for="{ node, rank, text } in attempts" :key="node" class="line quiet muted-text">
+        <li v-for="{ node, rank, text } in attempts" :key="node" class="line muted-text">
           <NodeDot :node="node" small /><RankTag v-if="rank !== null" :rank="rank" />{{ text }}
         </li>
       </ul>
     </template>
-    <p v-if="leader !== null" class="line quiet muted-text" tabindex="0" :data-explain="run.face.leader?.lesson">
+    <p v-if="leader !== null" class="line muted-text" tabindex="0" :data-explain="run.face.leader?.lesson">
       {{ leader }}
     </p>
-  </div>
+  </RowsAside>
 </template>
 
 <style scoped>
-.decisions {
-  height: 100%;
-  overflow-y: auto;
-}
-
 .line,
 .decided {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
   gap: var(--space-1);
-  padding: var(--space-1) var(--space-4);
-  overflow-wrap: anywhere;
-}
-
-.which {
-  margin-right: auto;
-  font-weight: 600;
 }
 
 [role='alert'] {
