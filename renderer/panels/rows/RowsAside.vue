@@ -4,12 +4,13 @@ import { X } from '@lucide/vue';
 import { onMounted, useTemplateRef } from 'vue';
 import IconButton from '../../components/IconButton.vue';
 import { moveFocus } from '../../lib/embedded.ts';
+import { isTouch } from '../../lib/pointer.ts';
 
 const { alone } = defineProps<{ title: string; meaning?: string | undefined; alone?: boolean }>();
 const emit = defineEmits<{ close: [] }>();
 
 const pane = useTemplateRef<HTMLElement>('pane');
-onMounted(() => alone && moveFocus(pane.value));
+onMounted(() => alone && !isTouch.value && moveFocus(pane.value));
 </script>
 
 <template>
@@ -44,6 +45,7 @@ onMounted(() => alone && moveFocus(pane.value));
 
 .alone {
   flex: 1;
+  padding-top: var(--space-1);
   border-left: 0;
 }
 </style>

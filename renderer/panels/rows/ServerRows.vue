@@ -150,7 +150,7 @@ function frame(place: RowsPosition | null): Record<string, string> {
 
 function closeMenu(): void {
   menu.value = null;
-  moveFocus(field.value);
+  if (!isTouch.value) moveFocus(field.value);
 }
 
 function closeAside(): void {
@@ -158,7 +158,7 @@ function closeAside(): void {
   // The column stays selected, since the user has yet to see it unfolded.
   else if (isReplaced.value) ui.columnOpen = false;
   else closeColumn();
-  void nextTick(() => moveFocus(field.value));
+  if (!isTouch.value) void nextTick(() => moveFocus(field.value));
 }
 
 function svg(): string {

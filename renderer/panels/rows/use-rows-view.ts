@@ -18,6 +18,8 @@ import { throttledTogether } from '../../lib/throttle.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
 
 const ZOOM = { min: 0.25, max: 4 };
+/** A drag across the table moves at least this many slots, however few are in sight. */
+const PAN_SLOTS_MIN = 4;
 /** The size until the box has been measured, px. */
 const USUAL = { width: 1064, height: 200 };
 
@@ -80,7 +82,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   function pan(pixels: number): void {
     if (pixels < 0 && inSight.value[1] === 2 && last.value !== null) return;
     const from = last.value === null ? end.value : Math.max(last.value, page.value);
-    scrollTo(from + (pixels * page.value) / (table.value!.width - table.value!.left));
+    scrollTo(from + (pixels * Math.max(PAN_SLOTS_MIN, page.value)) / (table.value!.width - table.value!.left));
   }
 
   function reveal(slot: number): void {

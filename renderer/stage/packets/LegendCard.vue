@@ -159,8 +159,9 @@ const crown = computed(() =>
 /* The islands have no room beside the card, so it takes the whole stage. */
 @container (max-width: 599px) {
   .legend-card {
-    width: calc(100cqw - 24px);
-    max-height: calc(100cqh - 44px);
+    left: -4px;
+    width: calc(100cqw - 8px);
+    max-height: calc(100cqh - 38px);
   }
 }
 
