@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** The stage of one compared cluster, with its own stores. */
 import { TooltipProvider } from 'reka-ui';
-import { watch } from 'vue';
 import ActionButton from '../components/ActionButton.vue';
 import ProposeDialog from '../dialogs/ProposeDialog.vue';
 import { useKeyboard } from '../actions/keyboard.ts';
@@ -10,7 +9,6 @@ import NetworkSliders from '../panels/quick/NetworkSliders.vue';
 import SettingsColumn from '../panels/settings/SettingsColumn.vue';
 import StageView from '../stage/StageView.vue';
 import { useRun } from '../stores/run.ts';
-import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import type { ClusterPanel } from './cluster-panel.ts';
@@ -23,23 +21,14 @@ defineProps<{ panel: ClusterPanel }>();
 const run = useRun();
 const why = useWhy();
 const ui = useUi();
-const stage = useStage();
 useKeyboard();
-watch(
-  () => stage.linkRequests,
-  () => (panel.open = true),
-);
 </script>
 
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <div class="scene"><StageView /></div>
     <div class="foot flex-row gap-2 space-between">
-      <NetworkSliders
-        v-if="run.session !== null && !panel.open"
-        class="quick"
-        :class="{ figures: !panel.hasSliders }"
-      />
+      <NetworkSliders v-if="run.session !== null" class="quick" :class="{ figures: !panel.hasSliders }" />
       <ActionButton name="why" look="plain" />
     </div>
     <Teleport v-if="panel.side !== null" :to="panel.side">

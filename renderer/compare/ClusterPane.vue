@@ -83,6 +83,7 @@ const tally = computed(() => {
 });
 
 function showTab(tab: string): void {
+  if (tab === 'settings') return inspect(true);
   if (tab !== 'node') return suggestOpeningAlone();
   if (ui.presenting) return;
   scope.why.close();

@@ -12,7 +12,7 @@ import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.t
 import { findableEntries } from '../actions/findable.ts';
 import { activeFaults } from '#view/model/freeze.ts';
 import { slotWord } from '#view/model/words.ts';
-import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
+import { labelOfView } from '../panels/lower/views.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
 import { speedText } from '../panels/timeline/speed-text.ts';
 import type { useFiles } from '../stores/files.ts';
@@ -199,7 +199,7 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
   }));
   const beside = ui.panels.map((tab): PaletteEntry => ({
     id: `view ${tab}`,
-    title: labelOfPanel(tab, run.protocol),
+    title: capital(tab),
     kind: 'View',
     ...(tab === 'node' && { about: 'log inspector memory disk' }),
     perform: () => ui.showBeside(tab),

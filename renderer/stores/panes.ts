@@ -4,7 +4,7 @@ import { useComparisonHost } from '../run/comparison-host.ts';
 import { mediaQuery, persistedRef, readPreference } from './persisted-ref.ts';
 
 /** `story` means that no panel is open above the story. */
-const sideTabs = ['story', 'chosen', 'node', 'messages', 'checks', 'branches'] as const;
+const sideTabs = ['story', 'node', 'checks', 'branches'] as const;
 export type SideTab = (typeof sideTabs)[number];
 const lowerTabs = ['rows', 'results', 'diagram', 'log', 'database', 'history', 'stderr'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
@@ -41,6 +41,8 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   const rightWidth = paneSize('right');
   const lowerHeight = paneSize('log');
   const legendOpen = ref(false);
+  /** Whether the table shows the detail of its selected column, or else of its latest. */
+  const columnOpen = ref(false);
   /** Whether the stage shows the spare server and the bin. */
   const membersShown = ref(false);
   /** The run's capabilities, which decide the available panels. Set by the run store. */
@@ -76,12 +78,7 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   const isPanelWanted = ref(false);
   /** Whether the run has a description, which even a slim window shows. */
   const hasDescription = ref(false);
-  /** The panels that apply to this run. Synod cannot tell what a program's messages are for. */
-  const panels = computed(() => {
-    const { program, log, forks } = runFeatures.value;
-    const useful: Partial<Record<SideTab, boolean>> = { chosen: !program || log, messages: !program, branches: forks };
-    return sideTabs.filter((panel) => useful[panel] ?? true);
-  });
+  const panels = computed(() => sideTabs.filter((panel) => panel !== 'branches' || runFeatures.value.forks));
   const isSideOpen = (): boolean =>
     !narrowSettings.value &&
     (isPanelWanted.value || (side.value === 'auto' ? !slim.value || hasDescription.value : side.value === 'shown'));
@@ -135,12 +132,14 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
   function resetLayout(): void {
     showFrame();
     leftWidth.value = rightWidth.value = lowerHeight.value = 0;
-    settingsOpen.value = legendOpen.value = membersShown.value = false;
+    settingsOpen.value = legendOpen.value = columnOpen.value = membersShown.value = false;
   }
 
   return {
     narrow,
+    slim,
     compact,
+    columnOpen,
     leftWidth,
     rightWidth,
     lowerHeight,

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Direction } from '#engine/network/topology.ts';
+import { useComparisonHost } from '../run/comparison-host.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 
@@ -27,6 +28,7 @@ export type CardName = 'tally' | 'note' | 'legend' | 'quorums' | 'held';
 
 export const useStage = defineStore('stage', () => {
   const run = useRun();
+  const host = useComparisonHost();
   const ui = useUi();
   /** `away`: inactive. `held`: active while its key is down. `kept`: active until toggled off. */
   const knife = shallowRef<'away' | 'held' | 'kept'>('away');
@@ -54,7 +56,8 @@ export const useStage = defineStore('stage', () => {
     packet.value = null;
     scope.value = direction === undefined ? 'links' : { ...direction, both };
     linkRequests.value++;
-    if (!ui.compared) ui.settingsOpen = true;
+    if (host === null) ui.settingsOpen = true;
+    else host.showTab('settings');
   }
 
   /** @param text the log's description, for a packet that is no longer in flight */

@@ -51,10 +51,10 @@ describe('the right column', () => {
     const { ui } = await scene();
     show(SidePanel);
     ui.sideOpen = false;
-    ui.tab = 'messages';
+    ui.tab = 'checks';
     await settled();
     expect(useColumn().shown).toBe(true);
-    one('[aria-label="Close Messages"]').click();
+    one('[aria-label="Close Checks"]').click();
     expect(useColumn().shown).toBe(false);
   });
 

@@ -54,6 +54,8 @@ const STRIDES_MAX = 120;
 const DRAG_MOVES = breadth(4, 12);
 
 const MORE_VIEWS = ['Database', 'History', 'Stderr'];
+/** Parts of other views, which no tab or menu lists. */
+const DETAILS = ['Instance', 'Slot', 'Entry', 'Legend'];
 
 /** The page on a screen of 1366 × 768, px. */
 export const LAPTOP = [1364, 743] as const;
@@ -243,8 +245,20 @@ export class SynodApp {
     });
   }
 
+  async #findView(name: string): Promise<void> {
+    const { page } = this;
+    await page.keyboard.press('ControlOrMeta+k');
+    const field = page.getByRole('combobox', { name: 'Find or do' });
+    await field.fill(name);
+    await page.locator('#found').getByText(name, { exact: true }).first().click();
+    await expect(field).toBeHidden();
+    await waitForLazyParts(page);
+    await this.waitForPaint();
+  }
+
   /** Shows a view of the lower part, or a panel above the story. */
   async show(name: string): Promise<void> {
+    if (DETAILS.includes(name)) return this.#findView(name);
     const { page } = this;
     const tab = page.locator('#lower').getByRole('tab', { name, exact: true });
     if ((await tab.count()) > 0) {

@@ -276,6 +276,9 @@ test('the clusters share one pair of sliders, and each has Why? and the inspecto
   await page.getByRole('button', { name: 'Settings of Raft' }).click();
   await expect(details('Raft').getByRole('slider', { name: 'Loss' })).toHaveCount(1);
   await expect(loss).toHaveCount(1);
+  await cluster(app, 'ZAB').locator('button[data-node="2"]').press('m');
+  await details('ZAB').getByRole('button', { name: 'n1 ↔ n2' }).click();
+  await expect(details('ZAB').getByRole('slider', { name: 'Loss' })).toHaveCount(1);
   await cluster(app, 'ZAB').locator('button[data-node="2"] .disc').click();
   await details('ZAB').getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(details('ZAB')).toContainText('only its disk remains');

@@ -56,7 +56,7 @@ const MENUS: [button: string | RegExp, items: string[]][] = [
   [/^Multi-Paxos, 5 nodes/, ['Run again', 'Export', 'Fuzz and search', 'Compare protocols']],
   ['Window and help', ['Manual', 'Keyboard shortcuts', 'Show or hide the panels', 'Light', 'Dark']],
   ['More views', ['Database', 'History', 'Full height']],
-  ['More panels', ['Slot', 'Node', 'Messages', 'Checks', 'Branches']],
+  ['More panels', ['Node', 'Checks', 'Branches']],
   ['Tools', ['Quorums', 'Knife', 'By hand', 'Members', 'Copy picture', 'Save picture']],
   [
     'Options of the rows',
@@ -82,6 +82,8 @@ test('every control of the menus is two clicks away, and in “Find or do” @sl
   for (const item of [
     ...MENUS.flatMap(([, items]) => items),
     'Legend',
+    'Messages',
+    'Slot',
     'Can it still change?',
     'Go live',
     'Take lesson 1',
@@ -106,9 +108,10 @@ for (const [saved, view] of sample(PREFERENCES, 0)) {
     await app.reload();
     await app.advance(8);
     await expect(page.getByRole('tab', { selected: true })).toHaveText(view);
-    await expect(person.panel(saved.tab)).toBeVisible();
     await expect(page.locator('#lower')).toHaveCSS('height', `${saved['size.log']}px`);
     await expect(page.locator('html')).toHaveAttribute('data-theme', saved.theme);
     await expectAccessible(person, view);
+    await person.show('Logs');
+    await expect(person.panel(saved.tab)).toBeVisible();
   });
 }

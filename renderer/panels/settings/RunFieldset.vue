@@ -58,7 +58,7 @@ fieldset.forbidden :deep(:is(.segments, .segment, .field)) {
   color: var(--text);
 }
 
-.forbidden :deep(.switch) {
+.forbidden :deep(:is(.switch, .proposer)) {
   opacity: 0.55;
 }
 </style>

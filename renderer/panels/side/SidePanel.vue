@@ -15,11 +15,10 @@ import { useColumn } from '../../stores/column.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import type { SideTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
-import { useSelection } from '../../stores/selection.ts';
 import { useStepEditor } from '../../stores/step-editor.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
-import { labelOfPanel } from '../lower/views.ts';
+import { capital } from '#util/format.ts';
 import NetworkSliders from '../quick/NetworkSliders.vue';
 import ProposeField from '../quick/ProposeField.vue';
 import ScenarioCard from '../story/ScenarioCard.vue';
@@ -33,13 +32,11 @@ const StepsPanel = onDemand(() => import('../steps/StepsPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 const WhyPanel = onDemand(() => import('../why/WhyPanel.vue'));
 const panels = {
-  chosen: onDemand(() => import('./DecisionsPanel.vue')),
-  messages: onDemand(() => import('../messages/MessagesPanel.vue')),
   checks: onDemand(() => import('../checks/ChecksPanel.vue')),
   branches: onDemand(() => import('../branches/BranchesPanel.vue')),
 };
 /** Panels that say what is chosen or broken. */
-const verdicts: readonly SideTab[] = ['messages', 'checks'];
+const verdicts: readonly SideTab[] = ['checks'];
 
 const run = useRun();
 const ui = useUi();
@@ -48,10 +45,9 @@ const byHand = useByHand();
 const editor = useStepEditor();
 const lesson = useLesson();
 const checks = useChecks();
-const selection = useSelection();
 const why = useWhy();
 
-const labelOf = (tab: SideTab): string => labelOfPanel(tab, run.protocol);
+const labelOf = (tab: SideTab): string => capital(tab);
 const panel = computed(() => (ui.tab === 'story' || ui.presenting ? null : ui.tab));
 /** A node takes the whole column. Only a task stays above it, since a finding is in the node's log too. */
 const showsNode = computed(() => panel.value === 'node' && why.question === null);
@@ -70,9 +66,7 @@ function open(tab: SideTab): void {
   ui.tab = tab;
 }
 
-/** A selected slot pins the stage to it, so closing its panel returns to the latest, or to the lesson's. */
 function close(): void {
-  if (panel.value === 'chosen') selection.selectSlot(lesson.shown ? lesson.view!.slot : null);
   open('story');
 }
 
