@@ -176,6 +176,14 @@ tbody {
   :is(th, td, .remark) {
     padding-inline: 4px;
   }
+
+  thead .figure {
+    white-space: normal;
+  }
+
+  .remark {
+    min-width: 8em;
+  }
 }
 
 /* Too narrow for columns: each figure follows its title, and an island's figures wrap. */

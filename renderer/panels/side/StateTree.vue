@@ -37,8 +37,8 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
           </button>
           <span v-else class="leaf">{{ row.name }}</span>
         </th>
-        <td class="mono selectable">{{ row.memory ?? '' }}</td>
-        <td class="mono selectable">{{ row.disk ?? '' }}</td>
+        <td class="selectable">{{ row.memory ?? '' }}</td>
+        <td class="selectable">{{ row.disk ?? '' }}</td>
       </tr>
     </tbody>
   </table>
@@ -64,6 +64,7 @@ thead th:first-child {
 
 tr {
   height: 24px;
+  border-bottom: 1px solid var(--line);
 }
 
 tbody th {
