@@ -7,11 +7,22 @@ import type { NodeId } from '#kit/protocol.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
+import { useUi } from '../../stores/ui.ts';
 import type { ElementSize } from '../../lib/use-size.ts';
 import type { Point, Rect } from '#view/stage/layout/geometry.ts';
-import { centred, islandKey, layoutMemoryOf, type StageLayout, type LayoutMemory } from '#view/stage/layout/layout.ts';
+import {
+  centred,
+  islandKey,
+  layoutMemoryOf,
+  NARROW_STAGE,
+  type StageLayout,
+  type LayoutMemory,
+} from '#view/stage/layout/layout.ts';
 import { heightNeeded, layOutAroundCards } from './make-room.ts';
 import { useIslandPositions } from './use-island-positions.ts';
+
+/** On a phone's stage that is lower than this, px, plates would flatten the ring. */
+const PLATES_FROM = 350;
 
 interface PendingDrop {
   readonly groups: Groups;
@@ -26,6 +37,7 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
   const run = useRun();
   const lesson = useLesson();
   const stage = useStage();
+  const ui = useUi();
   const layout = shallowRef<StageLayout | null>(null);
   const pending = shallowRef<PendingDrop | null>(null);
   const places = useIslandPositions();
@@ -66,6 +78,7 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
       isAutomatic: !byHand && (known === null || lesson.shown),
       room: room.value,
       isSlide: isSlide(),
+      hasNoPlates: ui.compact && width < NARROW_STAGE && height < PLATES_FROM,
       fullWidth: run.world?.byHand ? room.value.right - room.value.left : undefined,
     };
     const cards = [...stage.cards.values()];

@@ -71,6 +71,8 @@ export interface LayoutRequest {
   readonly room?: Rect;
   /** Whether a step is presented, whose labelled arrows need wide rings. */
   readonly isSlide?: boolean;
+  /** Leaves out the plates, in favour of larger discs and rounder rings. */
+  readonly hasNoPlates?: boolean;
   /** The room's width without cards, if a whole cluster is to keep its shape beside one, px. */
   readonly fullWidth?: number | undefined;
 }
@@ -161,7 +163,9 @@ export function layOut(request: LayoutRequest): StageLayout {
   const { width, height, room = roomOf(width, height) } = request;
   const groups = groupsBehind(request.groups);
   const bridges = groups.map((group) => bridgeOn(group, request));
-  const styles = request.isSlide ? slideStyles() : stageStyles();
+  const styles = (request.isSlide ? slideStyles() : stageStyles()).filter(
+    ({ look }) => !request.hasNoPlates || look.plateWidth === 0,
+  );
   const all = groups.flat().sort((a, b) => a - b);
   const regions = request.regions?.length === 1 ? [] : (request.regions ?? []);
   const home = homes(all, regions);
