@@ -25,13 +25,13 @@ test('five nodes choose values, and stage, panels and log agree about each of th
     expect(votes.map(({ node }) => node)).toEqual(expect.arrayContaining([...quorum]));
     expect(quorum.length).toBeGreaterThanOrEqual(3);
     await expect(person.panel('chosen')).toContainText(`"${value}" is chosen, known to`);
-    await page.getByRole('button', { name: `Close Instance ${slot}` }).click();
 
     for (const node of [1, 2, 3, 4, 5]) {
       const knows = new RegExp(`knows ${value} is chosen`);
       if (knownTo.includes(node)) await expect(app.node(node)).toHaveAccessibleName(knows);
       else await expect(app.node(node)).not.toHaveAccessibleName(knows);
     }
+    await page.getByRole('button', { name: `Close Instance ${slot}` }).click();
 
     await person.filterKinds('Decisions');
     await person.filterLog(`chosen in instance ${slot},`);

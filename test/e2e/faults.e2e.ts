@@ -236,7 +236,8 @@ test('clicking a link sets loss in one direction, and the list of links shows it
   await person.settings.getByRole('textbox', { name: 'Loss' }).fill('100');
   await person.settings.getByRole('textbox', { name: 'Loss' }).press('Enter');
   await person.expectLogged('the link n1 → n2 was changed');
-  await page.keyboard.press('Escape');
+  await person.settings.getByRole('group', { name: 'Link n1 → n2' }).press('Escape');
+  await expect(person.settings).toBeHidden();
   await person.propose(1, 'around');
   await person.app.advance(2);
   await person.expectLogged("lost on the link: n1's prepare to n2");
