@@ -226,6 +226,11 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     hover(free && at.type === 'node' ? at.node : null);
   }
 
+  /** Chromium would take a quick drag for a fling, and swallow the next tap to stop it. */
+  function touchMove(event: TouchEvent): void {
+    if (event.cancelable && (drag.drag.value.phase !== 'idle' || knife.isDrawing.value)) event.preventDefault();
+  }
+
   function pointerLeave(): void {
     scene.lookAt(null);
     hover(null);
@@ -283,6 +288,7 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     focusout: () => hover(null),
     // The click that follows a touch would land on what the touch has just opened, or close it.
     touchend: (event: TouchEvent) => hasOpened && event.cancelable && event.preventDefault(),
+    touchmove: touchMove,
     click: keyClick,
     keydown: keyDown,
   };
