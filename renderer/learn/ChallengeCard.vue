@@ -184,13 +184,14 @@ summary {
 }
 
 .standing {
-  padding: var(--task-gap) 0;
-  background: var(--surface);
+  margin: 0 calc(-1 * var(--task-inset));
+  padding: var(--task-gap) var(--task-inset);
 }
 
 .pinned {
   position: sticky;
   bottom: calc(-1 * var(--task-gap));
+  background: var(--surface);
 }
 
 .standing li {
