@@ -1,8 +1,11 @@
 <script setup lang="ts">
-/** The window's frame: the stage above, the servers' rows below it, the story at the right, and two bars. */
+/**
+ * The window's frame: the stage above the lower panel, the side and the task at the right, and two bars. In a compact
+ * window, all but the stage and the bars share one sheet.
+ */
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
-import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue';
+import { computed, nextTick, onMounted, onUnmounted, shallowRef } from 'vue';
 import { mainMessages } from '#contract/index.ts';
 import { useActions } from './actions/actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
@@ -18,7 +21,6 @@ import { useLecture } from './stores/lecture.ts';
 import { useProgress } from './stores/progress.ts';
 import { useNotes } from './stores/notes.ts';
 import { useRun } from './stores/run.ts';
-import { mediaQuery } from './stores/persisted-ref.ts';
 import { useStage } from './stores/stage.ts';
 import { useUi } from './stores/ui.ts';
 import { useWhatIf } from './stores/what-if.ts';
@@ -28,7 +30,6 @@ import { useSize } from './lib/use-size.ts';
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
 const LectureBar = onDemand(() => import('./panels/timeline/LectureBar.vue'));
 const RecoveryCard = onDemand(() => import('./dialogs/RecoveryCard.vue'));
-const SettingsColumn = onDemand(() => import('./panels/settings/SettingsColumn.vue'));
 
 const props = defineProps<{
   /** Resolves once the initial run is known. */
@@ -50,25 +51,32 @@ const whatIf = useWhatIf();
 const actions = useActions();
 
 /** Sizes, px. */
-const LEFT_WIDTH = 264;
 const RIGHT_MIN = 300;
 const TABS_HEIGHT = 36;
 const LOWER_MIN = 120;
+const STAGE_MIN = 240;
+const BARS_HEIGHT = 90;
 
 const whole = shallowRef<HTMLElement | null>(null);
 const size = useSize(whole);
-const hasLeft = computed(() => ui.settingsOpen && !ui.presenting);
-const leftWidth = computed(() => ui.leftWidth || LEFT_WIDTH);
+const height = computed(() => size.value.height || window.innerHeight);
 const rightWidth = computed(() => {
-  const share = column.card === null ? 0.22 : 0.26;
+  const share = column.card === null || column.hasSide ? 0.22 : 0.26;
   const width = size.value.width || window.innerWidth;
   return ui.rightWidth || Math.round(Math.min(380, Math.max(RIGHT_MIN, share * width)));
 });
-const columns = computed(() =>
-  [hasLeft.value && `min(${leftWidth.value}px, 34%)`, 'minmax(0, 1fr)', column.shown && `${rightWidth.value}px`]
-    .filter(Boolean)
-    .join(' '),
-);
+const sheetMax = computed(() => Math.max(LOWER_MIN, height.value - BARS_HEIGHT - STAGE_MIN));
+const sheetHeight = computed(() => Math.min(sheetMax.value, ui.sheetHeight || Math.round(0.44 * height.value)));
+const lengths = computed(() => ({
+  '--column': `min(${rightWidth.value}px, ${column.hasSide && column.card !== null ? 30 : 55}vw)`,
+  '--sheet': `${sheetHeight.value}px`,
+}));
+const columns = computed(() => {
+  const side = { part: 'side', label: ui.settingsOpen ? 'Settings' : 'Cluster state', panel: 'SidePanel' } as const;
+  const task = { part: 'task', label: 'Task', panel: 'TaskPanel' } as const;
+  return [...(column.hasSide ? [side] : []), ...(column.card === null ? [] : [task])];
+});
+const isInSight = (part: typeof column.sheet): boolean => column.sheet === null || column.sheet === part;
 
 const tabsHeight = computed(() => (ui.presenting ? 0 : TABS_HEIGHT));
 /** Every view gets the same height, so that the stage keeps its size. Few rows would leave the others too little. */
@@ -77,36 +85,16 @@ const lowerHeight = computed(() => {
     Math.max(ui.presenting ? 1 : 5, run.nodes.length),
     !run.protocol.leaders && run.face.phases !== undefined,
   );
-  const height = size.value.height || window.innerHeight;
-  return ui.lowerHeight || Math.max(tabsHeight.value + rows, ui.presenting ? 0 : Math.round(0.3 * height));
+  return ui.lowerHeight || Math.max(tabsHeight.value + rows, ui.presenting ? 0 : Math.round(0.3 * height.value));
 });
-const isStageCovered = computed(() => ui.lowerOpen && ui.lowerFull && !ui.presenting);
-/** The lower part shrinks to give the islands this height, px. If that is not enough, the column scrolls. */
+const isStageCovered = computed(() => ui.lowerOpen && ui.lowerFull && !ui.presenting && isInSight('lower'));
+/** The lower part shrinks to give the islands this height, px. */
 const stageMinHeight = computed(() => (ui.presenting || isStageCovered.value ? 0 : stage.leastHeight));
 const rows = computed(() => {
   const most = `min(${lowerHeight.value}px, ${ui.lowerHeight > 0 ? 65 : 46}%)`;
-  const lower = ui.lowerOpen ? `minmax(${LOWER_MIN}px, ${most})` : `${tabsHeight.value}px`;
-  return `auto minmax(${stageMinHeight.value}px, 1fr) 1px ${lower}`;
+  const lower = ui.lowerOpen ? `minmax(${tabsHeight.value}px, ${most})` : `${tabsHeight.value}px`;
+  return `auto minmax(min(${stageMinHeight.value}px, 65%), 1fr) 1px ${lower} auto`;
 });
-
-/** On a small screen at a large zoom, the stage keeps its minimum size and the window scrolls. */
-const isTiny = mediaQuery('(max-width: 739px), (max-height: 479px)');
-const scrolls = computed(() => !ui.presenting && isTiny.value);
-watch(
-  () => ui.lowerOpen && ui.lowerTab,
-  (open) => open !== false && void scrollPanelIntoView('.lower'),
-);
-watch(
-  () => ui.sideOpen && ui.tab,
-  (open) => open !== false && void scrollPanelIntoView('.right'),
-);
-watch(hasLeft, (open) => open && void scrollPanelIntoView('.left'));
-
-async function scrollPanelIntoView(part: string): Promise<void> {
-  await nextTick();
-  if (scrolls.value)
-    whole.value?.querySelector(`:scope > ${part}, .centre > ${part}`)?.scrollIntoView({ block: 'nearest' });
-}
 
 /**
  * The components around the stage, loaded after the stage's first paint. Mounting them cannot stall an animation,
@@ -151,38 +139,22 @@ onUnmounted(() => {
         lecturing: lecture.isSlide,
         pointed: lecture.isPointing,
         tabbed,
-        scrolls,
+        compact: ui.compact,
+        full: isStageCovered,
         veiled: notes.isPastQuestion,
         'in-lesson': column.card === 'lesson',
       }"
       :inert="ui.covered"
-      :style="{ '--columns': columns }"
+      :style="lengths"
     >
       <component :is="deferred.TopBar" v-if="deferred !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
-      <aside v-if="hasLeft" class="left" aria-label="Settings">
-        <div class="settings blank"><SettingsColumn v-if="deferred !== null" /></div>
-        <PaneHandle
-          :size="leftWidth"
-          label="Width of the settings"
-          pane="left"
-          :min="232"
-          :max="360"
-          @resize="ui.leftWidth = $event"
-        />
-      </aside>
-
-      <main
-        class="centre"
-        :class="{ tight: stageMinHeight > 0, veiled: whatIf.isHiddenUntilSeek }"
-        :style="{ gridTemplateRows: rows }"
-      >
+      <main class="centre" :class="{ veiled: whatIf.isHiddenUntilSeek }" :style="{ gridTemplateRows: rows }">
         <h1 v-if="ui.presenting" class="sr-only">Presentation</h1>
         <p v-if="run.session?.readOnly" class="read-only flex-row gap-2" role="status">
           <Eye class="icon" aria-hidden="true" /><span><strong>Read only.</strong> {{ run.session.readOnly }}</span>
         </p>
-        <div v-else />
         <div
           id="stage"
           class="stage"
@@ -196,7 +168,7 @@ onUnmounted(() => {
           <component :is="deferred.StageNote" v-if="deferred !== null" />
         </div>
         <PaneHandle
-          v-if="ui.lowerOpen && !isStageCovered"
+          v-if="ui.lowerOpen && !isStageCovered && !ui.compact"
           class="resize"
           :size="lowerHeight"
           label="Height of the lower panel"
@@ -205,12 +177,35 @@ onUnmounted(() => {
           :max="640"
           @resize="ui.lowerHeight = $event"
         />
-        <component :is="deferred.LowerPanel" v-if="deferred !== null" class="lower" :class="{ full: isStageCovered }" />
+        <div v-if="ui.compact" class="sheet-tabs flex-row flex-wrap blank">
+          <PaneHandle
+            class="grip"
+            :size="sheetHeight"
+            label="Height of the sheet"
+            pane="sheet"
+            :min="LOWER_MIN"
+            :max="sheetMax"
+            @resize="ui.sheetHeight = $event"
+          />
+          <component :is="deferred.LowerTabs" v-if="deferred !== null" />
+        </div>
+        <template v-if="deferred !== null">
+          <component :is="deferred.LowerPanel" v-show="isInSight('lower')" class="lower" />
+          <component :is="deferred.ToastList" class="notices" />
+        </template>
         <div v-else class="lower blank" />
       </main>
 
-      <aside v-if="column.shown" class="right blank" aria-label="Cluster state">
+      <aside
+        v-for="{ part, label, panel } in columns"
+        v-show="isInSight(part)"
+        :key="part"
+        class="right blank"
+        :data-part="part"
+        :aria-label="label"
+      >
         <PaneHandle
+          v-if="!ui.compact && part === columns[0]!.part"
           :size="rightWidth"
           label="Width of the panels"
           pane="right"
@@ -218,7 +213,8 @@ onUnmounted(() => {
           :max="520"
           @resize="ui.rightWidth = $event"
         />
-        <component :is="deferred.SidePanel" v-if="deferred !== null" />
+        <hr v-else />
+        <component :is="deferred[panel]" v-if="deferred !== null" />
       </aside>
 
       <LectureBar v-if="lecture.isSlide" class="time" />
@@ -231,7 +227,6 @@ onUnmounted(() => {
     <PresentLayer v-if="ui.presenting" />
     <template v-if="deferred !== null">
       <component :is="deferred.ComparisonLayer" />
-      <component :is="deferred.ToastList" />
       <component :is="deferred.ExplainTip" />
     </template>
   </TooltipProvider>
@@ -239,7 +234,9 @@ onUnmounted(() => {
 
 <style scoped>
 /* A trace is played to its end before the window goes back to its question. */
-.veiled > :is(.centre, .right) {
+.veiled > .right,
+.veiled > .centre > *,
+.centre.veiled > * {
   opacity: 0;
 }
 
@@ -256,7 +253,7 @@ onUnmounted(() => {
 
 .window {
   display: grid;
-  grid-template: minmax(44px, auto) minmax(0, 1fr) auto / var(--columns);
+  grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) auto auto;
   height: 100%;
 }
 
@@ -287,25 +284,17 @@ onUnmounted(() => {
   grid-column: 1 / -1;
 }
 
-.left,
 .right {
   display: grid;
-  grid-template-rows: minmax(0, 1fr);
-  min-width: 0;
+  grid-template: minmax(0, 1fr) / 1px minmax(0, 1fr);
+  width: var(--column);
   min-height: 0;
 }
 
-.left {
-  grid-template-columns: minmax(0, 1fr) 1px;
-}
-
-.right {
-  grid-template-columns: 1px minmax(0, 1fr);
-}
-
-.settings {
-  display: grid;
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+hr {
+  margin: 0;
+  border: 0;
+  background: var(--line);
 }
 
 .blank {
@@ -319,23 +308,17 @@ onUnmounted(() => {
 }
 
 .top.blank {
+  height: 44px;
   border-bottom: 1px solid var(--line);
 }
 
 .centre {
   position: relative;
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   min-width: 0;
   min-height: 0;
   overflow: clip;
-}
-
-.centre.veiled {
-  opacity: 0;
-}
-
-.centre.tight {
-  overflow: hidden auto;
 }
 
 .centre > * {
@@ -359,9 +342,13 @@ onUnmounted(() => {
   will-change: transform;
 }
 
-.full {
+.full .lower {
   z-index: 3;
-  grid-row: 2 / -1;
+  grid-row: 2 / 5;
+}
+
+.notices {
+  grid-row: 5;
 }
 
 /* Each packet is a compositor layer, which costs time on every frame even while covered. */
@@ -407,26 +394,83 @@ onUnmounted(() => {
   font-size: var(--size-s);
 }
 
-.window.scrolls {
-  position: relative;
-  grid-template-rows: max-content minmax(600px, 1fr) max-content;
-  overflow: hidden auto;
+/* The parts keep their elements and only change places, so that turning a phone loses no state. */
+.window.compact {
+  grid-template:
+    'top' auto
+    'lock' auto
+    'stage' minmax(0, 1fr)
+    'notices' auto
+    'tabs' auto
+    'sheet' calc(var(--sheet) - var(--control) - 10px)
+    'time' auto / minmax(0, 1fr);
 }
 
-@media (max-width: 739px) {
-  .window.scrolls {
-    grid-template-columns: minmax(0, 1fr);
-    grid-auto-rows: max(100%, 400px);
+.compact .centre {
+  display: contents;
+}
+
+.compact .read-only {
+  grid-area: lock;
+}
+
+.compact #stage {
+  grid-area: stage;
+}
+
+.compact .notices {
+  grid-area: notices;
+  max-height: max(44px, 12vh);
+}
+
+.compact .sheet-tabs {
+  grid-area: tabs;
+  padding: 0 var(--space-1);
+  border-bottom: 1px solid var(--line);
+}
+
+.compact :is(.lower, .right) {
+  grid-area: sheet;
+  grid-template-columns: 0 minmax(0, 1fr);
+  width: auto;
+}
+
+.compact .time {
+  grid-area: time;
+}
+
+.compact.full #stage {
+  display: none;
+}
+
+.window.compact.full {
+  grid-template: 'top' auto 'lock' auto 'notices' auto 'tabs' auto 'sheet' minmax(0, 1fr) 'time' auto / minmax(0, 1fr);
+}
+
+/* A low window has the sheet beside the stage, at nearly its full height. */
+@media (max-height: 479px) and (min-width: 600px) {
+  .window.compact {
+    grid-template:
+      'top tabs' auto
+      'lock sheet' auto
+      'stage sheet' minmax(0, 1fr)
+      'stage notices' auto
+      'time notices' auto / minmax(0, 1fr) clamp(320px, 42%, 440px);
   }
 
-  .left,
-  .right {
-    order: 1;
-    grid-template-columns: minmax(0, 1fr);
-    border-top: 1px solid var(--line);
+  .compact .top {
+    grid-area: top;
   }
 
-  :is(.left, .right) > [role='separator'] {
+  .compact:not(.full, :has(.notices > *)) :is(.lower, .right) {
+    grid-row-end: -1;
+  }
+
+  .compact .notices {
+    max-height: 24vh;
+  }
+
+  .grip {
     display: none;
   }
 }

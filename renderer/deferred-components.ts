@@ -8,3 +8,5 @@ export { default as LowerPanel } from './panels/lower/LowerPanel.vue';
 export { default as SidePanel } from './panels/side/SidePanel.vue';
 export { default as TimelineStrip } from './panels/timeline/TimelineStrip.vue';
 export { default as StageNote } from './stage/StageNote.vue';
+export { default as LowerTabs } from './panels/lower/LowerTabs.vue';
+export { default as TaskPanel } from './panels/side/TaskPanel.vue';

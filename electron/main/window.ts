@@ -7,7 +7,7 @@ import { zoomWithKeys } from './zoom.ts';
 
 const SIZE = { width: 1440, height: 900 };
 /** The minimum window size. It fits 1024 × 600, and 1366 × 768 at 125 %, with a task bar and title bar. */
-const SIZE_MIN = { width: 940, height: 480 };
+const SIZE_MIN = { width: 360, height: 480 };
 /** The page's background in each theme, to avoid a flash before the first paint. */
 const BACKGROUND = { light: '#f5f7f7', dark: '#0e1214' };
 const SAVE_AFTER_MS = 400;

@@ -4,6 +4,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import type { Feature } from '#protocols/program/availability.ts';
 import type { Chord } from './keys.ts';
 import type { useBranches } from '../stores/branches.ts';
+import type { useColumn } from '../stores/column.ts';
 import type { useDatabase } from '../stores/database.ts';
 import type { useFiles } from '../stores/files.ts';
 import type { useTimeline } from '../stores/timeline.ts';
@@ -29,6 +30,7 @@ export interface ActionContext {
   readonly run: ReturnType<typeof useRun>;
   readonly selection: ReturnType<typeof useSelection>;
   readonly ui: ReturnType<typeof useUi>;
+  readonly column: ReturnType<typeof useColumn>;
   readonly byHand: ReturnType<typeof useByHand>;
   readonly lecture: ReturnType<typeof useLecture>;
   readonly lesson: ReturnType<typeof useLesson>;

@@ -20,6 +20,7 @@ import { timeActions } from './time-actions.ts';
 import { playbackActions } from './playback-actions.ts';
 import { windowActions } from './window-actions.ts';
 import { useBranches } from '../stores/branches.ts';
+import { useColumn } from '../stores/column.ts';
 import { useDatabase } from '../stores/database.ts';
 import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
@@ -76,6 +77,7 @@ export function useActions() {
   const run = useRun();
   const selection = useSelection();
   const ui = useUi();
+  const column = useColumn();
   const byHand = useByHand();
   const members = useMembers();
   const quorums = useQuorums();
@@ -97,6 +99,7 @@ export function useActions() {
       run,
       selection,
       ui,
+      column,
       byHand,
       lecture,
       lesson,

@@ -96,18 +96,18 @@ export const playbackActions: readonly Action[] = [
     id: 'select-nothing',
     group: 'Node',
     title: 'Clear the selection',
-    meaning: 'Returns from the past to live. When live, clears the selection, and closes the answer to “Why?”.',
+    meaning: 'Returns from the past to live. When live, clears the selection, and closes the open panel.',
     icon: CirclePause,
     chords: ['Escape'],
     looks: true,
     perform: ({ timeline, selection, stage, ui, why }) => {
-      if (stage.scope !== 'network' && ui.settingsOpen && !ui.compared) return (ui.settingsOpen = false);
+      if ((stage.scope !== 'network' || ui.presenting) && ui.settingsOpen && !ui.compared)
+        return (ui.settingsOpen = false);
       if (ui.isPresentation) return why.question === null ? ui.present(false) : why.close();
       if (timeline.isPast) return timeline.goLive();
       selection.selectNode(null);
       why.close();
-      if (!ui.compared && ui.tab === 'node') ui.tab = 'story';
-      if (ui.narrow) ui.settingsOpen = false;
+      if (!ui.compared) ui.tab = 'story';
     },
   },
 ];

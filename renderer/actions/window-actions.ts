@@ -146,7 +146,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Hides the panels to enlarge the stage, or shows them again.',
     icon: PanelRight,
     chords: ['W'],
-    perform: ({ ui }) => (ui.sideOpen && !ui.isPresentation ? (ui.sideOpen = false) : ui.showBeside()),
+    perform: ({ ui, column }) => (column.hasSide && !ui.isPresentation ? column.hideSide() : ui.showBeside()),
   },
   {
     id: 'show-checks',

@@ -3,6 +3,7 @@ import { onMounted, watch } from 'vue';
 import { onDemand } from '../lib/on-demand.ts';
 import { useUi } from '../stores/ui.ts';
 import { useComparison } from './store.ts';
+import ToastList from '../components/ToastList.vue';
 
 const CompareView = onDemand(() => import('./CompareView.vue'));
 const ProtocolsDialog = onDemand(() => import('./ProtocolsDialog.vue'));
@@ -23,10 +24,23 @@ onMounted(() => void comparison.loadState());
 </script>
 
 <template>
-  <CompareView
-    v-if="comparison.shown && comparison.info !== null"
-    :key="comparison.info.comparison"
-    :info="comparison.info"
-  />
+  <div v-if="comparison.shown && comparison.info !== null" class="layer flex-column">
+    <div class="view"><CompareView :key="comparison.info.comparison" :info="comparison.info" /></div>
+    <ToastList place="cover" />
+  </div>
   <ProtocolsDialog v-if="ui.dialog?.name === 'protocols'" @close="ui.closeDialog" />
 </template>
+
+<style scoped>
+.layer {
+  position: fixed;
+  z-index: var(--layer-drawer);
+  inset: 0;
+}
+
+/* Containment keeps the comparison's fixed parts above the notices. */
+.view {
+  flex: 1;
+  contain: strict;
+}
+</style>

@@ -8,7 +8,7 @@ import { unscaled } from '../lib/scale.ts';
 
 const props = defineProps<{
   label: string;
-  pane: 'left' | 'right' | 'below';
+  pane: 'right' | 'below' | 'sheet';
   /** Sizes in px. */
   size: number;
   min: number;
@@ -28,6 +28,7 @@ function set(next: number): void {
 
 /** Returns the rendered size, which can be less than the requested size. */
 function shownSize({ currentTarget }: Event): number {
+  if (props.pane === 'sheet') return props.size;
   const handle = currentTarget as HTMLElement;
   const shown =
     props.pane === 'below'
@@ -37,7 +38,7 @@ function shownSize({ currentTarget }: Event): number {
 }
 
 function along(event: PointerEvent): number {
-  return unscaled(props.pane === 'below' ? event.clientY : event.clientX);
+  return unscaled(props.pane === 'right' ? event.clientX : event.clientY);
 }
 
 function grab(event: PointerEvent): void {
@@ -50,12 +51,11 @@ function grab(event: PointerEvent): void {
 function drag(event: PointerEvent): void {
   if (!dragging.value) return;
   const moved = along(event) - grabbed.at;
-  set(grabbed.size + (props.pane === 'left' ? moved : -moved));
+  set(grabbed.size - moved);
 }
 
 function key(event: KeyboardEvent): void {
-  const grow = { left: 'ArrowRight', right: 'ArrowLeft', below: 'ArrowUp' }[props.pane];
-  const shrink = { left: 'ArrowLeft', right: 'ArrowRight', below: 'ArrowDown' }[props.pane];
+  const [grow, shrink] = props.pane === 'right' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   if (event.key === grow) set(shownSize(event) + KEY_STEP);
   else if (event.key === shrink) set(shownSize(event) - KEY_STEP);
   else if (event.key === 'Home') emit('resize', 0);
@@ -67,11 +67,11 @@ function key(event: KeyboardEvent): void {
 <template>
   <div
     class="handle"
-    :class="[pane === 'below' ? 'across' : 'upright', { dragging }]"
+    :class="[pane === 'right' ? 'upright' : 'across', { dragging, sheet: pane === 'sheet' }]"
     role="separator"
     tabindex="0"
     :aria-label="label"
-    :aria-orientation="pane === 'below' ? 'horizontal' : 'vertical'"
+    :aria-orientation="pane === 'right' ? 'vertical' : 'horizontal'"
     :aria-valuenow="size"
     :aria-valuemin="min"
     :aria-valuemax="max"
@@ -124,6 +124,18 @@ function key(event: KeyboardEvent): void {
 
 .across::after {
   inset: -1px 0;
+}
+
+.sheet {
+  width: 100%;
+  height: 10px;
+  background: none;
+}
+
+.sheet::after {
+  inset: 4px calc(50% - 20px) 2px;
+  border-radius: 2px;
+  opacity: 0.25;
 }
 
 .handle:hover::after,

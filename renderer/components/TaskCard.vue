@@ -27,12 +27,7 @@ defineEmits<{ cancel: [] }>();
 .task {
   position: relative;
   padding: 10px 10px 12px 14px;
-  border: 1px solid var(--line);
-  border-radius: var(--radius-3);
-  background: var(--surface);
-  box-shadow: var(--shadow-3);
-  overflow: hidden;
-  pointer-events: auto;
+  border-top: 1px solid var(--line-strong);
 }
 
 .title {

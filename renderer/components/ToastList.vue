@@ -1,18 +1,19 @@
 <script setup lang="ts">
-/** The toasts at the lower right of the window. Only those that need no attention expire. */
+/** Notices and running tasks. They take room of their own, so that they cover nothing. */
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
-import { computed, onUnmounted, shallowRef, watch } from 'vue';
+import { computed, onUnmounted, watch } from 'vue';
 import IconButton from './IconButton.vue';
 import TaskCard from './TaskCard.vue';
-import { useSize } from '../lib/use-size.ts';
-import { useColumn } from '../stores/column.ts';
 import { useFiles } from '../stores/files.ts';
 import { toastExpires, useUi, type Toast } from '../stores/ui.ts';
+
+/** From the least to the most preferred. Each part of the window has a list, and one of them shows the notices. */
+const PLACES = ['stage', 'task', 'side', 'cover', 'dialog'] as const;
+const { place = 'stage' } = defineProps<{ place?: (typeof PLACES)[number] }>();
 
 const SHOWN_MS = 5000;
 const SHOWN_WITH_ACTION_MS = 9000;
 const ui = useUi();
-const column = useColumn();
 const files = useFiles();
 const timers = new Map<number, number>();
 const icons = {
@@ -24,10 +25,12 @@ const icons = {
 } as const;
 /** The number of persistent toasts at which "Close all" appears. */
 const MANY = 3;
-const staying = computed(() => ui.toasts.filter((toast) => !toastExpires(toast)).length);
-
-const root = shallowRef<HTMLElement | null>(null);
-const size = useSize(root);
+const rank = PLACES.indexOf(place);
+/** Older notices are not about a dialog, and wait until it closes. */
+const earlier = new Set(place === 'dialog' ? ui.toasts : []);
+const isHere = computed(() => rank === Math.max(...ui.noticePlaces));
+const toasts = computed(() => (isHere.value ? ui.toasts.filter((toast) => !earlier.has(toast)).reverse() : []));
+const staying = computed(() => toasts.value.filter((toast) => !toastExpires(toast)).length);
 
 function expire(toast: Toast): void {
   if (!toastExpires(toast) || timers.has(toast.id)) return;
@@ -44,80 +47,61 @@ function act(toast: Toast): void {
 
 watch(
   () => ui.toasts,
-  (toasts) => toasts.forEach(expire),
+  (all) => all.forEach(expire),
   { immediate: true },
 );
-watch(size, ({ height }) => (ui.toastsTop = height > 0 ? root.value!.getBoundingClientRect().top : Infinity));
-onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
+ui.noticePlaces.push(rank);
+onUnmounted(() => {
+  ui.noticePlaces.splice(ui.noticePlaces.indexOf(rank), 1);
+  timers.forEach((timer) => window.clearTimeout(timer));
+});
 </script>
 
 <template>
-  <div
-    ref="root"
-    class="toasts grid-gap-2"
-    :class="{ raised: column.hasControls || ui.covered }"
-    role="region"
-    aria-label="Messages"
-  >
+  <div v-if="isHere" class="toasts" role="region" aria-label="Messages">
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
       Close all {{ ui.toasts.length }} messages
     </button>
-    <TransitionGroup name="toast">
-      <div
-        v-for="toast in ui.toasts"
-        :key="toast.id"
-        class="toast"
-        :class="toast.tone"
-        :role="toast.tone === 'problem' || toast.tone === 'refused' ? 'alert' : 'status'"
-      >
-        <component :is="icons[toast.tone]" class="icon" aria-hidden="true" />
-        <div class="text selectable">
-          <p class="title">{{ toast.title }}</p>
-          <p v-if="toast.detail" class="detail">{{ toast.detail }}</p>
-          <button v-if="toast.action" type="button" class="button act" @click="act(toast)">
-            {{ toast.action.label }}
-          </button>
-        </div>
-        <IconButton :icon="X" label="Close this message" :tip="false" @click="ui.dismiss(toast.id)" />
+    <div
+      v-for="toast in toasts"
+      :key="toast.id"
+      class="toast"
+      :class="toast.tone"
+      :role="toast.tone === 'problem' || toast.tone === 'refused' ? 'alert' : 'status'"
+    >
+      <component :is="icons[toast.tone]" class="icon" aria-hidden="true" />
+      <div class="text selectable">
+        <p class="title">{{ toast.title }}</p>
+        <p v-if="toast.detail" class="detail">{{ toast.detail }}</p>
+        <button v-if="toast.action" type="button" class="button act" @click="act(toast)">
+          {{ toast.action.label }}
+        </button>
       </div>
-    </TransitionGroup>
+      <IconButton :icon="X" label="Close this message" :tip="false" @click="ui.dismiss(toast.id)" />
+    </div>
   </div>
 </template>
 
 <style scoped>
 .toasts {
-  position: fixed;
-  z-index: var(--layer-toast);
-  right: var(--space-2);
-  bottom: 104px;
-  width: min(288px, calc(100vw - 16px));
-  max-height: calc(100vh - 244px);
+  flex: none;
+  max-height: 30vh;
   overflow-y: auto;
-  pointer-events: none;
-}
-
-/* Clears the value field and the sliders. */
-.raised {
-  bottom: 236px;
+  background: var(--sunken);
 }
 
 .all {
-  justify-self: center;
-  box-shadow: var(--shadow-3);
-  pointer-events: auto;
+  margin: var(--space-1) var(--space-3);
 }
 
 .toast {
   display: flex;
-  gap: var(--space-3);
+  gap: var(--space-2);
   align-items: flex-start;
-  padding: 9px 8px 9px 14px;
-  border: 1px solid var(--line);
-  border-radius: var(--radius-3);
-  background: var(--surface);
-  box-shadow: var(--shadow-3);
-  pointer-events: auto;
+  padding: var(--space-1) var(--space-1) var(--space-1) var(--space-3);
+  border-top: 1px solid var(--line-strong);
+  animation: fade var(--slow) var(--ease);
 }
 
 .toast > .icon {
@@ -139,6 +123,10 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 }
 
 .text {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px var(--space-2);
+  align-items: baseline;
   flex: 1;
   min-width: 0;
   padding: 4px 0;
@@ -150,30 +138,11 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 }
 
 .text .detail {
-  max-height: 240px;
-  overflow-y: auto;
   white-space: pre-wrap;
-}
-
-.act {
-  margin-top: var(--space-2);
 }
 
 .text .title {
   color: var(--text);
   font-weight: 500;
-}
-
-.toast-enter-active,
-.toast-leave-active {
-  transition:
-    opacity var(--slow) var(--ease),
-    transform var(--slow) var(--ease);
-}
-
-.toast-enter-from,
-.toast-leave-to {
-  opacity: 0;
-  transform: translateY(8px);
 }
 </style>

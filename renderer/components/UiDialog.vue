@@ -5,15 +5,11 @@ import { commitTyping } from '../lib/commit-typing.ts';
 import { isInUse, moveFocus } from '../lib/embedded.ts';
 import { isTouch } from '../lib/pointer.ts';
 import IconButton from './IconButton.vue';
+import ToastList from './ToastList.vue';
 
 /** A `height` keeps the dialog still while its content changes. The slots `tools` and `buttons` do not scroll. */
 defineProps<{ title: string; description?: string | undefined; width?: string; height?: string }>();
 const emit = defineEmits<{ close: [] }>();
-
-/** A click on a toast must not close the dialog. */
-function ignoreToastClicks(event: Event): void {
-  if (event.target instanceof Element && event.target.closest('.toasts') !== null) event.preventDefault();
-}
 
 /** Focusing the first field would raise a phone's keyboard, or take the focus from the page around a frame. */
 function limitAutoFocus(event: Event): void {
@@ -34,7 +30,6 @@ function limitAutoFocus(event: Event): void {
         v-bind="description ? {} : { 'aria-describedby': undefined }"
         @open-auto-focus="limitAutoFocus"
         @pointer-down-outside="commitTyping"
-        @interact-outside="ignoreToastClicks"
       >
         <DialogTitle as="h2" class="wrap-anywhere">{{ title }}</DialogTitle>
         <div v-if="$slots.tools" class="tools flex-row flex-wrap gap-2"><slot name="tools" /></div>
@@ -42,6 +37,7 @@ function limitAutoFocus(event: Event): void {
           <DialogDescription v-if="description" class="description muted-text">{{ description }}</DialogDescription>
           <slot />
         </div>
+        <ToastList place="dialog" />
         <div v-if="$slots.buttons" class="buttons flex-row flex-wrap gap-2"><slot name="buttons" /></div>
         <IconButton class="close" :icon="X" label="Close" :tip="false" @click="emit('close')" />
       </DialogContent>

@@ -36,7 +36,7 @@ const value = defineModel<number>({ required: true });
   position: relative;
   display: flex;
   align-items: center;
-  height: 18px;
+  height: 24px;
   touch-action: none;
 }
 
@@ -55,10 +55,18 @@ const value = defineModel<number>({ required: true });
   background: var(--accent);
 }
 
+/* The thumb takes presses in a larger area than it fills. */
 .thumb {
-  display: block;
-  width: 14px;
-  height: 14px;
+  display: grid;
+  width: 24px;
+  height: 24px;
+  padding: 5px;
+  border-radius: 50%;
+  outline-offset: -4px;
+}
+
+.thumb::before {
+  content: '';
   border: 1px solid var(--line-strong);
   border-radius: 50%;
   background: var(--surface);
@@ -66,13 +74,12 @@ const value = defineModel<number>({ required: true });
   transition: border-color var(--fast) var(--ease);
 }
 
-[data-theme='dark'] .thumb {
+[data-theme='dark'] .thumb::before {
   border-color: transparent;
   background: #dfe7ea;
 }
 
-.thumb:hover,
-.thumb:focus-visible {
+.thumb:is(:hover, :focus-visible)::before {
   border-color: var(--accent);
 }
 </style>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
-/** Top bar buttons that list the lessons, return to the current lesson, or start the first one. */
+/** Top bar buttons that return to the current lesson, or start the first one. */
 import { computed } from 'vue';
-import ActionButton from '../components/ActionButton.vue';
 import { useFindable } from '../actions/findable.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
@@ -14,7 +13,7 @@ const run = useRun();
 const ui = useUi();
 const leftAt = computed(() => (lesson.view?.phase === 'away' ? lesson.view.index : null));
 /** Whether to offer the first lesson. While a panel is open, the story panel offers it instead. */
-const offers = computed(() => progress.isNewcomer && !ui.sideOpen && !ui.settingsOpen && run.session?.title === '');
+const offers = computed(() => progress.isNewcomer && !ui.sideOpen && !ui.compact && run.session?.title === '');
 const resume = () => lesson.act({ type: 'go', step: leftAt.value ?? 0 });
 useFindable(() => [
   { title: 'Take lesson 1', about: 'learn first', perform: () => lesson.open() },
@@ -23,16 +22,6 @@ useFindable(() => [
 </script>
 
 <template>
-  <div class="learn">
-    <button v-if="leftAt !== null" type="button" class="button primary" @click="resume">Return to lesson</button>
-    <button v-else-if="offers" type="button" class="button primary" @click="lesson.open()">Take lesson 1</button>
-    <ActionButton name="learn" look="ghost" word />
-  </div>
+  <button v-if="leftAt !== null" type="button" class="button primary" @click="resume">Return to lesson</button>
+  <button v-else-if="offers" type="button" class="button primary" @click="lesson.open()">Take lesson 1</button>
 </template>
-
-<style scoped>
-.learn {
-  display: flex;
-  gap: 2px;
-}
-</style>

@@ -6,7 +6,7 @@ const selectors: Readonly<Record<string, string>> = {
   headline: '#stage .headline .now',
   islands: '#stage .caption[data-island]',
   legend: '#stage .legend',
-  logs: '#lower-view > .rows',
+  logs: '#lower-view > .rows, .compact #view-rows',
   timeline: '.window > .time',
 };
 

@@ -59,6 +59,7 @@ export const useByHand = defineStore('by-hand', () => {
     wantsFocus.value = true;
     ui.sideOpen = true;
     ui.tab = 'story';
+    ui.showInSheet('story');
   }
 
   async function leave(): Promise<void> {

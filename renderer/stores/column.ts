@@ -1,4 +1,4 @@
-/** What the right column holds. An exercise or a finding takes the story's place, in any window. */
+/** What stands beside the stage: the side, with one panel at a time, and the card of a task or a finding. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { FINDING_TITLE } from '#contract/index.ts';
@@ -9,6 +9,8 @@ import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
+import { useByHand } from './by-hand.ts';
+import { useStepEditor } from './step-editor.ts';
 
 export const useColumn = defineStore('column', () => {
   const run = useRun();
@@ -17,6 +19,8 @@ export const useColumn = defineStore('column', () => {
   const checks = useChecks();
   const timeline = useTimeline();
   const why = useWhy();
+  const byHand = useByHand();
+  const editor = useStepEditor();
 
   const isIncidentClosed = shallowRef(false);
   /** What `synod test` printed about this finding. A retry keeps the text, which then describes the earlier run. */
@@ -45,18 +49,58 @@ export const useColumn = defineStore('column', () => {
     if (checks.undismissed.length > 0) return 'violation';
     return incident.value === null ? null : 'incident';
   });
-  const hasStory = computed(() => ui.sideOpen && !ui.presenting);
-  const shown = computed(() => hasStory.value || card.value !== null || why.question !== null);
-  /** Otherwise the value field and the sliders join the bottom bar. */
-  const hasControls = computed(() => hasStory.value && card.value === null);
-  /** The text of the value field, which must survive that move. */
+  const showsSteps = computed(() => byHand.showsSteps || editor.isBusy);
+  /** The name of what the side shows when no panel is open. */
+  const home = computed(() => (showsSteps.value ? 'Steps' : 'Story'));
+  /** A presentation has only the panels that the stage itself opens. */
+  const panel = computed(() => {
+    if (why.question !== null) return 'why';
+    return ui.tab === 'story' || (ui.presenting && ui.tab !== 'settings') ? null : ui.tab;
+  });
+  /** The one part that the sheet shows; `null` in a window with columns. */
+  const sheet = computed(() => {
+    if (!ui.compact) return null;
+    if (panel.value !== null && ui.isPanelInFront) return 'side';
+    if (ui.sheet === 'task' && card.value !== null) return 'task';
+    return ui.sheet === 'lower' || ui.presenting ? 'lower' : 'side';
+  });
+  /** Beside a card, the story waits until it is asked for, and the steps show while the user takes them. */
+  const isHomeWanted = computed(
+    () => !ui.presenting && (card.value === null || ui.storyWanted || (showsSteps.value && byHand.active)),
+  );
+  const hasSide = computed(() => {
+    if (sheet.value !== null) return sheet.value === 'side';
+    return panel.value === 'why' || (ui.sideOpen && (panel.value !== null || isHomeWanted.value));
+  });
+  /** Where the value field and the two sliders are, so that they are never in sight twice. */
+  const controlsIn = computed(
+    () => sheet.value ?? (ui.sideOpen && !ui.presenting && card.value === null ? 'side' : 'bar'),
+  );
+  /** The text of the value field, which must survive a move between those places. */
   const typedValue = shallowRef('');
 
+  function closePanel(): void {
+    why.close();
+    ui.tab = 'story';
+  }
+
+  function hideSide(): void {
+    why.close();
+    if (ui.compact) return ui.showInSheet(card.value === null ? 'lower' : 'task');
+    if (card.value !== null) ui.tab = 'story';
+    ui.storyWanted = false;
+    if (hasSide.value) ui.sideOpen = false;
+  }
+
+  watch(
+    () => Boolean(run.session?.about) || (card.value !== null && byHand.active),
+    (isNeeded) => (ui.needsSide = isNeeded),
+    { immediate: true },
+  );
   watch(
     () => run.session?.run,
     () => {
       isIncidentClosed.value = false;
-      ui.hasDescription = Boolean(run.session?.about);
     },
     { immediate: true },
   );
@@ -67,12 +111,47 @@ export const useColumn = defineStore('column', () => {
     { immediate: true },
   );
   watch(card, () => (ui.storyWanted = false), { immediate: true });
-  // An answer covers the panels, so it gives way to one that the user opens.
+  // A step may select a view of the lower panel, so this comes after it.
+  watch(
+    [card, () => lesson.view?.index, () => lesson.view?.phase],
+    ([shown]) => shown !== null && ui.showInSheet('task'),
+    { flush: 'post' },
+  );
+  // An answer and a panel take each other's place.
   watch(
     () => ui.tab,
     (tab) => tab !== 'story' && why.close(),
     { flush: 'sync' },
   );
+  watch(
+    () => why.question,
+    (question) => {
+      if (question === null || ui.compared) return;
+      ui.tab = 'story';
+      ui.isPanelInFront = true;
+    },
+    { flush: 'sync' },
+  );
+  watch(
+    () => editor.isBusy,
+    (isBusy) => isBusy && closePanel(),
+  );
 
-  return { card, account, incident, missingEntry, isIncidentClosed, shown, hasControls, typedValue };
+  return {
+    card,
+    account,
+    incident,
+    missingEntry,
+    isIncidentClosed,
+    showsSteps,
+    home,
+    isHomeWanted,
+    panel,
+    sheet,
+    hasSide,
+    controlsIn,
+    typedValue,
+    closePanel,
+    hideSide,
+  };
 });

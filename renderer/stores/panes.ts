@@ -1,10 +1,10 @@
 /** Which panes of the window are open, what they show, and how large they are. Part of the `ui` store. */
-import { computed, ref, shallowRef, watch, type Ref } from 'vue';
+import { computed, ref, shallowRef, type Ref } from 'vue';
 import { useComparisonHost } from '../run/comparison-host.ts';
-import { mediaQuery, persistedRef, readPreference } from './persisted-ref.ts';
+import { mediaQuery, persistedRef, readPreference, writePreference } from './persisted-ref.ts';
 
-/** `story` means that no panel is open above the story. */
-const sideTabs = ['story', 'node', 'checks', 'branches'] as const;
+/** `story` means that the side is at home, with the story or the steps. */
+const sideTabs = ['story', 'node', 'checks', 'branches', 'settings'] as const;
 export type SideTab = (typeof sideTabs)[number];
 const lowerTabs = ['rows', 'results', 'diagram', 'log', 'database', 'history', 'stderr'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
@@ -29,20 +29,26 @@ function legacyLowerPane(): { view: LowerTab; isOpen: boolean } {
     : { view: 'rows', isOpen: readPreference('logs-shown', true, isBoolean) };
 }
 
+/** Up to version 1.2, the settings had a column of their own, and `chosen` and `messages` were panels. */
+function legacyPanel(): string {
+  if (readPreference('panel', null, isOneOf(sideTabs)) !== null) return 'story';
+  const tab = readPreference<string>('tab', 'story', isOneOf([...sideTabs, 'chosen', 'messages']));
+  return tab === 'story' && readPreference('settings-open', false, isBoolean) ? 'settings' : tab;
+}
+
 export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation: () => void) {
   const host = useComparisonHost();
-  /** Too narrow for the settings and the right column together. */
-  const narrow = mediaQuery('(max-width: 1199px)');
   /** Too narrow for the right column, unless the user or the run needs it. */
   const slim = mediaQuery('(max-width: 1099px)');
   /** Too small for columns: the stage is pinned, and all else shares one sheet. */
   const compact = mediaQuery('(max-width: 899px), (max-height: 479px)');
-  const leftWidth = paneSize('left');
   const rightWidth = paneSize('right');
   const lowerHeight = paneSize('log');
-  const legendOpen = ref(false);
+  const sheetHeight = paneSize('sheet');
+  const formerPanel = legacyPanel();
+  const legendOpen = ref(formerPanel === 'messages');
   /** Whether the table shows the detail of its selected column, or else of its latest. */
-  const columnOpen = ref(false);
+  const columnOpen = ref(formerPanel === 'chosen');
   /** Whether the stage shows the spare server and the bin. */
   const membersShown = ref(false);
   /** The run's capabilities, which decide the available panels. Set by the run store. */
@@ -62,30 +68,33 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
     views.value.includes(savedView.value) && !isPresentation.value ? savedView.value : 'rows',
   );
 
-  const wideSettings = persistedRef<boolean>('settings-open', false, isBoolean);
-  const narrowSettings = ref(false);
-  const settingsOpen = computed({
-    get: () => (narrow.value ? narrowSettings : wideSettings).value,
-    set: (open) => ((narrow.value ? narrowSettings : wideSettings).value = open),
-  });
-  watch(narrow, () => (narrowSettings.value = false));
-
-  const sideTab = persistedRef<SideTab>('tab', 'story', isOneOf(sideTabs));
+  const sideTab = persistedRef<SideTab>(
+    'panel',
+    sideTabs.find((one) => one === formerPanel) ?? 'story',
+    isOneOf(sideTabs),
+  );
+  // Saved at once, so that an older layout is converted only once.
+  if (formerPanel !== 'story') writePreference('panel', sideTab.value);
   // The selection is not saved, so the panel would be empty.
   if (sideTab.value === 'node') sideTab.value = 'story';
   const side = persistedRef<'auto' | 'shown' | 'hidden'>('side', 'auto', isOneOf(['auto', 'shown', 'hidden']));
   /** Whether the user opened a panel, which shows a hidden column until the panel closes. */
   const isPanelWanted = ref(false);
-  /** Whether the run has a description, which even a slim window shows. */
-  const hasDescription = ref(false);
+  /** Whether the run has a description or a task By hand, which even a slim window shows. */
+  const needsSide = ref(false);
   const panels = computed(() => sideTabs.filter((panel) => panel !== 'branches' || runFeatures.value.forks));
+  /** What the sheet of a compact window shows. `task` stands for the story in a run without a task. */
+  const sheet = ref<'task' | 'story' | 'lower'>('task');
+  /** Whether an open panel hides the sheet's view, which returns when the panel closes. */
+  const isPanelInFront = ref(false);
+  /** Whether the user asked for the story beside a task or a finding. */
+  const storyWanted = ref(false);
   const isSideOpen = (): boolean =>
-    !narrowSettings.value &&
-    (isPanelWanted.value || (side.value === 'auto' ? !slim.value || hasDescription.value : side.value === 'shown'));
+    isPanelWanted.value || (side.value === 'auto' ? !slim.value || needsSide.value : side.value === 'shown');
   const sideOpen = computed({
     get: isSideOpen,
     set(shown: boolean) {
-      (shown ? narrowSettings : isPanelWanted).value = false;
+      if (!shown) isPanelWanted.value = false;
       if (shown !== isSideOpen()) side.value = shown ? 'shown' : 'hidden';
     },
   });
@@ -94,59 +103,64 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
     set(next: SideTab) {
       if (host !== null) return host.showTab(next);
       sideTab.value = next;
-      isPanelWanted.value = next !== 'story' && !isPresentation.value;
-      if (isPanelWanted.value) narrowSettings.value = false;
+      isPanelWanted.value = isPanelInFront.value = next === 'settings' || (next !== 'story' && !isPresentation.value);
     },
   });
-  /** Whether the story is unfolded below a lesson or a finding. */
-  const storyWanted = ref(false);
+  const settingsOpen = computed({
+    get: () => tab.value === 'settings' && (compact.value ? isPanelInFront.value : sideOpen.value),
+    set(open) {
+      if (open || tab.value === 'settings') tab.value = open ? 'settings' : 'story';
+    },
+  });
+
+  function showInSheet(next: typeof sheet.value): void {
+    sheet.value = next;
+    isPanelInFront.value = false;
+  }
 
   function showBelow(next = lowerTab.value): void {
     if (next !== 'rows') endPresentation();
     savedView.value = next;
     lowerOpen.value = true;
+    showInSheet('lower');
   }
 
   function showBeside(next = tab.value): void {
     endPresentation();
     tab.value = next;
-    sideOpen.value = true;
-    storyWanted.value = next === 'story';
-  }
-
-  function showSettings(): void {
-    // The window's width changes just after a presentation ends, so open the settings for either width.
-    if (isPresentation.value) wideSettings.value = true;
-    endPresentation();
-    settingsOpen.value = true;
+    if (next !== 'story') return;
+    sideOpen.value = storyWanted.value = true;
+    showInSheet('story');
   }
 
   /** Shows the stage, the rows and the story, at their current sizes. */
   function showFrame(): void {
     showBelow('rows');
+    showInSheet('task');
     sideTab.value = 'story';
     side.value = 'auto';
-    lowerFull.value = narrowSettings.value = isPanelWanted.value = false;
+    lowerFull.value = isPanelWanted.value = storyWanted.value = false;
   }
 
   function resetLayout(): void {
     showFrame();
-    leftWidth.value = rightWidth.value = lowerHeight.value = 0;
-    settingsOpen.value = legendOpen.value = columnOpen.value = membersShown.value = false;
+    rightWidth.value = lowerHeight.value = sheetHeight.value = 0;
+    legendOpen.value = columnOpen.value = membersShown.value = false;
   }
 
   return {
-    narrow,
     slim,
     compact,
+    sheet,
+    sheetHeight,
+    isPanelInFront,
     columnOpen,
-    leftWidth,
     rightWidth,
     lowerHeight,
     legendOpen,
     membersShown,
     runFeatures,
-    hasDescription,
+    needsSide,
     views,
     lowerTab,
     lowerOpen,
@@ -158,7 +172,8 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
     storyWanted,
     showBelow,
     showBeside,
-    showSettings,
+    showInSheet,
+    showSettings: () => showBeside('settings'),
     showFrame,
     resetLayout,
   };

@@ -15,9 +15,7 @@ export function persistedRef<T extends string | boolean | number>(
   valid: (given: unknown) => boolean,
 ): Ref<T> {
   const value = ref(readPreference(key, first, valid)) as Ref<T>;
-  watch(value, (next) => withStorage((storage) => storage.setItem(PREFIX + key, JSON.stringify(next))), {
-    flush: 'sync',
-  });
+  watch(value, (next) => writePreference(key, next), { flush: 'sync' });
   return value;
 }
 
@@ -37,4 +35,8 @@ export function readPreference<T>(key: string, first: T, valid: (given: unknown)
   } catch {
     return first;
   }
+}
+
+export function writePreference(key: string, value: unknown): void {
+  withStorage((storage) => storage.setItem(PREFIX + key, JSON.stringify(value)));
 }

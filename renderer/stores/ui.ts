@@ -59,8 +59,8 @@ export const useUi = defineStore('ui', () => {
   const covered = shallowRef(false);
   const cover = shallowRef<Cover | null>(null);
   const toasts = shallowRef<readonly Toast[]>([]);
-  /** The upper edge of the toasts, which cover the side panel, px; Infinity without any. */
-  const toastsTop = ref(Infinity);
+  /** The ranks of the lists that have room for toasts now. The highest shows them. */
+  const noticePlaces = ref<number[]>([]);
   let nextToast = 1;
 
   const systemDark = mediaQuery('(prefers-color-scheme: dark)');
@@ -104,6 +104,7 @@ export const useUi = defineStore('ui', () => {
   }
 
   function present(on: boolean): void {
+    if (on) panes.settingsOpen.value = false;
     presenting.value = on;
     if (hostHas('zoom')) void window.synod.request('window:present', { on });
     else presentScaled(on, () => present(false));
@@ -140,7 +141,7 @@ export const useUi = defineStore('ui', () => {
     present,
     zoom,
     toasts,
-    toastsTop,
+    noticePlaces,
     reducedMotion,
     toast,
     problem,

@@ -209,7 +209,7 @@ describe('the History tab', () => {
     show(LowerPanel);
     await judged(on);
     await settled();
-    expect(one('[aria-label="More views"] .alert-dot').title).toBe('The history is not linearizable');
+    expect(one('[aria-label="Views"] .alert-dot').title).toBe('The history is not linearizable');
     expect(on.ui.toasts.map(({ title }) => title)).toEqual(['The client history is not linearizable']);
     // A hidden panel requests only the verdict.
     expect(

@@ -199,10 +199,10 @@ describe('a node’s log', () => {
     on.ui.tab = 'node';
     show(SidePanel);
     await settled();
-    expect([all('[aria-label="Log of n2"]').length, all('[aria-label="More panels"]').length]).toEqual([1, 0]);
+    expect([all('[aria-label="Log of n2"]').length, all('[aria-label="Panels"]').length]).toEqual([1, 0]);
     one('button', 'Story').click();
     await settled();
-    expect([all('[aria-label="Log of n2"]').length, all('[aria-label="More panels"]').length]).toEqual([0, 1]);
+    expect([all('[aria-label="Log of n2"]').length, all('[aria-label="Panels"]').length]).toEqual([0, 1]);
   });
 });
 

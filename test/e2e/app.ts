@@ -256,36 +256,42 @@ export class SynodApp {
     await this.waitForPaint();
   }
 
-  /** Shows a view of the lower part, or a panel above the story. */
+  /** Shows a view of the lower part, or a panel of the side. */
   async show(name: string): Promise<void> {
     if (DETAILS.includes(name)) return this.#findView(name);
     const { page } = this;
-    const tab = page.locator('#lower').getByRole('tab', { name, exact: true });
+    const tab = page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
     if ((await tab.count()) > 0) {
       if ((await tab.getAttribute('aria-selected')) === 'true') return;
       await tab.click();
-    } else if (MORE_VIEWS.includes(name)) await this.pick('More views', name);
+    } else if (MORE_VIEWS.includes(name) || (await this.isCompact())) await this.pick('Views', name);
     else {
-      if ((await page.locator(`[aria-label="${name} panel"]`).count()) > 0) return;
+      if ((await page.locator(`[data-panel="${name.toLowerCase()}"]`).count()) > 0) return;
       await this.showStory();
-      await this.pick('More panels', name);
+      await this.pick('Panels', name);
     }
     await waitForLazyParts(page);
     await this.waitForPaint();
   }
 
-  /** Closes a node's panel, which takes the place of the story and its menu. */
-  async leaveNode(): Promise<void> {
-    const panel = this.page.locator('[data-panel="node"]');
-    if ((await panel.count()) > 0) await panel.locator('[data-back]').click();
+  async isCompact(): Promise<boolean> {
+    return (await this.page.locator('.window.compact').count()) > 0;
   }
 
-  /** A narrow window has no right column until the user asks for it, and closes one that only a node has opened. */
+  /** Closes the open panel, which takes the place of the story and its menu. */
+  async leavePanel(): Promise<void> {
+    await waitForLazyParts(this.page);
+    const back = this.page.locator('[data-panel] [data-back]');
+    if ((await back.count()) > 0) await back.click();
+  }
+
+  /** A narrow window, or one with a task, has no side until the user asks for it. */
   async showStory(): Promise<void> {
-    await this.leaveNode();
-    if ((await this.page.locator('aside.right').count()) > 0) return;
+    if (await this.isCompact()) return this.page.locator('#view-story').click();
+    await this.leavePanel();
+    if ((await this.page.locator('[data-part="side"]').count()) > 0) return;
     await this.pick('Window and help', 'panels on the right');
-    await this.leaveNode();
+    await this.leavePanel();
   }
 
   /** Shows every event in place of the steps. */

@@ -144,7 +144,7 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await person.expectUp(2, true);
   await person.app.advance(10);
   // n2 has lost its promise, and the violation pauses the run.
-  await app.leaveNode();
+  await app.leavePanel();
   await expect(page.getByRole('alert').filter({ hasText: 'an acceptor keeps its promise' })).toBeVisible();
   await page.getByRole('button', { name: 'Continue' }).click();
   await app.advanceToChosen(2, [1, 2, 3, 4, 5]);

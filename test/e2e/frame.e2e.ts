@@ -26,7 +26,7 @@ test('the lower part is resized, folded and restored, and a presentation keeps t
   const resized = await height();
   await expectReadable(person, 'resized', FRAME);
 
-  await app.pick('More views', /^Fold/);
+  await app.pick('Views', /^Fold/);
   await expect(person.rows).toBeHidden();
   await expect.poll(height).toBeGreaterThan(usual + 150);
   await app.reload();
@@ -55,8 +55,8 @@ test('the lower part is resized, folded and restored, and a presentation keeps t
 const MENUS: [button: string | RegExp, items: string[]][] = [
   [/^Multi-Paxos, 5 nodes/, ['Run again', 'Export', 'Fuzz and search', 'Compare protocols']],
   ['Window and help', ['Manual', 'Keyboard shortcuts', 'Show or hide the panels', 'Light', 'Dark']],
-  ['More views', ['Database', 'History', 'Full height']],
-  ['More panels', ['Node', 'Checks', 'Branches']],
+  ['Views', ['Database', 'History', 'Full height']],
+  ['Panels', ['Node', 'Checks', 'Branches']],
   ['Tools', ['Quorums', 'Knife', 'By hand', 'Members', 'Copy picture', 'Save picture']],
   [
     'Options of the rows',

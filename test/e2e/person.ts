@@ -58,8 +58,8 @@ export class Person {
     const { app, page } = this;
     await app.showStory();
     const names = await page.getByRole('tab').allInnerTexts();
-    for (const name of ['More views', 'More panels']) {
-      await page.getByRole('button', { name }).click();
+    for (const name of ['Views', 'Panels']) {
+      await page.getByRole('button', { name, exact: true }).click();
       await expect(page.getByRole('menu')).toBeVisible();
       names.push(...(await page.locator('[role="menuitem"]:not(:has(svg))').allInnerTexts()));
       await page.keyboard.press('Escape');
@@ -332,7 +332,8 @@ export class Person {
   /** Opens the settings. Returns whether they were closed. */
   async openSettings(): Promise<boolean> {
     const closed = (await this.settings.count()) === 0;
-    if (closed) await this.page.getByRole('button', { name: 'Settings', exact: true }).click();
+    if (closed && (await this.app.isCompact())) await this.show('Network');
+    else if (closed) await this.page.getByRole('button', { name: 'Settings', exact: true }).click();
     await waitForLazyParts(this.page);
     return closed;
   }

@@ -30,7 +30,7 @@ test('Why explains a chosen value, and the diagram traces its causes @page @slow
   await expect(page.getByRole('status').filter({ hasText: 'led to this' })).toBeVisible();
   await page.getByRole('button', { name: 'One step more' }).click();
   await expect(page.getByText('led to this in 2 steps')).toBeVisible();
-  await person.app.pick('More views', 'Full height');
+  await person.app.pick('Views', 'Full height');
   await expect.poll(async () => (await diagram.boundingBox())!.height).toBeGreaterThan(400);
   await page.getByRole('button', { name: 'Show the stage' }).click();
   await why.getByRole('button', { name: 'Back' }).click();

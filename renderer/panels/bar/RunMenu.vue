@@ -46,7 +46,7 @@ const title = computed(() => {
         class="button ghost title"
         :title="[title, files.name, files.edited && 'edited'].filter(Boolean).join(', ')"
       >
-        <span v-if="!ui.narrow || files.name === ''" class="truncate">{{ title }}</span>
+        <span v-if="!ui.slim || files.name === ''" class="truncate">{{ title }}</span>
         <span v-if="files.name !== ''" class="file truncate small-print">{{ files.name }}</span>
         <span v-if="files.edited" class="edited" role="img" aria-label="edited" />
         <ChevronDown aria-hidden="true" />

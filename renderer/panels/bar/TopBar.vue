@@ -6,7 +6,6 @@ import ActionItem from '../../components/ActionItem.vue';
 import MenuButton from '../../components/MenuButton.vue';
 import { useFindable } from '../../actions/findable.ts';
 import LearnButtons from '../../learn/LearnButtons.vue';
-import { useByHand } from '../../stores/by-hand.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi, type Theme } from '../../stores/ui.ts';
@@ -19,7 +18,6 @@ import RunMenu from './RunMenu.vue';
 import WordMark from './WordMark.vue';
 
 const run = useRun();
-const byHand = useByHand();
 const column = useColumn();
 const ui = useUi();
 
@@ -34,29 +32,36 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 <template>
   <header class="bar flex-wrap">
     <div class="run flex-row">
-      <WordMark />
+      <WordMark v-if="!ui.compact" />
       <BackToComparison />
       <RunMenu />
       <RealityChip :run="run" names-system />
-      <ActionButton name="new-run" look="ghost" word />
+      <ActionButton v-if="!ui.compact" name="new-run" look="ghost" word />
       <ActionButton v-if="run.program !== null" name="rerun-program" look="ghost" square />
     </div>
 
+    <div class="chips flex-row flex-wrap"><MutantChip /><RunAlerts /><LabChip /><LearnButtons /></div>
     <div class="tools flex-row">
-      <MutantChip />
-      <RunAlerts />
-      <LabChip />
-      <LearnButtons />
-      <ActionButton v-if="!column.shown" name="toggle-side" look="ghost" word>{{
-        byHand.showsSteps ? 'Steps' : 'Story'
-      }}</ActionButton>
-      <ActionButton name="present" look="ghost" word />
-      <ActionButton name="toggle-settings" look="ghost" word :pressed="ui.settingsOpen" />
-      <ActionButton name="find" look="ghost" word>Find</ActionButton>
+      <ActionButton v-if="run.whyNot('undo') === null" name="undo" look="ghost" word>Undo</ActionButton>
+      <template v-if="!ui.compact">
+        <ActionButton name="learn" look="ghost" word />
+        <ActionButton v-if="!column.hasSide" name="toggle-side" look="ghost" word>{{ column.home }}</ActionButton>
+        <ActionButton name="present" look="ghost" word />
+        <ActionButton name="toggle-settings" look="ghost" word :pressed="ui.settingsOpen" />
+        <ActionButton name="find" look="ghost" word>Find</ActionButton>
+      </template>
       <MenuButton label="Window and help" :icon="Ellipsis">
+        <template v-if="ui.compact">
+          <ActionItem v-for="name in ['redo', 'learn', 'present', 'find']" :key="name" :name="name" />
+          <DropdownMenuSeparator class="menu-line" />
+        </template>
         <ActionItem v-for="name in ['manual', 'tutorial', 'show-shortcuts', 'about']" :key="name" :name="name" />
         <DropdownMenuSeparator class="menu-line" />
-        <ActionItem v-for="name in ['toggle-side', 'toggle-log', 'reset-layout']" :key="name" :name="name" />
+        <ActionItem
+          v-for="name in [...(ui.compact ? [] : ['toggle-side', 'toggle-log']), 'reset-layout']"
+          :key="name"
+          :name="name"
+        />
         <DropdownMenuSeparator class="menu-line" />
         <DropdownMenuRadioGroup v-model="ui.theme">
           <DropdownMenuRadioItem v-for="{ value, label, icon } in themes" :key="value" class="menu-item" :value="value">
@@ -77,14 +82,15 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 }
 
 .run,
+.chips,
 .tools {
   gap: var(--space-1);
   min-width: 0;
-  min-height: 43px;
 }
 
 .run {
   flex: 1 1 340px;
+  min-height: 43px;
   gap: var(--space-2);
 }
 
@@ -92,7 +98,20 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
   flex: none;
 }
 
-.tools {
-  flex-wrap: wrap;
+.compact .bar {
+  padding: 0 var(--space-1);
+}
+
+.compact .run {
+  flex-basis: 120px;
+  min-height: 39px;
+}
+
+@media (max-width: 599px) {
+  .chips:has(*) {
+    order: 1;
+    width: 100%;
+    padding: 0 var(--space-2) var(--space-1);
+  }
 }
 </style>

@@ -21,7 +21,7 @@ import EventsBehind from './EventsBehind.vue';
 import FindingCard from './FindingCard.vue';
 import { useViolationLocationText } from './violation-text.ts';
 
-const props = defineProps<{ isAboveSteps?: boolean }>();
+const props = defineProps<{ isBesideSteps?: boolean }>();
 
 const run = useRun();
 const ui = useUi();
@@ -43,7 +43,7 @@ const origin = computed(
 );
 /** The step whose outcome tells the violation, if the list of steps is in sight. */
 const toldIn = computed(() => {
-  const step = props.isAboveSteps && violation.value ? places.stepAt(violation.value.seq + 1) : null;
+  const step = props.isBesideSteps && violation.value ? places.stepAt(violation.value.seq + 1) : null;
   return step && run.world?.steps[step - 1]?.mistake ? step : null;
 });
 const hasMore = computed(() => checks.undismissed.length > together.value.length);
@@ -90,9 +90,7 @@ function resume(): void {
     @close="checks.close()"
   >
     <p v-if="toldIn !== null" class="text">
-      Step {{ toldIn }} below tells what happened.<template v-if="origin">
-        It began in step {{ origin.step }}.</template
-      >
+      Step {{ toldIn }} tells what happened.<template v-if="origin"> It began in step {{ origin.step }}.</template>
     </p>
     <template v-else>
       <p class="text selectable">{{ column.account[0] ?? telling.deed }}</p>

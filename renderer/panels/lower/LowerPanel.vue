@@ -8,6 +8,7 @@ import { useUi } from '../../stores/ui.ts';
 import ServerRows from '../rows/ServerRows.vue';
 import LowerTabs from './LowerTabs.vue';
 import { lowerToolbarKey } from './toolbar-key.ts';
+import { useColumn } from '../../stores/column.ts';
 
 const DatabasePanel = onDemand(() => import('../database/DatabasePanel.vue'));
 const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
@@ -25,6 +26,7 @@ interface LowerView {
 
 const run = useRun();
 const ui = useUi();
+const column = useColumn();
 const tools = ref<HTMLElement | null>(null);
 provide(lowerToolbarKey, tools);
 
@@ -39,7 +41,8 @@ const views: readonly LowerView[] = [
 /** Views that judge the run, or count what is chosen. */
 const verdicts: readonly LowerTab[] = ['history', 'results'];
 const hasWideTools = computed(() => (ui.lowerTab === 'results' ? run.hasLeaders : ui.lowerTab !== 'rows'));
-const isShown = (view: LowerTab): boolean => ui.lowerOpen && ui.lowerTab === view;
+const isShown = (view: LowerTab): boolean =>
+  ui.lowerOpen && ui.lowerTab === view && (column.sheet ?? 'lower') === 'lower';
 const seen = reactive(new Set<LowerTab>());
 watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui.lowerTab), { immediate: true });
 </script>
@@ -47,7 +50,7 @@ watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui
 <template>
   <section id="lower" class="lower flex-column">
     <header v-show="!ui.presenting">
-      <LowerTabs />
+      <LowerTabs v-if="!ui.compact" />
       <div ref="tools" class="tools flex-row" :class="{ wide: ui.lowerOpen && hasWideTools }" />
     </header>
     <div v-show="ui.lowerOpen" id="lower-view" class="body" role="tabpanel" :aria-labelledby="`view-${ui.lowerTab}`">
@@ -80,6 +83,11 @@ header {
   gap: 2px var(--space-2);
   min-height: 36px;
   padding: 3px var(--space-3) 3px 22px;
+}
+
+.compact header {
+  min-height: 0;
+  padding: 0 var(--space-2);
 }
 
 .tools {

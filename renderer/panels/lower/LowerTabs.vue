@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The tabs of the lower part. A view from *More* has a tab only while it is shown. */
+/** The tabs of the lower panel, or of a compact window's sheet. A view from the menu has a tab only while it is shown. */
 import { ChevronsDown, ChevronsUp } from '@lucide/vue';
 import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed, nextTick } from 'vue';
@@ -11,32 +11,61 @@ import type { LowerTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { labelOfView } from './views.ts';
+import { useChecks } from '../../stores/checks.ts';
+import { useColumn } from '../../stores/column.ts';
+import PanelItems from '../side/PanelItems.vue';
 
 const PINNED: readonly LowerTab[] = ['rows', 'results', 'diagram', 'log'];
 
 const run = useRun();
 const ui = useUi();
 const linearizability = useLinearizability();
-const tabs = computed(() => ui.views.filter((view) => PINNED.includes(view) || view === ui.lowerTab));
-const others = computed(() => ui.views.filter((view) => !PINNED.includes(view)));
+const column = useColumn();
+const checks = useChecks();
+const others = computed(() => ui.views.filter((view) => ui.compact || !PINNED.includes(view)));
 const isAlarmed = computed(() => linearizability.alarm && !run.withholds);
 const isFull = computed(() => ui.lowerOpen && ui.lowerFull);
 const heightTitle = computed(() => `${isFull.value ? 'Normal' : 'Full'} height`);
 const labelOf = (view: LowerTab): string => labelOfView(view, run.protocol);
-const isShown = (view: LowerTab): boolean => ui.lowerOpen && ui.lowerTab === view;
+const alert = computed(() =>
+  isAlarmed.value ? 'The history is not linearizable' : ui.compact && checks.violated > 0 && 'A check has failed',
+);
+
+const viewTab = (view: LowerTab) => ({ id: view, label: labelOf(view), show: () => ui.showBelow(view) });
+const tabs = computed(() => {
+  if (!ui.compact) return ui.views.filter((view) => PINNED.includes(view) || view === ui.lowerTab).map(viewTab);
+  const task = column.card === 'lesson' || column.card === 'challenge' ? 'Task' : 'Alert';
+  return [
+    ...(column.card === null ? [] : [{ id: 'task', label: task, show: () => ui.showInSheet('task') }]),
+    viewTab(ui.lowerTab),
+    { id: 'story', label: column.home, show: () => (column.closePanel(), ui.showBeside('story')) },
+    { id: 'settings', label: 'Network', show: ui.showSettings },
+  ];
+});
+const selected = computed(() => {
+  if (column.sheet === 'side') return column.panel ?? 'story';
+  return column.sheet === 'task' ? 'task' : ui.lowerOpen && ui.lowerTab;
+});
+const current = computed(() =>
+  Math.max(
+    0,
+    tabs.value.findIndex(({ id }) => id === (selected.value || ui.lowerTab)),
+  ),
+);
 
 function toggleHeight(): void {
   ui.lowerFull = !isFull.value;
-  ui.lowerOpen = true;
+  ui.showBelow();
 }
 
 function move(event: KeyboardEvent): void {
-  const at = ui.views.indexOf(ui.lowerTab);
+  const all = ui.compact ? tabs.value : ui.views.map(viewTab);
+  const at = ui.compact ? current.value : ui.views.indexOf(ui.lowerTab);
   const next = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
   if (next === undefined) return;
   event.preventDefault();
   const list = event.currentTarget as HTMLElement;
-  ui.showBelow(ui.views.at(next % ui.views.length));
+  all.at(next % all.length)!.show();
   void nextTick(() => list.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
 }
 
@@ -52,22 +81,22 @@ useFindable(() => [
 <template>
   <div class="views" role="tablist" aria-label="Views" @keydown="move">
     <button
-      v-for="view in tabs"
-      :id="`view-${view}`"
-      :key="view"
+      v-for="({ id, label, show }, i) in tabs"
+      :id="`view-${id}`"
+      :key="id"
       type="button"
       role="tab"
       class="tab"
-      :aria-selected="isShown(view)"
-      :data-state="isShown(view) ? 'active' : undefined"
-      aria-controls="lower-view"
-      :tabindex="ui.lowerTab === view ? 0 : -1"
-      @click="ui.showBelow(view)"
+      :aria-selected="id === selected"
+      :data-state="id === selected ? 'active' : undefined"
+      :aria-controls="ui.compact ? undefined : 'lower-view'"
+      :tabindex="i === current ? 0 : -1"
+      @click="show()"
     >
-      {{ labelOf(view) }}
+      {{ label }}
     </button>
   </div>
-  <TextMenu text="More" aria-label="More views" align="start" :alert="isAlarmed && 'The history is not linearizable'">
+  <TextMenu text="Views" aria-label="Views" align="start" :alert="alert">
     <DropdownMenuItem
       v-for="view in others"
       :key="view"
@@ -77,13 +106,16 @@ useFindable(() => [
     >
       {{ labelOf(view) }}{{ view === 'history' && isAlarmed ? ': not linearizable' : '' }}
     </DropdownMenuItem>
+    <PanelItems v-if="ui.compact" />
     <DropdownMenuSeparator class="menu-line" />
     <DropdownMenuItem class="menu-item" @select="toggleHeight">
       <component :is="isFull ? ChevronsDown : ChevronsUp" aria-hidden="true" />{{ heightTitle }}
     </DropdownMenuItem>
-    <ActionItem name="toggle-log">{{ ui.lowerOpen ? 'Fold' : 'Unfold' }}</ActionItem>
+    <ActionItem v-if="!ui.compact" name="toggle-log">{{ ui.lowerOpen ? 'Fold' : 'Unfold' }}</ActionItem>
   </TextMenu>
-  <button v-if="isFull" type="button" class="button" @click="toggleHeight">Show the stage</button>
+  <button v-if="isFull && selected === ui.lowerTab" type="button" class="button" @click="toggleHeight">
+    Show the stage
+  </button>
 </template>
 
 <style scoped>
@@ -91,7 +123,17 @@ useFindable(() => [
   display: flex;
   flex: none;
   gap: var(--space-4);
-  height: 28px;
+  min-height: var(--control);
   font-size: var(--size-frame);
+}
+
+.compact .views {
+  flex: 1;
+  gap: 0;
+}
+
+.compact .tab {
+  flex: auto;
+  max-width: 88px;
 }
 </style>

@@ -19,7 +19,7 @@ import {
 } from './network-summary.ts';
 
 /** `stacked` puts each slider below its label, for a column. */
-defineProps<{ stacked?: boolean }>();
+const { only = ['loss', 'latency'] } = defineProps<{ stacked?: boolean; only?: readonly string[] }>();
 
 const fieldOf = (fault: string, field: string) =>
   linkFaults.find(({ name }) => name === fault)!.fields[field] as NumberRange;
@@ -90,34 +90,36 @@ function commit(label: string, enter: (text: string) => void): void {
   if (text) enter(text);
 }
 
-const sliders = computed(() => [
-  {
-    label: 'Loss',
-    meaning: 'The share of packets that are lost.',
-    text: loss.text.value,
-    caveat: loss.caveat.value,
-    position: Math.round((loss.settings.value.probability as number) * 100),
-    max: 100,
-    step: 5,
-    enter: enterLoss,
-    set: (percent: number) => void (loss.settings.value = { probability: percent / 100 }),
-  },
-  {
-    label: 'Latency',
-    meaning: 'How long a packet takes, one way.',
-    text: latency.text.value,
-    caveat:
-      latency.caveat.value ||
-      (distance.value > 0
-        ? `The slider sets the latency within a region, now ${latencyRange([latency.settings.value])}. Distance adds the rest.`
-        : ''),
-    position: latencyStop(latency.settings.value),
-    max: LATENCY_STOPS.length - 1,
-    step: 1,
-    enter: enterLatency,
-    set: setLatency,
-  },
-]);
+const sliders = computed(() =>
+  [
+    {
+      label: 'Loss',
+      meaning: 'The share of packets that are lost.',
+      text: loss.text.value,
+      caveat: loss.caveat.value,
+      position: Math.round((loss.settings.value.probability as number) * 100),
+      max: 100,
+      step: 5,
+      enter: enterLoss,
+      set: (percent: number) => void (loss.settings.value = { probability: percent / 100 }),
+    },
+    {
+      label: 'Latency',
+      meaning: 'How long a packet takes, one way.',
+      text: latency.text.value,
+      caveat:
+        latency.caveat.value ||
+        (distance.value > 0
+          ? `The slider sets the latency within a region, now ${latencyRange([latency.settings.value])}. Distance adds the rest.`
+          : ''),
+      position: latencyStop(latency.settings.value),
+      max: LATENCY_STOPS.length - 1,
+      step: 1,
+      enter: enterLatency,
+      set: setLatency,
+    },
+  ].filter(({ label }) => only.includes(label.toLowerCase())),
+);
 </script>
 
 <template>

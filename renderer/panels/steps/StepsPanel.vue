@@ -94,35 +94,38 @@ onUnmounted(() => document.removeEventListener('paste', paste));
     aria-label="Steps"
     @scroll.passive="drawInSight"
   >
-    <p v-if="blocks.length === 0" class="none">
-      {{ advice }} Each step is written here. You can also type or paste a trace.
-      <ActionButton v-if="run.frameNow > 0" name="start-by-hand" word />
-    </p>
-    <ol v-else ref="list" aria-label="Steps" @scroll.passive="drawInSight">
-      <template v-for="({ from, to, isDrawn }, block) in blocks" :key="block">
-        <li v-if="!isDrawn" :data-block="block" :style="{ '--steps': to - from }" aria-hidden="true" />
-        <li
-          v-for="{ i, step, outcome, impossible } in isDrawn ? linesOf(from, to) : []"
-          :key="i"
-          :class="{ ahead: i >= byHand.count, impossible }"
-          :aria-posinset="i + 1"
-          :aria-setsize="byHand.steps.length"
-        >
-          <StepAsides v-if="i === 0 && asides.has(0)" :asides="asides.get(0)!" />
-          <button
-            type="button"
-            class="bare-button"
-            :aria-current="i === byHand.count - 1 ? 'step' : undefined"
-            @click="byHand.show(i + 1)"
+    <div ref="list" class="pages" @scroll.passive="drawInSight">
+      <slot />
+      <p v-if="blocks.length === 0" class="none">
+        {{ advice }} Each step is written here. You can also type or paste a trace.
+        <ActionButton v-if="run.frameNow > 0" name="start-by-hand" word />
+      </p>
+      <ol v-else aria-label="Steps">
+        <template v-for="({ from, to, isDrawn }, block) in blocks" :key="block">
+          <li v-if="!isDrawn" :data-block="block" :style="{ '--steps': to - from }" aria-hidden="true" />
+          <li
+            v-for="{ i, step, outcome, impossible } in isDrawn ? linesOf(from, to) : []"
+            :key="i"
+            :class="{ ahead: i >= byHand.count, impossible }"
+            :aria-posinset="i + 1"
+            :aria-setsize="byHand.steps.length"
           >
-            <span class="number small-print">{{ i + 1 }}</span>
-            <NodeText class="text" :text="byHand.textOf(step)" />
-            <NodeText v-if="outcome !== '' && !run.withholds" class="outcome" :text="outcome" />
-          </button>
-          <StepAsides v-if="asides.has(i + 1)" :asides="asides.get(i + 1)!" />
-        </li>
-      </template>
-    </ol>
+            <StepAsides v-if="i === 0 && asides.has(0)" :asides="asides.get(0)!" />
+            <button
+              type="button"
+              class="bare-button"
+              :aria-current="i === byHand.count - 1 ? 'step' : undefined"
+              @click="byHand.show(i + 1)"
+            >
+              <span class="number small-print">{{ i + 1 }}</span>
+              <NodeText class="text" :text="byHand.textOf(step)" />
+              <NodeText v-if="outcome !== '' && !run.withholds" class="outcome" :text="outcome" />
+            </button>
+            <StepAsides v-if="asides.has(i + 1)" :asides="asides.get(i + 1)!" />
+          </li>
+        </template>
+      </ol>
+    </div>
     <button v-if="editor.written.unplayed > 0" type="button" class="button ghost unplayed" @click="editor.open()">
       {{ editor.written.unplayed === 1 ? '1 line was' : `${editor.written.unplayed} lines were` }} not played
     </button>
@@ -137,8 +140,7 @@ onUnmounted(() => document.removeEventListener('paste', paste));
   font-size: var(--size-frame);
 }
 
-.none,
-ol {
+.pages {
   flex: 1 1 0;
   min-height: 0;
   margin: 0;
@@ -149,7 +151,7 @@ ol {
   overflow: hidden auto;
 }
 
-.low > :is(.none, ol) {
+.low > .pages {
   flex: 1 0 auto;
   overflow: visible;
 }

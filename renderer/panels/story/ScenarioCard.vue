@@ -73,7 +73,7 @@ watch(
 </script>
 
 <template>
-  <section v-if="lesson !== null" class="lesson" tabindex="0" :aria-label="lesson.title">
+  <section v-if="lesson !== null" class="lesson" :aria-label="lesson.title">
     <h2>{{ lesson.title }}</h2>
     <p>{{ future.isHidden ? 'What happens next is hidden until the question is answered.' : lesson.description }}</p>
     <template v-if="next.length > 0 && !future.isHidden">
@@ -100,16 +100,10 @@ watch(
 .lesson {
   flex: none;
   position: relative;
-  max-height: 45%;
   overflow-wrap: anywhere;
   padding: var(--space-3) var(--space-5);
   border-bottom: 1px solid var(--line);
   background: var(--surface-2);
-  overflow-y: auto;
-}
-
-.lesson:focus-visible {
-  outline-offset: -2px;
 }
 
 h2 {

@@ -13,6 +13,7 @@ import { withoutVerdicts, type StoryEntry } from './entries.ts';
 import StoryEntries from './StoryEntries.vue';
 import { useUnfolded } from './use-unfolded.ts';
 import { scrollToShow } from '../../lib/embedded.ts';
+import { useSize } from '../../lib/use-size.ts';
 
 const props = defineProps<{
   period: Period;
@@ -28,6 +29,7 @@ const props = defineProps<{
 const run = useRun();
 const timeline = useTimeline();
 const { entries: replayed, until, isLoading, loadMore } = useUnfolded();
+const summarySize = useSize(useTemplateRef('summary'));
 const heading = useTemplateRef<HTMLElement>('heading');
 const isUnfolded = ref(false);
 
@@ -65,7 +67,11 @@ watch([isUnfolded, () => props.end], async ([isOpen, end], [wasOpen]) => {
 
 <template>
   <li class="chapter" :class="{ current: end === undefined }">
-    <div class="summary">
+    <div
+      :ref="end === undefined ? 'summary' : undefined"
+      class="summary"
+      :style="{ '--height': `${summarySize.height}px` }"
+    >
       <h3 ref="heading">
         <button
           type="button"
@@ -121,10 +127,8 @@ watch([isUnfolded, () => props.end], async ([isOpen, end], [wasOpen]) => {
 @container (min-height: 240px) {
   .current .summary:not(:last-child) {
     position: sticky;
-    top: 0;
+    top: min(0px, 80cqh - var(--height));
     z-index: 1;
-    max-height: 80cqh;
-    overflow-y: auto;
   }
 }
 
@@ -137,7 +141,7 @@ h3 {
 .act,
 .moment {
   width: 100%;
-  padding: 2px 10px;
+  padding: 3px 10px;
   border-radius: var(--radius-1);
   font: inherit;
   text-align: left;

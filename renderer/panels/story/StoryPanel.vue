@@ -29,6 +29,8 @@ const entries = shallowRef<readonly StoryEntry[]>([]);
 let story: Story | null = null;
 let read = 0;
 
+/** Until the run begins, a scenario's description is read from its top. */
+const begun = computed(() => run.frameNow > 0);
 const isBusy = computed(() => periods.shown.length > 1 && run.world?.client.enabled === true);
 const byPeriod = computed(() => {
   const { shown } = periods;
@@ -71,36 +73,37 @@ onMounted(rebuild);
 </script>
 
 <template>
-  <div class="story">
-    <ol v-if="periods.shown.length > 0" :key="run.frameRun" aria-label="Story">
-      <li v-if="latest.offer">
-        <button type="button" class="button ghost word" @click="latest.showEarlier">{{ latest.offer }}</button>
-      </li>
-      <StoryChapter
-        v-for="i in latest.indices"
-        :key="i"
-        v-memo="[periods.shown[i], periods.moments[i], periods.shown[i + 1]?.seq, byPeriod.get(i), isBusy]"
-        :period="periods.shown[i]!"
-        :moment="periods.moments[i]!"
-        :end="periods.shown[i + 1]?.seq"
-        :entries="byPeriod.get(i) ?? []"
-        :is-busy="isBusy"
-      />
-    </ol>
-    <StoryEntries v-else-if="periods.problem !== ''" :entries="entries" aria-label="Story" />
+  <div class="story" :class="{ begun }">
+    <div class="pages">
+      <slot />
+      <ol v-if="periods.shown.length > 0" :key="run.frameRun" aria-label="Story">
+        <li v-if="latest.offer">
+          <button type="button" class="button ghost word" @click="latest.showEarlier">{{ latest.offer }}</button>
+        </li>
+        <StoryChapter
+          v-for="i in latest.indices"
+          :key="i"
+          v-memo="[periods.shown[i], periods.moments[i], periods.shown[i + 1]?.seq, byPeriod.get(i), isBusy]"
+          :period="periods.shown[i]!"
+          :moment="periods.moments[i]!"
+          :end="periods.shown[i + 1]?.seq"
+          :entries="byPeriod.get(i) ?? []"
+          :is-busy="isBusy"
+        />
+      </ol>
+      <StoryEntries v-else-if="periods.problem !== ''" :entries="entries" aria-label="Story" />
+    </div>
   </div>
 </template>
 
 <style scoped>
-/* The flex direction is reversed, so that the view stays at the end as the list grows. */
 .story {
   display: flex;
   flex: 1;
-  flex-direction: column-reverse;
+  flex-direction: column;
   /* Without containment, any text change above would lay out the whole list twice to measure it. */
   contain: strict;
   container-type: size;
-  height: 100%;
   min-height: 0;
   overflow-y: auto;
   mask-image: linear-gradient(transparent, black 6px);
@@ -109,9 +112,17 @@ onMounted(rebuild);
   text-wrap: pretty;
 }
 
-ol {
+/* The flex direction is reversed, so that the view stays at the end as the list grows. */
+.begun {
+  flex-direction: column-reverse;
+}
+
+.pages {
   flex: none;
   margin-bottom: auto;
+}
+
+ol {
   padding: 0 10px 4px;
 }
 </style>

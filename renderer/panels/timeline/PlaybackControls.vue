@@ -102,6 +102,19 @@ const choices = computed(() => {
   padding: 0 var(--space-1);
 }
 
+.compact .playback {
+  gap: 0;
+}
+
+.compact .playback :deep(.speed) {
+  min-width: 0;
+}
+
+.compact .playback :deep(.clock) {
+  width: 70px;
+  font-size: var(--size-m);
+}
+
 .speeds {
   columns: 3;
 }

@@ -18,14 +18,16 @@ import RunClock from './RunClock.vue';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
 import PlaybackControls from './PlaybackControls.vue';
-import NetworkSliders from '../quick/NetworkSliders.vue';
-import ProposeField from '../quick/ProposeField.vue';
 import { usePlaces } from '../../stores/places.ts';
+import QuickControls from '../quick/QuickControls.vue';
+import { isTouch } from '../../lib/pointer.ts';
+import { useUi } from '../../stores/ui.ts';
 
 /** The timeline's update interval while the run plays, wall ms. */
 const FOLLOW_EVERY_MS = 600;
 
 const run = useRun();
+const ui = useUi();
 const places = usePlaces();
 const timeline = useTimeline();
 const branches = useBranches();
@@ -73,16 +75,20 @@ watch(
 </script>
 
 <template>
-  <section class="strip flex-row flex-wrap" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
+  <section
+    class="strip flex-row flex-wrap"
+    :class="{ past, crowded: column.controlsIn === 'bar' }"
+    aria-label="Timeline"
+  >
     <PlaybackControls
       :playing="run.playing || timeline.replaying || lecture.isWalking"
       :recording="run.isRecording && !past"
       :speed="run.speed"
       :speed-lock="run.speedLock"
-      :more="['previous-mark', 'next-mark', 'fork', 'slower', 'faster']"
+      :more="[...(ui.compact ? ['step-phase'] : []), 'previous-mark', 'next-mark', 'fork', 'slower', 'faster']"
       @speed="run.setPlayback({ speed: $event })"
     >
-      <ActionButton name="step-phase" look="ghost" square />
+      <ActionButton v-if="!ui.compact" name="step-phase" look="ghost" square />
       <RunClock />
     </PlaybackControls>
     <div class="run">
@@ -99,7 +105,7 @@ watch(
         <DecisionMarks :total="shown.total" :width="width" />
       </TimelineTrack>
     </div>
-    <div class="moment">
+    <div v-if="past || !ui.compact" class="moment">
       <template v-if="past">
         <p class="where">The past: {{ place }}</p>
         <ActionButton name="go-live" look="past" side="top" word />
@@ -114,10 +120,8 @@ watch(
         {{ branches.current?.name }}
       </p>
     </div>
-    <div v-if="!column.hasControls && run.session !== null" class="controls">
-      <ProposeField brief />
-      <NetworkSliders />
-    </div>
+    <ActionButton v-if="ui.presenting && isTouch" name="present" look="ghost" side="top" word>Exit</ActionButton>
+    <QuickControls place="bar" />
   </section>
 </template>
 
@@ -148,17 +152,13 @@ watch(
   margin-block: -1px -4px;
 }
 
-.moment,
-.controls {
+/* The space is reserved, so that the track does not move under the pointer when the user enters the past. */
+.moment {
   --control: 24px;
   --size-frame: 13px;
 
   display: flex;
   align-items: center;
-}
-
-/* The space is reserved, so that the track does not move under the pointer when the user enters the past. */
-.moment {
   flex-wrap: wrap;
   gap: 2px 6px;
   align-content: center;
@@ -186,38 +186,29 @@ watch(
   display: none;
 }
 
-.controls {
-  gap: 0 var(--space-4);
+.compact .strip {
+  gap: 0;
+  min-height: 48px;
+  padding: 0 var(--space-1);
 }
 
-.propose {
-  width: 220px;
+.compact .run {
+  flex-basis: 80px;
 }
 
-.sliders {
-  width: 316px;
+/* The past's buttons get a line above the track, which so stays under the finger. */
+.compact .moment {
+  --control: 30px;
+
+  flex-wrap: nowrap;
+  order: -1;
+  width: 100%;
+  height: auto;
+  padding: 2px var(--space-2) 0;
+  line-height: 14px;
 }
 
-@media (max-width: 1199px) {
-  .controls {
-    flex: 1 0 100%;
-    flex-wrap: wrap;
-  }
-
-  /* The value's fate stands beside the field, so that it does not resize the stage when it appears. */
-  .controls .propose {
-    display: grid;
-    flex: 1 1 320px;
-    grid-template-columns: 88px auto minmax(0, 1fr);
-    min-height: 30px;
-  }
-
-  .propose :deep(.field) {
-    min-width: 100%;
-  }
-
-  .sliders {
-    flex: 0 1 644px;
-  }
+.compact .marks {
+  display: none;
 }
 </style>

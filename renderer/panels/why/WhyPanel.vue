@@ -67,7 +67,11 @@ async function copy(): Promise<void> {
 <template>
   <section class="why flex-column" aria-label="Why">
     <header class="flex-row">
-      <button type="button" class="button ghost" @click="why.close()"><ArrowLeft aria-hidden="true" />Back</button>
+      <slot name="back"
+        ><button type="button" class="button ghost" @click="why.close()">
+          <ArrowLeft aria-hidden="true" />Back
+        </button></slot
+      ><span class="grow" />
       <button v-if="!ui.compared" type="button" class="button ghost" @click="ui.showBelow('diagram')">Diagram</button>
       <IconButton :icon="Copy" label="Copy as text" @click="copy" />
     </header>
@@ -132,13 +136,9 @@ async function copy(): Promise<void> {
 
 header {
   flex: none;
-  height: 40px;
+  height: 38px;
   padding: 0 var(--space-3);
   border-bottom: 1px solid var(--line);
-}
-
-header .button:first-child {
-  margin-right: auto;
 }
 
 .body {

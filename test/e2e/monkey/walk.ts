@@ -372,7 +372,7 @@ export class Walk {
 
   /** Clicks a tab, or an item of a menu that reveals further controls. */
   async #openView(): Promise<void> {
-    await this.#click(/ tab$|^(Settings|Legend|More views|More panels)$/);
+    await this.#click(/ tab$|^(Settings|Legend|Views|Panels)$/);
     await this.#finishLayers();
   }
 
