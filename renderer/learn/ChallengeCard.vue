@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { moveTexts } from '#engine/cluster/commands/moves.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import { TRACE_UNTIL } from '#kit/trace.ts';
@@ -82,7 +82,11 @@ const verdict = computed(() => {
 
 watch(
   () => verdict.value?.title,
-  (title) => title && scrollToShow(standing.value),
+  (title) => {
+ if (title === undefined) return;
+ ui.showInSheet('task');
+ void nextTick(() => scrollToShow(standing.value));
+},
   { flush: 'post' },
 );
 </script>

@@ -113,7 +113,7 @@ export const useColumn = defineStore('column', () => {
   watch(card, () => (ui.storyWanted = false), { immediate: true });
   // A step may select a view of the lower panel, so this comes after it.
   watch(
-    [card, () => lesson.view?.index, () => lesson.view?.phase],
+    [card, () => run.session?.title, () => lesson.view?.index, () => lesson.view?.phase],
     ([shown]) => shown !== null && ui.showInSheet('task'),
     { flush: 'post' },
   );

@@ -17,14 +17,28 @@ export async function expectAccessible({ page }: { page: Page }, what: string, p
 /** Rescans if the page changed during a scan, since axe could then compare new text with an old background. */
 export async function violationsOn(page: Page, parts?: string) {
   await waitForLazyParts(page);
-  // Injects axe only once per page, since it is half a megabyte of script.
-  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(readFileSync(AXE_PATH, 'utf8'));
+  await injectAxe(page);
   for (let looks = 1; ; looks++) {
     // A new size or theme takes effect with the next frame. Unlike `evaluate`, this wait has a timeout.
     await page.waitForFunction(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
     const { found, changed } = await page.evaluate(runAxe, parts);
     if (found.length === 0 || !changed || looks === SCANS_MAX) return found;
   }
+}
+
+/** Injects axe only once per page, since it is half a megabyte of script. */
+async function injectAxe(page: Page): Promise<void> {
+  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(readFileSync(AXE_PATH, 'utf8'));
+}
+
+/** Returns the controls that are too small for WCAG 2.2, by a rule that axe leaves out unless it is asked. */
+export async function smallTargets(page: Page, within: string): Promise<string[]> {
+  await injectAxe(page);
+  return page.evaluate(async (selector) => {
+    const checker = (window as unknown as { axe: typeof axe }).axe;
+    const { violations } = await checker.run(selector, { runOnly: ['target-size'], preload: false, resultTypes: ['violations'] });
+    return violations.flatMap(({ nodes }) => nodes.map(({ target, any }) => `${target}: ${any[0]!.message}`));
+  }, within);
 }
 
 async function runAxe(selector: string | undefined) {

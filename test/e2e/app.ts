@@ -245,7 +245,7 @@ export class SynodApp {
     });
   }
 
-  async #findView(name: string): Promise<void> {
+  async find(name: string): Promise<void> {
     const { page } = this;
     await page.keyboard.press('ControlOrMeta+k');
     const field = page.getByRole('combobox', { name: 'Find or do' });
@@ -258,7 +258,7 @@ export class SynodApp {
 
   /** Shows a view of the lower part, or a panel of the side. */
   async show(name: string): Promise<void> {
-    if (DETAILS.includes(name)) return this.#findView(name);
+    if (DETAILS.includes(name)) return this.find(name);
     const { page } = this;
     const tab = page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
     if ((await tab.count()) > 0) {

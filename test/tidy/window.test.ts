@@ -35,6 +35,7 @@ it('the other panels and dialogs load only when they are shown', () => {
     'ProposeDialog',
     'SidePanel',
     'StoryPanel',
+    'TaskPanel',
     'UiDialog',
   ]);
 });

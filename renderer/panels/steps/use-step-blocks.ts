@@ -29,9 +29,9 @@ export function useStepBlocks(list: Readonly<Ref<HTMLElement | null>>, length: (
   );
 
   /** Draws the blocks that are within a page of the view. Call it on every scroll event. */
-  function drawInSight(): void {
+  function drawInSight({ currentTarget }: Event): void {
     if (list.value === null) return;
-    const view = elementBounds(list.value);
+    const view = elementBounds(currentTarget as HTMLElement);
     for (const placeholder of list.value.querySelectorAll<HTMLElement>('[data-block]')) {
       const { top, height } = elementBounds(placeholder);
       if (top < view.top + 2 * view.height && top + height > view.top - view.height)

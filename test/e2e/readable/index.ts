@@ -14,7 +14,7 @@ export const SIZES = sample([[1920, 1080], [1024, 600], LAPTOP] as const, 1, 2);
 export const FRAME = ['#stage', '.headline .now', '[data-logs]'];
 
 /** Returns the parts that are not wholly in the window, and the discs that are off the stage or on each other. */
-function misplaced({ page }: Person, parts: readonly string[]): Promise<string[]> {
+export function misplaced({ page }: Person, parts: readonly string[]): Promise<string[]> {
   return page.evaluate((selectors) => {
     const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
     const isIn = (a: DOMRect, b: DOMRect) =>

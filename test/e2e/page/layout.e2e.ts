@@ -1,0 +1,126 @@
+/** The layout, from a phone to a large screen and in a frame. Chromium emulates the touch screen. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { sample } from '../../support/breadth.ts';
+import { expectAccessible, smallTargets } from '../accessible.ts';
+import { expect, test } from '../fixtures.ts';
+import { waitForLazyParts } from '../loaded.ts';
+import type { Person } from '../person.ts';
+import { clipped } from '../readable/clipped.ts';
+import { misplaced } from '../readable/index.ts';
+import { unusable } from '../readable/unusable.ts';
+import { exportPage } from './live-page.ts';
+
+const SCREENS = [
+  ['a small phone', 360, 640, true],
+  ['a laptop at 200 %', 683, 325, false],
+  ['a tablet', 1024, 768, true],
+  ['a laptop', 1366, 650, false],
+  ['a phone', 390, 664, true],
+  ['a frame', 720, 640, false],
+  ['an upright tablet', 820, 1180, true],
+  ['a large screen at 200 %', 960, 540, false],
+  ['a large screen', 1920, 1080, false],
+] as const;
+const VIEWS = ['Logs', 'Results', 'Diagram', 'Events', 'Database', 'History', 'Checks', 'Branches', 'Settings'];
+const DIALOGS = ['New run…', 'Learn…', 'Export…', 'Manual'];
+const GOALS = ['[aria-label="Goals"]', '.task-buttons'];
+
+/** @param parts selectors of what must be wholly in sight, besides the nodes and the headline */
+async function expectLaidOut(person: Person, what: string, parts: readonly string[] = [], within = 'body') {
+  await person.page.mouse.move(0, 0);
+  await person.waitForStillStage();
+  for (const part of parts) await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98, timeout: 3000 });
+  const faults = [
+    ...(await misplaced(person, ['#stage', '.headline .now'])),
+    ...(await clipped(person, within)),
+    ...(await unusable(person, within)),
+    ...(await smallTargets(person.page, within)),
+  ];
+  await person.page.screenshot({path:`/tmp/shots/L${person.page.viewportSize()!.width}-${what.replace(/\W/g,'')}.png`}); // SHOT
+  expect.soft(faults, what).toEqual([]);
+}
+
+async function openExercise({ app, page }: Person, name: string): Promise<void> {
+  await app.waitForRun((await app.request('learn:open', { name })).run);
+  await page.locator('.stage.ready').waitFor();
+  await page.locator('.task-buttons').waitFor();
+}
+
+for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
+  test.describe(`on ${screen}`, () => {
+    test.use({ hasTouch, isMobile: hasTouch });
+
+    test('the nodes and the task are in sight, and every view is readable and usable @page', async ({ person }) => {
+      const { app, page } = person;
+      await person.begin({ seed: 7, client: {} });
+      await app.resize(width, height);
+      await app.advance(12);
+      await expectLaidOut(person, 'the first screen');
+      await expectAccessible(person, 'the first screen');
+      await app.show('Ballots');
+      await expectLaidOut(person, 'Ballots');
+      await page.keyboard.press('y');
+      await expectLaidOut(person, 'Why?', ['[data-back]']);
+
+      await person.begin({ protocol: 'raft', seed: 7 });
+      await app.advance(10);
+      await page.keyboard.type('5i');
+      await expect(person.island(5)).toBeVisible();
+      await app.advance(10);
+      await expectLaidOut(person, 'the log of a node that is cut off', ['[data-back]', '.heal button']);
+      for (const view of VIEWS) {
+        await app.show(view);
+        await expectLaidOut(person, view);
+      }
+      await person.blur();
+      await page.keyboard.press(',');
+      await expectLaidOut(person, 'the past', ['[data-action="go-live"]']);
+      for (const dialog of DIALOGS) {
+        await app.find(dialog);
+        await expectLaidOut(person, dialog, ['.dialog'], '.dialog');
+        await page.locator('.dialog > .close').click();
+      }
+
+      await openExercise(person, 'lesson-1');
+      await expectLaidOut(person, 'a lesson', ['.say', '.task-buttons']);
+      await openExercise(person, 'overwrite-by-hand');
+      await expectLaidOut(person, 'a challenge by hand', GOALS);
+      await app.showStory();
+      await expectLaidOut(person, 'its steps');
+      await openExercise(person, 'find-the-flaw');
+      await app.keepToasts();
+      await page.keyboard.press('c');
+      await expectLaidOut(person, 'a challenge with a notice', [...GOALS, '.toast']);
+    });
+  });
+}
+
+test('the check of the layout finds small text, a covered button and nested scrolling @page', async ({ page }) => {
+  await page.setContent(`<i style="font-size: 11px">fine</i><button>Save</button>
+    <b style="position: fixed; inset: 0 0 auto; height: 40px"></b>
+    <main style="height: 50px; overflow: auto"><p style="height: 90px; overflow: auto">${'line<br>'.repeat(20)}</p></main>`);
+  expect(await unusable({ page } as Person)).toEqual(['small: i has 11.0 px', 'covered: “Save” by b', 'nested: p scrolls in main']);
+});
+
+for (const name of ['lesson-1', 'overwrite-by-hand']) {
+  test(`${name} in a frame shows its nodes and task, and neither scrolls nor takes the focus @page`, async ({ page, folder }) => {
+    exportPage(folder, 'task.html', name);
+    const course = '<input autofocus><p style="height: 1200px"></p><iframe src="task.html" width="720" height="640"></iframe>';
+    // A frame can scroll only a page of its own origin.
+    await page.route('**/*', (route) => {
+      const body = route.request().url().endsWith('task.html') ? readFileSync(join(folder, 'task.html')) : course;
+      return route.fulfill({ contentType: 'text/html', body });
+    });
+    await page.goto('http://localhost/');
+    const frame = page.frames()[1]!;
+    await frame.locator('.stage.ready').waitFor();
+    await frame.locator('.task-buttons').waitFor();
+    await waitForLazyParts(frame);
+    expect(await page.evaluate(() => [scrollY, document.activeElement!.localName])).toEqual([0, 'input']);
+
+    await page.locator('iframe').scrollIntoViewIfNeeded();
+    for (const part of await frame.locator('.disc, .say, [aria-label="Goals"], .task-buttons').all())
+      await expect(part).toBeInViewport({ ratio: 0.98 });
+  });
+}
