@@ -16,6 +16,8 @@ import { clear, one, play, scene, settled, show, type TestScene } from './mounti
 import { begin } from './laws.ts';
 import { runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
+import TaskPanel from '#renderer/panels/side/TaskPanel.vue';
+import { momentText } from '#util/format.ts';
 
 const SECOND = 1_000_000;
 
@@ -33,10 +35,15 @@ async function disagreement(): Promise<TestScene> {
   return on;
 }
 
+function showColumns(): void {
+  show(SidePanel);
+  show(TaskPanel);
+}
+
 async function violated(): Promise<{ readonly on: TestScene; readonly violation: ViolationWorld }> {
   const on = await disagreement();
   on.ui.tab = 'checks';
-  show(SidePanel);
+  showColumns();
   await play(on, 6 * SECOND);
   return { on, violation: on.run.world!.violations.find(({ check }) => check === 'Agreement')! };
 }
@@ -47,7 +54,7 @@ describe('the Checks panel', () => {
   it('the Checks panel lists every check with its meaning, and reports that all hold', async () => {
     const on = await scene({ us: 20 * SECOND });
     on.ui.tab = 'checks';
-    show(SidePanel);
+    showColumns();
     await settled();
     const checks = checksOf('paxos');
     expect(checks.length).toBeGreaterThan(9);
@@ -73,7 +80,7 @@ describe('the Checks panel', () => {
   it('the Checks panel lists the checks of a replicated log', async () => {
     const on = await scene({ protocol: 'multipaxos', us: 5 * SECOND });
     on.ui.tab = 'checks';
-    show(SidePanel);
+    showColumns();
     await settled();
     expect(stateOf('AppliedInOrder')).toBe('holds');
   });
@@ -81,14 +88,14 @@ describe('the Checks panel', () => {
   it('the Checks panel lists violated checks first, with their count and time', async () => {
     const { on, violation } = await violated();
     expect(stateOf('Agreement')).toBe('violated');
-    expect(row('Agreement').querySelector('.since')!.textContent).toContain(
-      `since ${(violation.at / SECOND).toFixed(3)} s`,
-    );
+    expect(row('Agreement').querySelector('.since')!.textContent).toContain(`since ${momentText(violation.at)}`);
     expect(one('section.group:first-of-type h3').textContent).toContain('Violated in this run');
     const failed = new Set(on.run.world!.violations.map(({ check }) => check));
-    expect(one('.alert-dot').title).toBe('A check has failed');
     expect(one('.figure h2').textContent).toContain(`${failed.size} of ${checksOf('paxos').length} checks`);
     expect(stateOf('P1a')).toBe('holds');
+    one('[data-back]').click();
+    await settled();
+    expect(one('.alert-dot').title).toBe('A check has failed');
   });
 
   it("at a past moment, the Checks panel shows that moment's state and mentions later violations", SLOW, async () => {
@@ -204,10 +211,10 @@ describe('the violation card', () => {
     const fields = { protocol: 'paxos', mutant: 'older-promise-counted', names: ['A', 'B', 'C'], trace };
     const { header, until } = runOf(JSON.stringify({ synod: 1, title: 'Late', ...fields }));
     await begin(on, header, until);
-    show(SidePanel);
+    showColumns();
     await settled();
-    const text = () => one('.side').textContent.replaceAll(/\s+/g, ' ');
-    expect(text()).toContain('Step 5 below tells what happened. It began in step 4.');
+    const text = () => document.body.textContent.replaceAll(/\s+/g, ' ');
+    expect(text()).toContain('Step 5 tells what happened. It began in step 4.');
     expect(text().match(/no quorum of promises/g)).toHaveLength(1);
     useByHand().prefersStory = true;
     await settled();
@@ -217,10 +224,11 @@ describe('the violation card', () => {
   it.each(['story', 'node'] as const)('a violation is told once, and the panel %s stays open', SLOW, async (tab) => {
     const on = await disagreement();
     on.selection.selectNode(1);
+    await settled();
     on.ui.tab = tab;
-    show(SidePanel);
+    showColumns();
     await play(on, 6 * SECOND);
-    const { textContent } = one('.side');
+    const { textContent } = document.body;
     expect([on.ui.tab, textContent.match(/wo values are chosen in instance 1/g)]).toEqual([tab, [expect.any(String)]]);
     expect(textContent).not.toContain('Agreement');
   });

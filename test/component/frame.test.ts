@@ -34,6 +34,10 @@ describe('preferences of released versions', () => {
       { 'log-open': false, 'lower-tab': 'diagram' },
       { lowerTab: 'rows', lowerOpen: true },
     ],
+    [{ 'settings-open': true, side: 'shown' }, { settingsOpen: true }],
+    [{ 'settings-open': true, panel: 'story' }, { tab: 'story' }],
+    [{ tab: 'chosen' }, { tab: 'story', columnOpen: true }],
+    [{ tab: 'messages' }, { tab: 'story', legendOpen: true }],
     [{ 'logs-shown': false }, { lowerOpen: false }],
     [
       { tab: 'checks', side: 'shown' },
@@ -53,9 +57,9 @@ describe('the right column', () => {
     ui.sideOpen = false;
     ui.tab = 'checks';
     await settled();
-    expect(useColumn().shown).toBe(true);
-    one('[aria-label="Close Checks"]').click();
-    expect(useColumn().shown).toBe(false);
+    expect(useColumn().hasSide).toBe(true);
+    one('[data-back]').click();
+    expect(useColumn().hasSide).toBe(false);
   });
 
   it.each([
@@ -68,7 +72,19 @@ describe('the right column', () => {
     await advanceClock(100);
     expect(ui.membersShown).toBe(members);
     ui.presenting = true;
-    expect({ ...useColumn() }).toMatchObject({ shown: true, card: 'lesson', hasControls: false });
+    expect({ ...useColumn() }).toMatchObject({ hasSide: false, card: 'lesson', controlsIn: 'bar' });
+  });
+
+  it.each([true, false])('the slider for loss is in sight once, with the side open: %s', async (isOpen) => {
+    const { ui } = await scene();
+    ui.sideOpen = isOpen;
+    show(SidePanel);
+    show(TimelineStrip);
+    for (ui.settingsOpen of [false, true]) {
+      await settled();
+      expect(document.querySelectorAll('[role="slider"][aria-label^="Loss"]')).toHaveLength(1);
+      expect(document.querySelectorAll('.story')).toHaveLength(Number(!ui.settingsOpen));
+    }
   });
 
   it('a half-typed value survives the move of its field to the bottom bar', async () => {

@@ -132,9 +132,9 @@ describe('while a question is open', () => {
         useWhy().explain(1, true);
         await look('the stage');
         expect(one('.headline .now').textContent).toContain('What do you think?');
-        on.ui.storyWanted = true;
+        on.ui.showBeside('story');
         await look('the story');
-        expect(one('.side .fold').getAttribute('aria-expanded')).toBe('true');
+        expect(one('.side h2').textContent).toBe('Story');
         if (!LONG && step !== questions.at(-1)) continue;
         on.selection.selectNode(2);
         on.selection.selectSlot(1);

@@ -196,11 +196,12 @@ describe('a node’s log', () => {
 
   it('the log takes the place of the story, and one button leads back', SLOW, async () => {
     const on = await played([], 1, 2);
+    on.ui.sideOpen = true;
     on.ui.tab = 'node';
     show(SidePanel);
     await settled();
     expect([all('[aria-label="Log of n2"]').length, all('[aria-label="Panels"]').length]).toEqual([1, 0]);
-    one('button', 'Story').click();
+    one('[data-back]').click();
     await settled();
     expect([all('[aria-label="Log of n2"]').length, all('[aria-label="Panels"]').length]).toEqual([0, 1]);
   });

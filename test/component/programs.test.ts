@@ -7,7 +7,7 @@ import ChecksPanel from '#renderer/panels/checks/ChecksPanel.vue';
 import HistoryPanel from '#renderer/panels/history/HistoryPanel.vue';
 import StderrPanel from '#renderer/panels/program/StderrPanel.vue';
 import { useRowsView } from '#renderer/panels/rows/use-rows-view.ts';
-import SidePanel from '#renderer/panels/side/SidePanel.vue';
+import TaskPanel from '#renderer/panels/side/TaskPanel.vue';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '#renderer/stores/linearizability.ts';
 import { useDatabase } from '#renderer/stores/database.ts';
@@ -29,7 +29,7 @@ it('nothing is shown as passed for a program that neither answers nor reports', 
   expect(document.body.textContent).toContain('Agreement is not checked');
   expect(document.body.textContent).not.toMatch(/holds|explains every reply/);
   expect([run.hasLeaders, run.hasLogs]).toEqual([false, false]);
-  expect(ui.panels).toEqual(['story', 'node', 'checks']);
+  expect(ui.panels).toEqual(['story', 'node', 'checks', 'settings']);
 });
 
 it('a recording explains its blocked actions, and changes replay speed without the engine', async () => {
@@ -139,9 +139,9 @@ it.each([
   ['Retry of the Recovery finding', []],
 ])('the right column of “%s” shows the account %j', async (title, lines) => {
   await opened('lock-step', undefined, undefined, 0, { title, about: 'n2 never caught up.\nn2 crashed at 3 s.' });
-  show(SidePanel);
+  show(TaskPanel);
   await advanceClock(100);
-  expect([...document.querySelectorAll('.exercise h2, .account li')].map((line) => line.textContent)).toEqual(lines);
+  expect([...document.querySelectorAll('.task-panel h2, .account li')].map((line) => line.textContent)).toEqual(lines);
 });
 
 it.each([

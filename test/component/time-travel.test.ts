@@ -349,7 +349,7 @@ describe('timeline', () => {
     press('ArrowLeft');
     await settled();
     expect(slider().getAttribute('aria-valuenow')).toBe(String(total - 1));
-    expect(slider().getAttribute('aria-valuetext')).toMatch(/s, event [\d,]+ of [\d,]+, the past/);
+    expect(slider().getAttribute('aria-valuetext')).toMatch(/^0:\d\d\.\d+, event [\d,]+ of [\d,]+, the past/);
     press('PageDown');
     await settled();
     expect(on.run.past!.seq).toBe(total - 1 - Math.max(10, Math.round(total / 20)));

@@ -71,6 +71,7 @@ for (const { size, theme } of APPEARANCES) {
     await faults(person);
     await expectAccessible(person, 'cuts, a frozen node, slow clocks, held packets');
 
+    await person.show('Node');
     await person.showMemory();
     await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
     await expectAccessible(person, 'the faults of a node');

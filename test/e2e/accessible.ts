@@ -36,7 +36,11 @@ export async function smallTargets(page: Page, within: string): Promise<string[]
   await injectAxe(page);
   return page.evaluate(async (selector) => {
     const checker = (window as unknown as { axe: typeof axe }).axe;
-    const { violations } = await checker.run(selector, { runOnly: ['target-size'], preload: false, resultTypes: ['violations'] });
+    const { violations } = await checker.run(selector, {
+      runOnly: ['target-size'],
+      preload: false,
+      resultTypes: ['violations'],
+    });
     return violations.flatMap(({ nodes }) => nodes.map(({ target, any }) => `${target}: ${any[0]!.message}`));
   }, within);
 }

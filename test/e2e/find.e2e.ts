@@ -20,7 +20,7 @@ for (const [name, title] of sample(
     await page.keyboard.press('ControlOrMeta+k');
     await field.fill('setting');
     await expect(settings.first()).toBeVisible();
-    const names = await settings.locator('.truncate').allTextContents();
+    const names = await settings.locator('.title').allTextContents();
     expect(names).toEqual(expect.arrayContaining(['Loss', 'Bandwidth']));
     await page.keyboard.press('Escape');
     const reached = new Set<string>();

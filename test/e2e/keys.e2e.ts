@@ -36,6 +36,7 @@ test('Space pauses and End goes live, whatever was clicked @long', async ({ pers
   const playing = page.getByRole('button', { name: 'Pause', exact: true });
   const live = page.getByRole('button', { name: 'Go live' });
   for (const { what, click } of CONTROLS) {
+    await person.openSettings();
     await click(person);
     await page.keyboard.press('Space');
     await expect(playing, `Space pauses after a click on ${what}`).toHaveCount(0);
@@ -72,7 +73,7 @@ test('every listed shortcut works after a click @slow', async ({ person }) => {
     Branches: () => expect(person.panel('branches')).toBeVisible(),
     Checks: () => expect(person.panel('checks')).toBeVisible(),
     Settings: async () => {
-      await expect(person.settings).toHaveCount(0);
+      await expect(person.settings).toBeVisible();
       await page.keyboard.press('s');
     },
     'Show or hide the panels on the right': async () => {

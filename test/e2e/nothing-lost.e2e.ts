@@ -154,10 +154,10 @@ test('an unplayed draft of steps survives a kill, and no toast covers the newest
   await page.getByRole('button', { name: 'Cancel' }).click();
   const toast = page.locator('.toast').first();
   const newest = page.locator('[aria-current="step"]');
+  await expect(toast).toBeVisible();
   await expect
     .poll(
-      async () =>
-        (await newest.evaluate((step) => step.getBoundingClientRect().bottom)) - (await toast.boundingBox())!.y,
+      async () => (await toast.evaluate((one) => one.getBoundingClientRect().bottom)) - (await newest.boundingBox())!.y,
     )
     .toBeLessThanOrEqual(1);
   await expect(newest).toBeInViewport({ ratio: 0.9 });

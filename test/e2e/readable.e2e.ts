@@ -71,7 +71,7 @@ test('a program’s finding stays in sight, and no verdict beside it says that a
   await expect(page.locator('.headline .now')).toContainText(/n\d leads without committed entry \d/);
   await expect(page.locator('[data-log-note="violation"]').first()).toBeVisible();
   await expect(page.getByText(/^Linearizable/)).toHaveCount(0);
-  await expectReadableAtAnySize(person, 'a finding', [...FRAME, '.exercise h2']);
+  await expectReadableAtAnySize(person, 'a finding', [...FRAME, '.task-panel h2']);
 });
 
 const LESSONS = Array.from({ length: 14 }, (_, i) => `lesson-${i + 1}`);

@@ -21,7 +21,7 @@ test('over TCP, packets wait at a cut and are resent after the heal @slow', asyn
   await app.advance(2.2);
   await person.show('Diagram');
   await expect(page.getByRole('grid', { name: /^What happened/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await app.leavePanel();
   await app.advance(20);
   await expectCounts(/ 0 waiting/);
   expect(await app.chosen()).toMatchObject([{ value: 'red' }]);

@@ -33,7 +33,7 @@ test('Why explains a chosen value, and the diagram traces its causes @page @slow
   await person.app.pick('Views', 'Full height');
   await expect.poll(async () => (await diagram.boundingBox())!.height).toBeGreaterThan(400);
   await page.getByRole('button', { name: 'Show the stage' }).click();
-  await why.getByRole('button', { name: 'Back' }).click();
+  await why.getByRole('button', { name: 'Story' }).click();
   await expect(why).toBeHidden();
   await person.show('Ballots');
   await expect(person.panel('chosen')).toBeVisible();

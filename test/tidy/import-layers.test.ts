@@ -26,6 +26,7 @@ const SHARED = [
   ...ENGINE,
   'src/picture',
   'src/check',
+  'src/scenario/quantity.ts',
   'src/scenario/sweep.ts',
   'src/explore/job.ts',
   'src/explore/finding-text.ts',

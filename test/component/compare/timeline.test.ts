@@ -46,7 +46,7 @@ const openNote = () => document.querySelector('section.note .text')?.textContent
 beforeEach(async () => {
   on = await scene();
   const document = { file: '', edited: false, notes: NOTES };
-  Object.assign(useComparison(), { info: { comparison: 1 }, document, shown: true });
+  Object.assign(useComparison(), { info: { comparison: 1, clusters: [] }, document, shown: true });
   sent = [];
   vi.spyOn(on.bridge, 'request').mockImplementation(async (channel, argument) => {
     if (channel !== 'frame:acknowledge') sent.push([channel, argument]);

@@ -29,15 +29,22 @@ const GOALS = ['[aria-label="Goals"]', '.task-buttons'];
 /** @param parts selectors of what must be wholly in sight, besides the nodes and the headline */
 async function expectLaidOut(person: Person, what: string, parts: readonly string[] = [], within = 'body') {
   await person.page.mouse.move(0, 0);
+  // The views are opened by clicks, after which the window would lay itself out for a mouse.
+  await person.page.evaluate(
+    () => navigator.maxTouchPoints > 0 && dispatchEvent(new PointerEvent('pointerdown', { pointerType: 'touch' })),
+  );
   await person.waitForStillStage();
-  for (const part of parts) await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98, timeout: 3000 });
+  for (const part of parts)
+    await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98, timeout: 3000 });
   const faults = [
     ...(await misplaced(person, ['#stage', '.headline .now'])),
     ...(await clipped(person, within)),
     ...(await unusable(person, within)),
     ...(await smallTargets(person.page, within)),
   ];
-  await person.page.screenshot({path:`/tmp/shots/L${person.page.viewportSize()!.width}-${what.replace(/\W/g,'')}.png`}); // SHOT
+  await person.page.screenshot({
+    path: `/tmp/shots/L${person.page.viewportSize()!.width}-${what.replace(/\W/g, '')}.png`,
+  }); // SHOT
   expect.soft(faults, what).toEqual([]);
 }
 
@@ -88,6 +95,12 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
       await expectLaidOut(person, 'a challenge by hand', GOALS);
       await app.showStory();
       await expectLaidOut(person, 'its steps');
+      if (hasTouch) {
+        await page.keyboard.press('F5');
+        await expectLaidOut(person, 'presented by hand');
+        await expect(page.locator('[aria-label="Lecture"] .controls')).toHaveCSS('opacity', '1');
+        await page.getByRole('button', { name: 'Exit' }).tap();
+      }
       await openExercise(person, 'find-the-flaw');
       await app.keepToasts();
       await page.keyboard.press('c');
@@ -100,13 +113,21 @@ test('the check of the layout finds small text, a covered button and nested scro
   await page.setContent(`<i style="font-size: 11px">fine</i><button>Save</button>
     <b style="position: fixed; inset: 0 0 auto; height: 40px"></b>
     <main style="height: 50px; overflow: auto"><p style="height: 90px; overflow: auto">${'line<br>'.repeat(20)}</p></main>`);
-  expect(await unusable({ page } as Person)).toEqual(['small: i has 11.0 px', 'covered: “Save” by b', 'nested: p scrolls in main']);
+  expect(await unusable({ page } as Person)).toEqual([
+    'small: i has 11.0 px',
+    'covered: “Save” by b',
+    'nested: p scrolls in main',
+  ]);
 });
 
 for (const name of ['lesson-1', 'overwrite-by-hand']) {
-  test(`${name} in a frame shows its nodes and task, and neither scrolls nor takes the focus @page`, async ({ page, folder }) => {
+  test(`${name} in a frame shows its nodes and task, and neither scrolls nor takes the focus @page`, async ({
+    page,
+    folder,
+  }) => {
     exportPage(folder, 'task.html', name);
-    const course = '<input autofocus><p style="height: 1200px"></p><iframe src="task.html" width="720" height="640"></iframe>';
+    const course =
+      '<input autofocus><p style="height: 1200px"></p><iframe src="task.html" width="720" height="640"></iframe>';
     // A frame can scroll only a page of its own origin.
     await page.route('**/*', (route) => {
       const body = route.request().url().endsWith('task.html') ? readFileSync(join(folder, 'task.html')) : course;

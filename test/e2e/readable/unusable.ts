@@ -5,7 +5,8 @@ export function unusable({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {
     const found = new Set<string>();
     const nameOf = (one: Element) => [one.localName, ...one.classList].join('.');
-    const ancestors = (one: Element): Element[] => (one.parentElement ? [one.parentElement, ...ancestors(one.parentElement)] : []);
+    const ancestors = (one: Element): Element[] =>
+      one.parentElement ? [one.parentElement, ...ancestors(one.parentElement)] : [];
     function scrolls(one: Element): boolean {
       const { overflowX, overflowY } = getComputedStyle(one);
       return (
