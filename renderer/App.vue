@@ -26,6 +26,7 @@ import { useUi } from './stores/ui.ts';
 import { useWhatIf } from './stores/what-if.ts';
 import { monoLoaded } from './lib/tokens.ts';
 import { useSize } from './lib/use-size.ts';
+import { isTouch } from './lib/pointer.ts';
 
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
 const LectureBar = onDemand(() => import('./panels/timeline/LectureBar.vue'));
@@ -69,7 +70,7 @@ const sheetMax = computed(() => Math.max(LOWER_MIN, height.value - BARS_HEIGHT -
 const sheetHeight = computed(() => Math.min(sheetMax.value, ui.sheetHeight || Math.round(0.44 * height.value)));
 const lengths = computed(() => ({
   '--column': `min(${rightWidth.value}px, ${column.hasSide && column.card !== null ? 30 : 55}vw)`,
-  '--sheet': `${sheetHeight.value}px`,
+  '--stage': `${height.value - BARS_HEIGHT - sheetHeight.value}px`,
 }));
 const columns = computed(() => {
   const side = { part: 'side', label: ui.settingsOpen ? 'Settings' : 'Cluster state', panel: 'SidePanel' } as const;
@@ -137,6 +138,7 @@ onUnmounted(() => {
       :class="{
         presenting: ui.presenting,
         lecturing: lecture.isSlide,
+        touched: isTouch,
         pointed: lecture.isPointing,
         tabbed,
         compact: ui.compact,
@@ -268,6 +270,7 @@ onUnmounted(() => {
   --wanted: 0;
 }
 
+.lecturing:is(.touched, .compact) :deep([data-controls]),
 .lecturing.pointed :deep([data-controls]:hover),
 .lecturing.tabbed :deep([data-controls]:focus-within),
 .lecturing :deep([data-controls]:has(input:focus, [aria-expanded='true'])) {
@@ -399,10 +402,10 @@ hr {
   grid-template:
     'top' auto
     'lock' auto
-    'stage' minmax(0, 1fr)
-    'notices' auto
+    'stage' var(--stage)
     'tabs' auto
-    'sheet' calc(var(--sheet) - var(--control) - 10px)
+    'sheet' minmax(0, 1fr)
+    'notices' auto
     'time' auto / minmax(0, 1fr);
 }
 
@@ -420,7 +423,7 @@ hr {
 
 .compact .notices {
   grid-area: notices;
-  max-height: max(44px, 12vh);
+  max-height: 15vh;
 }
 
 .compact .sheet-tabs {
@@ -444,7 +447,7 @@ hr {
 }
 
 .window.compact.full {
-  grid-template: 'top' auto 'lock' auto 'notices' auto 'tabs' auto 'sheet' minmax(0, 1fr) 'time' auto / minmax(0, 1fr);
+  grid-template: 'top' auto 'lock' auto 'tabs' auto 'sheet' minmax(0, 1fr) 'notices' auto 'time' auto / minmax(0, 1fr);
 }
 
 /* A low window has the sheet beside the stage, at nearly its full height. */

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Notices and running tasks. They take room of their own, so that they cover nothing. */
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
-import { computed, onUnmounted, watch } from 'vue';
+import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
 import IconButton from './IconButton.vue';
 import TaskCard from './TaskCard.vue';
 import { useFiles } from '../stores/files.ts';
 import { toastExpires, useUi, type Toast } from '../stores/ui.ts';
+import { scrollToShow } from '../lib/embedded.ts';
 
 /** From the least to the most preferred. Each part of the window has a list, and one of them shows the notices. */
 const PLACES = ['stage', 'task', 'side', 'cover', 'dialog'] as const;
@@ -15,6 +16,7 @@ const SHOWN_MS = 5000;
 const SHOWN_WITH_ACTION_MS = 9000;
 const ui = useUi();
 const files = useFiles();
+const list = useTemplateRef<HTMLElement>('list');
 const timers = new Map<number, number>();
 const icons = {
   done: CircleCheck,
@@ -29,7 +31,7 @@ const rank = PLACES.indexOf(place);
 /** Older notices are not about a dialog, and wait until it closes. */
 const earlier = new Set(place === 'dialog' ? ui.toasts : []);
 const isHere = computed(() => rank === Math.max(...ui.noticePlaces));
-const toasts = computed(() => (isHere.value ? ui.toasts.filter((toast) => !earlier.has(toast)).reverse() : []));
+const toasts = computed(() => (isHere.value ? ui.toasts.filter((toast) => !earlier.has(toast)) : []));
 const staying = computed(() => toasts.value.filter((toast) => !toastExpires(toast)).length);
 
 function expire(toast: Toast): void {
@@ -50,6 +52,8 @@ watch(
   (all) => all.forEach(expire),
   { immediate: true },
 );
+// The latest notice is the one that answers the user.
+watch(toasts, () => scrollToShow(list.value?.lastElementChild, 'start'), { flush: 'post' });
 ui.noticePlaces.push(rank);
 onUnmounted(() => {
   ui.noticePlaces.splice(ui.noticePlaces.indexOf(rank), 1);
@@ -58,7 +62,7 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div v-if="isHere" class="toasts" role="region" aria-label="Messages">
+  <div v-if="isHere" ref="list" class="toasts" role="region" aria-label="Messages">
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
       Close all {{ ui.toasts.length }} messages

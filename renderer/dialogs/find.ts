@@ -215,7 +215,12 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
       ui.legendOpen = true;
     },
   };
-  const messages = { ...legend, id: 'view messages', title: 'Messages', about: 'counts by kind, cost, round trips' };
+  const messages = {
+    ...legend,
+    id: 'view messages',
+    title: 'Messages',
+    about: 'counts by kind, cost per decision, round trips',
+  };
   const column: PaletteEntry = {
     id: 'view column',
     title: capital(slotWord(run.protocol)),

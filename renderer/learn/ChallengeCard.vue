@@ -83,10 +83,10 @@ const verdict = computed(() => {
 watch(
   () => verdict.value?.title,
   (title) => {
- if (title === undefined) return;
- ui.showInSheet('task');
- void nextTick(() => scrollToShow(standing.value));
-},
+    if (title === undefined) return;
+    ui.showInSheet('task');
+    void nextTick(() => scrollToShow(standing.value));
+  },
   { flush: 'post' },
 );
 </script>

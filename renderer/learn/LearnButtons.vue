@@ -22,6 +22,8 @@ useFindable(() => [
 </script>
 
 <template>
-  <button v-if="leftAt !== null" type="button" class="button primary" @click="resume">Return to lesson</button>
+  <button v-if="leftAt !== null && !run.session?.header.challenge" type="button" class="button primary" @click="resume">
+    Return to lesson
+  </button>
   <button v-else-if="offers" type="button" class="button primary" @click="lesson.open()">Take lesson 1</button>
 </template>

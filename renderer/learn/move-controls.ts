@@ -48,7 +48,5 @@ export const moveControls = {
     request: '“Ask a server” under “Steps”',
     fire: '“Stand” in the logs',
     deliver: '“Ask” and “Copy” in the logs',
-    crash: '“Crash” in the logs',
-    restart: '“Restart” in the logs',
   },
 } satisfies Record<string, Controls>;

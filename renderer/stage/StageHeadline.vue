@@ -148,7 +148,7 @@ const asks = computed(
     :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.program !== null }"
   >
     <p ref="title" class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
-    <p class="why"><NodeText :text="detail" /></p>
+    <p class="why" :title="detail"><NodeText :text="detail" /></p>
   </div>
 </template>
 

@@ -38,6 +38,7 @@ const pictures = usePictureOffers({ name: 'stage', svg, canvas: () => canvasOf(s
       <ActionItem name="knife" :checked="stage.knife !== 'away'" />
       <ActionItem name="by-hand" />
       <ActionItem v-if="members.supportsChanges" name="show-members" :checked="ui.membersShown" />
+      <ActionItem name="note" />
       <DropdownMenuSeparator class="menu-line" />
       <DropdownMenuItem v-for="{ title, perform } in pictures" :key="title" class="menu-item" @select="perform"
         ><Camera aria-hidden="true" />{{ title }}</DropdownMenuItem

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import { mainMessages } from '#contract/index.ts';
 import type { Branch, Comparison, UndoLabels } from '#engine/cluster/timeline.ts';
 import { capital } from '#util/format.ts';
@@ -94,6 +94,14 @@ export const useBranches = defineStore('branches', () => {
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to redo.', detail: '' });
     else ui.toast({ tone: 'done', title: `Redone: ${answer.value}`, detail: '' });
   }
+
+  // A new act leaves nothing to redo.
+  watch(
+    () => undoLabels.value?.redo === '',
+    (isSpent) => {
+      for (const { id, action } of isSpent ? ui.toasts : []) if (action?.label === 'Redo') ui.dismiss(id);
+    },
+  );
 
   return { list, undoLabels, current, switchTo, rename, remove, compare, isExhausted, undo, redo };
 });

@@ -46,6 +46,8 @@ export const useColumn = defineStore('column', () => {
   const card = computed(() => {
     if (lesson.shown) return 'lesson';
     if (run.session?.header.challenge !== undefined) return 'challenge';
+    // A node's log tells a finding too.
+    if (ui.tab === 'node' && ui.sideOpen && !ui.presenting && !ui.compact) return null;
     if (checks.undismissed.length > 0) return 'violation';
     return incident.value === null ? null : 'incident';
   });
@@ -113,9 +115,14 @@ export const useColumn = defineStore('column', () => {
   watch(card, () => (ui.storyWanted = false), { immediate: true });
   // A step may select a view of the lower panel, so this comes after it.
   watch(
-    [card, () => run.session?.title, () => lesson.view?.index, () => lesson.view?.phase],
+    [card, () => run.session?.title, () => lesson.view?.index, () => lesson.view?.phase === 'done'],
     ([shown]) => shown !== null && ui.showInSheet('task'),
     { flush: 'post' },
+  );
+  // The log of the last run's node would hide the description or the steps of the one just opened.
+  watch(
+    () => run.session?.title,
+    (title) => title && ui.tab === 'node' && closePanel(),
   );
   // An answer and a panel take each other's place.
   watch(

@@ -92,6 +92,10 @@ watch(
     list-style: revert;
   }
 
+  li {
+    padding-block: 2px;
+  }
+
   a {
     color: inherit;
   }

@@ -99,19 +99,12 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
 }
 
 .compact .bar {
+  gap: 0;
   padding: 0 var(--space-1);
 }
 
 .compact .run {
-  flex-basis: 120px;
+  flex-basis: 76px;
   min-height: 39px;
-}
-
-@media (max-width: 599px) {
-  .chips:has(*) {
-    order: 1;
-    width: 100%;
-    padding: 0 var(--space-2) var(--space-1);
-  }
 }
 </style>

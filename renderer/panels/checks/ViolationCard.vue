@@ -103,15 +103,15 @@ function resume(): void {
     <p class="place small-print">{{ placeText(violation) }}<template v-if="hasMore"> · more in Checks</template></p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>
-      <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."
-        ><button type="button" class="button" @click="why.play({ type: 'disaster' })">Show how</button></UiTip
-      >
       <UiTip v-if="!run.session?.readOnly && !run.isWallClock" text="Continues the run.">
         <button type="button" class="button" @click="resume"><Play aria-hidden="true" />Continue</button>
       </UiTip>
       <button v-if="ui.tab !== 'checks'" type="button" class="button" @click="checks.show(violation.check)">
         Open Checks
       </button>
+      <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."
+        ><button type="button" class="button" @click="why.play({ type: 'disaster' })">Show how</button></UiTip
+      >
     </template>
     <template #more>
       <button type="button" class="button ghost behind" :aria-expanded="isOpen" @click="isOpen = !isOpen">

@@ -65,7 +65,7 @@ const isDown = computed(() => database.client !== null && run.world?.nodes.get(d
       By hand, a request is sent at once. Take steps to get its reply.
     </p>
     <p v-else-if="!run.playing && run.locked === null" class="paused muted-text">
-      The run is paused: press Play to get a reply.
+      The run is paused: new requests wait until you press Play.
     </p>
     <OperationList mine />
   </section>

@@ -122,9 +122,9 @@ function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseV
       ({ next }) => `#${next}`,
       ({ next }) => `The next transaction gets ID #${next}.`,
     ),
-    field('Transactions in progress', ({ openCount }) => String(openCount), openText),
+    field('IDs in progress', ({ openCount }) => String(openCount), openText),
     field(
-      'Transactions committed',
+      'IDs committed',
       ({ committed }) => String(committed),
       ({ committed }) => `${plural(committed, 'transaction')} committed.`,
     ),

@@ -92,13 +92,24 @@ header {
 
 .tools {
   container-type: inline-size;
-  flex: 1 1 0;
+  flex: 1 1 88px;
   justify-content: flex-end;
   min-width: 0;
 }
 
+.tools:has(button + button) {
+  flex-basis: 168px;
+}
+
+@container (max-width: 479px) {
+  header {
+    gap: 0;
+    padding-inline: var(--space-2) 0;
+  }
+}
+
 /* A toolbar gets its own line if it does not fit beside the tabs. */
-.wide:has(*) {
+.tools.wide:has(*) {
   flex-basis: 520px;
 }
 

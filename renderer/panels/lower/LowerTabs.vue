@@ -107,7 +107,7 @@ useFindable(() => [
       {{ labelOf(view) }}{{ view === 'history' && isAlarmed ? ': not linearizable' : '' }}
     </DropdownMenuItem>
     <PanelItems v-if="ui.compact" />
-    <DropdownMenuSeparator class="menu-line" />
+    <DropdownMenuSeparator v-if="others.length > 0" class="menu-line" />
     <DropdownMenuItem class="menu-item" @select="toggleHeight">
       <component :is="isFull ? ChevronsDown : ChevronsUp" aria-hidden="true" />{{ heightTitle }}
     </DropdownMenuItem>
@@ -122,7 +122,7 @@ useFindable(() => [
 .views {
   display: flex;
   flex: none;
-  gap: var(--space-4);
+  gap: clamp(4px, 5cqw - 14px, var(--space-4));
   min-height: var(--control);
   font-size: var(--size-frame);
 }

@@ -55,6 +55,7 @@ const BackButton = () =>
           <BackButton />
           <h2>{{ capital(panel) }}</h2>
         </div>
+        <h2 v-else class="sr-only">Settings</h2>
         <div class="content">
           <component :is="panels[panel]" />
         </div>
@@ -85,6 +86,7 @@ const BackButton = () =>
           @click="column.hideSide"
         />
       </div>
+      <h2 v-else class="sr-only">{{ column.home }}</h2>
       <component :is="column.showsSteps ? StepsPanel : StoryPanel"
         ><ScenarioCard v-if="column.card === null"
       /></component>

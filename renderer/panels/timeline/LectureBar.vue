@@ -112,4 +112,21 @@ progress::-webkit-progress-value {
   flex: none;
   width: 96px;
 }
+
+/* A finger cannot hover, so its controls are always there. */
+:is(.touched, .compact) .bar {
+  display: block;
+  height: auto;
+  padding: 0;
+}
+
+:is(.touched, .compact) .bar > :not(.controls),
+.compact .controls .form {
+  display: none;
+}
+
+:is(.touched, .compact) .controls {
+  position: static;
+  justify-content: space-between;
+}
 </style>

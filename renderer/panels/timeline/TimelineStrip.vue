@@ -20,7 +20,6 @@ import TimelineTrack from './TimelineTrack.vue';
 import PlaybackControls from './PlaybackControls.vue';
 import { usePlaces } from '../../stores/places.ts';
 import QuickControls from '../quick/QuickControls.vue';
-import { isTouch } from '../../lib/pointer.ts';
 import { useUi } from '../../stores/ui.ts';
 
 /** The timeline's update interval while the run plays, wall ms. */
@@ -120,7 +119,7 @@ watch(
         {{ branches.current?.name }}
       </p>
     </div>
-    <ActionButton v-if="ui.presenting && isTouch" name="present" look="ghost" side="top" word>Exit</ActionButton>
+    <ActionButton v-if="ui.presenting" name="present" look="ghost" side="top" word>Exit</ActionButton>
     <QuickControls place="bar" />
   </section>
 </template>
@@ -131,6 +130,8 @@ watch(
   z-index: 3;
   gap: 0 var(--space-2);
   min-height: 56px;
+  /* A swipe that misses the track must not be the browser's Back. */
+  touch-action: pan-y pinch-zoom;
   padding: 0 var(--space-3);
   border-top: 1px solid var(--line);
   background: var(--surface);

@@ -47,23 +47,31 @@ const marks = computed(() =>
 </template>
 
 <style scoped>
+/* The button reaches above the track, so that it is easy to hit and the track can still be dragged. */
 .decision {
   position: absolute;
   z-index: 1;
-  top: 1px;
-  width: 11px;
-  height: 32px;
-  margin-left: -6px;
+  top: -14px;
+  width: 24px;
+  height: 24px;
+  margin-left: -12px;
   padding: 0;
   border: 0;
-  background: linear-gradient(var(--chosen), var(--chosen)) top / 2px 18px no-repeat;
+  background: none;
+}
+
+.decision::after {
+  content: '';
+  position: absolute;
+  inset: 15px 11px -9px;
+  background: var(--chosen);
 }
 
 .decision::before {
   content: '';
   position: absolute;
-  top: 0;
-  left: 2px;
+  top: 15px;
+  left: 8.5px;
   width: 7px;
   height: 7px;
   border-radius: 1px;

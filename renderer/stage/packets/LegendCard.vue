@@ -48,8 +48,8 @@ const purposes = computed(() => ({
 }));
 const columns = computed(() => {
   const total = { title: 'Total', text: (one: Count) => packetsText(one.total) };
-  const recent = { title: `This ${run.face.words.rank}`, text: (one: Count) => packetsText(one.recent) };
-  const each = { title: 'Each', text: (one: Count) => perValueText(one.each) };
+  const recent = { title: 'Under this leader', text: (one: Count) => packetsText(one.recent) };
+  const each = { title: 'Per decision', text: (one: Count) => perValueText(one.each) };
   if (!hasCosts.value) return [total];
   return counts.value?.term ? [total, recent, each] : [total, each];
 });
@@ -111,8 +111,7 @@ const crown = computed(() =>
         {{ countText(counts.recentlyChosen) }} {{ run.face.words.chosen }} since {{ since }}
       </p>
       <p class="small-text">
-        Each: messages per {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are
-        included.
+        A decision is one {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are included.
       </p>
       <RoundTrips
         :phase1="packetsPerValue(counts, 'phase1')"

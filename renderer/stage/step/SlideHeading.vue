@@ -82,4 +82,25 @@ const ems = (text: string, isBold = false) => ({ '--ems': Math.max(1, widthOf(te
 .impossible {
   color: var(--danger);
 }
+
+@container (max-width: 559px) {
+  .headline {
+    inset: 4px 8px auto;
+  }
+
+  .now,
+  .progress {
+    font-size: 14px;
+    line-height: 18px;
+    white-space: normal;
+  }
+
+  .outcome {
+    display: block;
+    max-height: 4.2em;
+    overflow-y: auto;
+    font-size: 13px;
+    pointer-events: auto;
+  }
+}
 </style>

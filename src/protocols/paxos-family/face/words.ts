@@ -5,7 +5,7 @@ import type { PaxosSlot, PaxosRole } from '../view.ts';
 import { rankOf } from './ranks.ts';
 
 export const BALLOTS =
-  'A ballot numbers an attempt: 2.1 is round 2 of n1. A node that has promised one refuses all lower ones.';
+  'A ballot names an attempt by its round, a dot and its proposer. A node that has promised one refuses all lower ones.';
 
 export const words: Words = {
   chosen: 'chosen',

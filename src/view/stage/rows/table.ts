@@ -162,7 +162,9 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const excess = isNarrow ? Math.max(0, ...columns.map((column) => column.x + column.width - right)) : 0;
   if (controls !== null && excess > 0) controls = widened(controls, excess);
   const unfolded = blocks.map(({ block, x }): UnfoldedSlot => {
-    const { slot, attempts, wording, brief } = block;
+    const { slot, attempts, brief } = block;
+    // A challenge that forbids deliveries has no buttons for them.
+    const wording = { ...block.wording, isByHand: block.wording.isByHand && allows({ type: 'talk' }) };
     const placed = block.columns(x);
     const worded = placed.filter(hasWords).map(({ from }) => attempts.at(from)!);
     const unsent = unsentPhases(world, slot, attempts, worded, allows);
