@@ -22,7 +22,7 @@ describe('the legend', () => {
   });
 
   it.each([
-    ['paxos', /Proposer.*Acceptor.*Learner.*enough promises.*2\.1 is round 2 of n1.*Each instance/],
+    ['paxos', /Proposer.*Acceptor.*Learner.*enough promises.*its round, a dot and its proposer.*Each instance/],
     ['raft', /^\s*The node leads.*a new term.*committed/],
     ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
   ])('the legend opens on request, with the packets and the vocabulary of %s', async (protocol, words) => {
