@@ -451,14 +451,14 @@ hr {
 }
 
 /* A low window has the sheet beside the stage, at nearly its full height. */
-@media (max-height: 479px) and (min-width: 600px) {
+@media (max-height: 479px) and (min-width: 480px) {
   .window.compact {
     grid-template:
       'top tabs' auto
       'lock sheet' auto
       'stage sheet' minmax(0, 1fr)
       'stage notices' auto
-      'time notices' auto / minmax(0, 1fr) clamp(320px, 42%, 440px);
+      'time notices' auto / minmax(0, 1fr) clamp(204px, 100% - 340px, clamp(320px, 42%, 440px));
   }
 
   .compact .top {

@@ -18,6 +18,8 @@ import { runOf } from '../support/scenarios.ts';
 import { SLOW } from '../support/tiers.ts';
 import TaskPanel from '#renderer/panels/side/TaskPanel.vue';
 import { momentText } from '#util/format.ts';
+import { h } from 'vue';
+import { useColumn } from '#renderer/stores/column.ts';
 
 const SECOND = 1_000_000;
 
@@ -226,7 +228,9 @@ describe('the violation card', () => {
     on.selection.selectNode(1);
     await settled();
     on.ui.tab = tab;
-    showColumns();
+    on.ui.sideOpen = true;
+    const column = useColumn();
+    show(() => [column.hasSide && h(SidePanel), h(TaskPanel)]);
     await play(on, 6 * SECOND);
     const { textContent } = document.body;
     expect([on.ui.tab, textContent.match(/wo values are chosen in instance 1/g)]).toEqual([tab, [expect.any(String)]]);

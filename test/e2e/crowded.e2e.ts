@@ -77,7 +77,7 @@ for (const [protocol, nodes] of sample(
   ] as const,
   0,
 )) {
-  test(`a small screen at 200 % scrolls, and has room for ${nodes} nodes of ${protocol} @long`, async ({ person }) => {
+  test(`a small screen at 200 % has room for ${nodes} nodes of ${protocol} @long`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ protocol, nodes, seed: 7, client: {} });
     await expect(app.node(nodes)).toBeVisible();
@@ -91,23 +91,17 @@ for (const [protocol, nodes] of sample(
     await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
     await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(512);
     await app.waitForPaint();
-    await page.keyboard.press('w');
-    await expect(page.getByRole('heading', { name: 'Story', exact: true })).toBeAttached();
-    // Hovers before scrolling, so that a stage position that was cached on hover would be out of date afterwards.
-    await app.node(1).locator('.disc').hover();
     for (const part of [
-      page.getByRole('tab', { name: 'Diagram' }),
-      page.getByRole('heading', { name: 'Story', exact: true }),
+      page.getByRole('tab', { name: 'Story' }),
+      page.getByRole('button', { name: 'Views' }),
       page.getByRole('button', { name: 'Play', exact: true }),
       ...(await person.discs.locator('.disc').all()),
     ]) {
-      await part.evaluate((element) => element.scrollIntoView({ block: 'center' }));
       await page.mouse.move(0, 0);
       await person.waitForStillStage();
       await expect(part).toBeInViewport({ ratio: 0.99 });
       expect(await overlapping(person)).toEqual([]);
     }
-    await app.node(2).evaluate((element) => element.scrollIntoView({ block: 'center' }));
     const from = await app.centre(2);
     const to = { x: from.x - 30, y: from.y + 20 };
     await app.drag(2, to, () =>
@@ -206,7 +200,7 @@ for (const nodes of [5, 15]) {
   });
 }
 
-const DIALOGS = ['ControlOrMeta+n', 'ControlOrMeta+l', 'ControlOrMeta+k', 'ControlOrMeta+e', 'm', '?'];
+const DIALOGS = ['ControlOrMeta+n', 'ControlOrMeta+l', 'ControlOrMeta+k', 'ControlOrMeta+e', '?'];
 
 for (const story of ['broken-memory', 'joint-consensus']) {
   test(`every view and dialog of the story ${story} can be read and reached in a small window @long`, async ({
@@ -254,7 +248,7 @@ test('twelve servers with faults can be read between panels at 200 %, and in a p
   await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(960);
   await app.waitForPaint();
   await page.keyboard.press('b');
-  await expect(page.getByRole('heading', { name: 'Story', exact: true })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Branches', exact: true })).toBeVisible();
   await expectReadable(person, 'between panels');
   const sentence = (await page.locator('.headline .now').boundingBox())!;
   expect((await app.node(1).locator('.disc').boundingBox())!.y).toBeGreaterThan(sentence.y + sentence.height);

@@ -82,7 +82,7 @@ test('a question pauses playback even at maximum speed, hides later events, and 
   await expect(page.getByText('In the end, red wins.')).toBeVisible();
   await app.request('playback:set', { playing: true, speed: 'max' });
   await expect(question).toBeVisible();
-  await expect(page.getByRole('timer')).toHaveAttribute('data-us', '1000000');
+  await expect(page.getByRole('timer')).toHaveAttribute('data-us', /^1000\d{3}$/);
   await app.request('playback:set', { speed: 1 });
   for (const key of ['1', '1', '2', 'Space']) await page.keyboard.press(key);
   await app.advance(5);

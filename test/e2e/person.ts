@@ -151,8 +151,13 @@ export class Person {
   /** Like `chooseWithin`, for an entry that opens another menu. */
   async clickWithin(node: number, menu: string | RegExp, entry: string | RegExp): Promise<void> {
     await this.app.node(node).locator('.disc').click({ button: 'right' });
-    await this.page.getByRole('menuitem', { name: menu }).hover();
-    await this.page.getByRole('menuitem', { name: entry }).first().click();
+    const opener = this.page.getByRole('menuitem', { name: menu });
+    await opener.hover();
+    const item = this.page.getByRole('menuitem', { name: entry }).first();
+    const [from, to] = [(await opener.boundingBox())!, (await item.boundingBox())!];
+    // A submenu stays open only if the pointer leaves in its direction.
+    if (to.x < from.x) await this.page.mouse.move(from.x + 4, from.y + from.height / 2, { steps: 2 });
+    await item.click();
   }
 
   /** @param instance by default, the window picks it */

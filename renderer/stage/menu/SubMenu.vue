@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A submenu. For a finger it unfolds in place, because a phone has no room beside a menu. */
+/** A submenu. For a finger or a narrow window it unfolds in place, since there is no room beside a menu. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import {
   ContextMenuItem,
@@ -14,7 +14,7 @@ import { isTouch } from '../../lib/pointer.ts';
 
 defineProps<{ label: string; icon: Component; tone?: 'danger'; disabled?: boolean; reason?: string | null }>();
 
-const unfolds = isTouch.value;
+const unfolds = isTouch.value || innerWidth < 600;
 const isOpen = ref(false);
 watch(useTemplateRef<HTMLElement>('entries'), (entries) => scrollToShow(entries), { flush: 'post' });
 </script>
