@@ -30,21 +30,13 @@ const tip = computed(() =>
 
 <style scoped>
 .mutant {
-  /* The base width fits the first words only. The chip grows if the bar has space. */
-  flex: 1 1 auto;
-  width: 166px;
-  max-width: 300px;
+  max-width: 640px;
   margin-right: var(--space-1);
   background: var(--warn-soft);
   color: var(--warn);
 }
 
 @media (max-width: 1799px) {
-  .mutant {
-    flex: none;
-    width: auto;
-  }
-
   .meaning {
     display: none;
   }

@@ -34,17 +34,13 @@ async function expectLaidOut(person: Person, what: string, parts: readonly strin
     () => navigator.maxTouchPoints > 0 && dispatchEvent(new PointerEvent('pointerdown', { pointerType: 'touch' })),
   );
   await person.waitForStillStage();
-  for (const part of parts)
-    await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98, timeout: 3000 });
+  for (const part of parts) await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98 });
   const faults = [
     ...(await misplaced(person, ['#stage', '.headline .now'])),
     ...(await clipped(person, within)),
     ...(await unusable(person, within)),
     ...(await smallTargets(person.page, within)),
   ];
-  await person.page.screenshot({
-    path: `/tmp/shots/L${person.page.viewportSize()!.width}-${what.replace(/\W/g, '')}.png`,
-  }); // SHOT
   expect.soft(faults, what).toEqual([]);
 }
 

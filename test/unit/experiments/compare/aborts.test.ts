@@ -96,10 +96,10 @@ test('the merged table of periods is in order of time, and keeps each protocol�
   );
   const at = ['Answered', 'Ballots', 'Aborts'].map((name) => columns.findIndex(({ title }) => title === name));
   expect(groups.flat().map(({ from, cells }) => [from, ...at.map((i) => cells[i])].join(' '))).toEqual([
-    '0:00 1 1 –',
-    '0:00 1 – 0',
-    '0:08 2 2 –',
-    '0:08 0 – 2',
+    '0:00.0 1 1 –',
+    '0:00.0 1 – 0',
+    '0:08.0 2 2 –',
+    '0:08.0 0 – 2',
   ]);
 });
 
