@@ -21,7 +21,7 @@ defineProps<{
       :aria-label="`${note.answers === undefined ? 'Note' : 'Question'} at ${notes.whereIs(note)}: ${note.text}`"
       @click="notes.goTo(note)"
     >
-      {{ note.answers === undefined ? i + 1 : '?' }}
+      <span>{{ note.answers === undefined ? i + 1 : '?' }}</span>
     </button>
   </div>
 </template>
@@ -36,11 +36,21 @@ defineProps<{
 
 .note {
   position: absolute;
-  min-width: 13px;
-  height: 13px;
-  margin-left: -6px;
+  top: -11px;
+  display: grid;
+  place-items: end center;
+  width: 24px;
+  height: 24px;
+  margin-left: -12px;
   padding: 0;
   border: 0;
+  background: none;
+}
+
+/* The button is larger than its badge, which stays above the buttons of close notes. */
+span {
+  z-index: 1;
+  min-width: 13px;
   border-radius: 3px 3px 3px 0;
   background: var(--text);
   color: var(--surface);
@@ -50,7 +60,7 @@ defineProps<{
   text-align: center;
 }
 
-.coming {
+.coming span {
   background: var(--surface);
   box-shadow: inset 0 0 0 1px var(--text-3);
   color: var(--text-2);
