@@ -1,5 +1,4 @@
 import { nextInteger } from '#util/random.ts';
-import { latencyText } from '#util/format.ts';
 import type { NodeFault } from './fault.ts';
 
 export const freeze: NodeFault = {
@@ -26,7 +25,7 @@ export const freeze: NodeFault = {
     { label: 'Freeze for 10 s', settings: { duration: 10_000_000 } },
   ],
   active: () => true,
-  describe: (settings) => `is frozen for ${latencyText(settings.duration as number)}`,
+  describe: (settings) => `is frozen for ${(settings.duration as number) / 1_000_000} s`,
   apply() {},
   freeze: (settings) => settings.duration as number,
   swarm: (random) => ({ duration: nextInteger(random, 1000, 4_000_000) }),

@@ -1,5 +1,4 @@
 import { nextFloat, nextInteger } from '#util/random.ts';
-import { latencyText } from '#util/format.ts';
 import type { NodeFault } from './fault.ts';
 
 /** A step's effects after its save wait for the sync, and so do new inputs. */
@@ -27,7 +26,7 @@ export const slowDisk: NodeFault = {
     { label: 'Slow disk: 2 s per sync', settings: { sync: 2_000_000 } },
   ],
   active: ({ sync }) => (sync as number) > 0,
-  describe: (settings) => `has a disk that takes ${latencyText(settings.sync as number)} to sync`,
+  describe: (settings) => `has a disk that takes ${(settings.sync as number) / 1_000_000} s to sync`,
   apply(settings, conditions) {
     conditions.diskDelay = settings.sync as number;
   },
