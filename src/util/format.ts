@@ -6,7 +6,7 @@ export function latencyText(us: number): string {
   if (us < 1_000_000) return `${trim(us / 1000)} ms`;
   if (us < 60_000_000) return `${trim(us / 1_000_000)} s`;
   const seconds = Math.round(us / 1_000_000);
-  return `${Math.floor(seconds / 60)} min${seconds % 60 === 0 ? '' : ` ${seconds % 60} s`}`;
+  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
 /** Formats every moment in the window, given in µs: `0:35.4`. It rounds down, as a clock does. */

@@ -17,7 +17,7 @@ it('a duration has a unit, and minutes from one minute on', () => {
   expect([0.4, 12, 60, 190].map((seconds) => latencyText(seconds * SECOND))).toEqual([
     '400 ms',
     '12 s',
-    '1 min',
+    '1 min 0 s',
     '3 min 10 s',
   ]);
 });
