@@ -64,18 +64,24 @@ export function disguised(source: string): string {
     .replace(new RegExp(`(?<=on_|timer_|')(${names.join('|')})\\b`, 'g'), (name) => `x${names.indexOf(name)}`);
 }
 
-/** Runs a program that is built on the JavaScript helper in this thread, which is much cheaper than processes. */
+/** Runs a synchronous program of the JavaScript helper in this thread, which is much cheaper than processes. */
 export function inMemory(source: string): Programs {
   const script = (edited('javascript/synod.mjs', []) + source).replace(/^import .*|^export /gm, '');
   let answer = '';
   let onLine: (line: string) => void;
-  const main = compileFunction(script.replace(/^run\(/m, 'return () => run('), [
-    'process',
-    'console',
-    'createInterface',
-  ])({ argv: [], stdout: { write: (line: string) => (answer = line.trimEnd()) } }, { error() {} }, () => ({
-    on: (_: string, listener: typeof onLine) => (onLine = listener),
-  }));
+  // The servers share the helper's variables, so a step that throws must not stay open.
+  const { main, abandonStep } = compileFunction(
+    `${script.replace(/^run\(/m, 'const startNode = () => run(')}
+    return { main: startNode, abandonStep: () => (outbox = null) };`,
+    ['process', 'console', 'createInterface', 'setImmediate'],
+  )(
+    { argv: [], stdout: { write: (line: string) => (answer = line.trimEnd()) } },
+    { error() {} },
+    () => ({
+      on: (_: string, listener: typeof onLine) => (onLine = listener),
+    }),
+    (callback: () => void) => callback(),
+  );
   return {
     start() {
       main();
@@ -88,6 +94,7 @@ export function inMemory(source: string): Programs {
           receive(line);
           stdout.push(answer);
         } catch (thrown) {
+          abandonStep();
           error = String(thrown);
         }
       }
