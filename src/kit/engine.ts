@@ -91,6 +91,9 @@ export const ENGINE_LEADERS_HISTORY = 9;
 /** From this engine version on, steps know that a one-way cut stalls TCP both ways, and the fuzzer’s steps cut links. */
 export const ENGINE_LINK_STEPS = 10;
 
+/** From this engine version on, the term of a program that reports `raft` must not fall. */
+export const ENGINE_REPORTED_TERMS = 10;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

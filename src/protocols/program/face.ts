@@ -124,6 +124,10 @@ export const programFace: Face = {
     },
     Durability: { headline: '{node} lost committed {slot}', rule: 'a server keeps the entries that it has committed' },
     ElectionSafety: { headline: 'One term has two leaders', rule: 'a term has at most one leader' },
+    TermNeverFalls: {
+      headline: '{node} went back to an earlier term',
+      rule: 'a server saves its term before it acts on it, and never goes back',
+    },
     LogMatching: {
       headline: 'Two logs agree on the term of an entry, but differ up to it',
       rule: 'logs with the same term at an index are identical up to that index',

@@ -34,6 +34,7 @@ export interface ProgramReport {
   /** The reported end of the snapshot. The server's own entries under it stay until the checks have seen them. */
   snapshot: number;
   /** Whether this process has reported these fields yet. */
+  hasTerm: boolean;
   hasLog: boolean;
   hasCommit: boolean;
   /** The term when the role was last reported. */
@@ -70,6 +71,7 @@ export function createReport(): ProgramReport {
     first: 1,
     last: 0,
     snapshot: 0,
+    hasTerm: false,
     hasLog: false,
     hasCommit: false,
     roleTerm: 0,
@@ -142,6 +144,7 @@ export function applyReport(
     if (mayCoverStale || snapshot > report.last) dropThrough(report, snapshot);
   }
   report.commit = Math.max((body.commit ?? report.commit) as number, report.snapshot);
+  report.hasTerm ||= body.term != null;
   report.hasCommit ||= body.commit != null;
   report.changes = { from: changed, endsWithCommit: body.commit != null };
   announce(report, unchecked, out, (slot, entry) => isDisputed(report, facts, setup.engine, slot, entry));
@@ -244,8 +247,16 @@ function shownValue(json: string): string {
   return /^"[^"\\[{]+"$/.test(text) && !/^"(null|true|false|[\d.e+-]+)"$/.test(text) ? text.slice(1, -1) : text;
 }
 
-export function stateOf({ role, term, commit, log, first, last }: ProgramReport): ReportedState {
-  return { role, term: term.round, commit, snapshot: first - 1, last, lastTerm: getPaged(log, last)?.rank?.round ?? 0 };
+export function stateOf({ role, term, hasTerm, commit, log, first, last }: ProgramReport): ReportedState {
+  return {
+    role,
+    term: term.round,
+    hasTerm,
+    commit,
+    snapshot: first - 1,
+    last,
+    lastTerm: getPaged(log, last)?.rank?.round ?? 0,
+  };
 }
 
 export function viewReport(

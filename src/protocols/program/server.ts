@@ -5,6 +5,7 @@
 import { ENGINE_LAB_RULES } from '#kit/engine.ts';
 import { isClient, type Input, type Saved } from '#kit/protocol.ts';
 import { checkReport } from './checks/invariants.ts';
+import { checkTerm } from './checks/terms.ts';
 import { excerpt, objectText, parsed, partsOf } from './json-text.ts';
 import type { ProgramEffects, ProgramMessage } from './messages.ts';
 import { actorAt, INIT_CLIENT, serverName, SYNOD } from './names.ts';
@@ -41,7 +42,9 @@ export function stepServer(
   if (state.report !== null && settleReport(state.report, port.shared.facts, turn.out))
     port.warn(state.setup.node, 'snapshot', UNREPORTED_SNAPSHOT);
   // A crash at a save undoes the rest of the step. Its reports then count only if the server lives to take another.
-  if (port.savesAtOnce(state.setup.node) || !turn.out.some(({ type }) => type === 'save')) checkReport(turn);
+  const isComplete = port.savesAtOnce(state.setup.node) || !turn.out.some(({ type }) => type === 'save');
+  checkTerm(turn, isComplete);
+  if (isComplete) checkReport(turn);
   return turn.out;
 }
 

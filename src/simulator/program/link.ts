@@ -115,7 +115,10 @@ export class ProgramLink implements ProgramPort {
     if (operation.type === 'spawn') {
       this.unstarted.add(node);
       tape.erase ||= operation.disk === 'erased';
-      if (operation.disk !== 'kept') this.shared.facts.held.delete(node);
+      if (operation.disk !== 'kept') {
+        this.shared.facts.held.delete(node);
+        this.shared.facts.terms.delete(node);
+      }
       return;
     }
     this.live.get(node)?.kill();

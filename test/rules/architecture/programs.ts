@@ -28,6 +28,13 @@ export const programs: RuleTable = {
       ],
     },
   ],
+  'src/protocols/program/checks/terms.ts': [
+    {
+      rule: 'a restart keeps a term that the server has acted on',
+      edit: ['hasRestarted ? known?.actedOn :', 'hasRestarted ? undefined :'],
+      test: ['unit/protocols/program/terms.test.ts', 'a restart must keep a term in which a message was sent'],
+    },
+  ],
   'src/api/test-program.ts': [
     {
       rule: 'the library imports nothing from the command line',

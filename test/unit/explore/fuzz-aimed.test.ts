@@ -4,6 +4,7 @@ import { commandLineOf } from '#contract/fuzz-command.ts';
 import { sizeOf } from '#explore/fuzz/finding.ts';
 import { sampleProgramRun, timingOf, trialRun } from '#explore/fuzz/program/sample.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
+import { explained } from '#explore/fuzz/program/explain.ts';
 import { retryOf } from '#explore/fuzz/program/retry.ts';
 import { usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
 import type { FuzzRun } from '#explore/fuzz/run.ts';
@@ -99,6 +100,11 @@ describe('aimed faults', () => {
     fixed.runUntil(until);
     expect(fixed.scheduler.violations).toEqual([]);
     expect(fixed.checked).toContain('Agreement');
+  });
+
+  it('expose a forgotten term, and the explanation names term 0', SLOW, () => {
+    const { violation, executed } = fuzz(raft(raftBugs['term not saved']), 5, requestOf(['crash'])).found!;
+    expect(explained(violation, executed).text).toMatch(/restarted in term 0\n.*came back as \(follower, term 0,/s);
   });
 
   it('are the default, but not with --seed alone', () => {

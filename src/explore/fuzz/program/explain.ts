@@ -113,7 +113,7 @@ function stepsOf(recording: FindingRecording, { check, events }: Violation): Tit
   return [
     ['The step that failed', failed],
     ['The step that it contradicts', earlier],
-    vote(steps.findLast(isElection)),
+    ...(check === 'TermNeverFalls' ? [] : [vote(steps.findLast(isElection))]),
   ];
 }
 

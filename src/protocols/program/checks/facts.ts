@@ -25,10 +25,23 @@ interface SeenEntry extends Witness {
   readonly previousTerm: number;
 }
 
+interface TermSince {
+  readonly term: number;
+  readonly seq: number;
+}
+
+/** A server's latest term, the incarnation that reported it, and the latest term in which it sent a message. */
+interface ServerTerms {
+  readonly incarnation: number;
+  readonly reported: TermSince;
+  readonly actedOn: TermSince | undefined;
+}
+
 /** A summary of a server's reports. Whatever was not reported is empty or 0. */
 export interface ReportedState {
   readonly role: string;
   readonly term: number;
+  readonly hasTerm: boolean;
   readonly commit: number;
   /** The last index of the snapshot and of the log, and the term of the log's last entry. */
   readonly snapshot: number;
@@ -64,7 +77,8 @@ export interface ReportFacts {
   readonly entries: Paged<readonly SeenEntry[]>;
   /** The highest committed index that each server must still hold, and its incarnation when it last reported that. */
   readonly held: Map<NodeId, { readonly index: number; readonly seq: number; readonly incarnation: number }>;
-  /** Servers whose disk has lied, so that a restart may lose entries. */
+  readonly terms: Map<NodeId, ServerTerms>;
+  /** Servers whose disk has lied, so that a restart may lose entries or a term. */
   readonly damaged: Set<NodeId>;
 }
 
@@ -82,6 +96,7 @@ export function createFacts(): ReportFacts {
     committed: createPaged(),
     entries: createPaged(),
     held: new Map(),
+    terms: new Map(),
     damaged: new Set(),
   };
 }
@@ -94,6 +109,7 @@ export function forkFacts(facts: ReportFacts): ReportFacts {
     committed: forkPaged(facts.committed),
     entries: forkPaged(facts.entries),
     held: new Map(facts.held),
+    terms: new Map(facts.terms),
     damaged: new Set(facts.damaged),
   };
 }

@@ -63,7 +63,7 @@ export function checkReport({ state: { report, setup }, port, out }: PuppetTurn)
   report.checked = facts.checked;
 }
 
-function noteChecked(facts: ReportFacts, check: ReportCheck): void {
+export function noteChecked(facts: ReportFacts, check: ReportCheck): void {
   if (!facts.checked.includes(check)) facts.checked = [...facts.checked, check];
 }
 

@@ -20,6 +20,11 @@ export const reportChecks = [
     meaning: 'A committed entry is in the log of every leader of a later term.',
     lack: 'it needs reports with "protocol": "raft" and a leader’s log, uncommitted entries included',
   },
+  {
+    name: 'TermNeverFalls',
+    meaning: 'A server’s term never decreases, and a restart keeps every term that it has acted on.',
+    lack: 'it needs reports with "protocol": "raft" and a term',
+  },
 ] as const;
 
 export type ReportCheck = (typeof reportChecks)[number]['name'];

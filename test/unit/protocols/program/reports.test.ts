@@ -113,8 +113,8 @@ it('a report does not count if a crash undoes its step', () => {
 it('checks that the fields do not allow are named', () => {
   const unchecked = (...reports: object[]) =>
     uncheckedReports(play([[1, ...reports]]).cluster.checked).map((text) => text.split(' ')[0]);
-  expect(unchecked(follows)).toHaveLength(5);
-  expect(unchecked(leads(1), log('a1 b1', 1))).toEqual(['LogMatching', 'LeaderCompleteness']);
+  expect(unchecked(follows)).toHaveLength(6);
+  expect(unchecked(leads(1), log('a1 b1', 1))).toEqual(['LogMatching', 'LeaderCompleteness', 'TermNeverFalls']);
   expect(unchecked(raft, leads(1), log('a1', 1))).toEqual(['LeaderCompleteness']);
   expect(unchecked(raft, leads(1), log('a1 b1', 1))).toEqual([]);
 });

@@ -123,13 +123,13 @@ function causeText({ node, input }: RecordedStep): string {
   return `its own message of ${secondsText(call.step.event.at)}: ${bodyText(call)}`;
 }
 
-function stateText({ role, term, commit, snapshot, last, lastTerm }: ReportedState, { header }: Run): string {
+function stateText({ role, term, hasTerm, commit, snapshot, last, lastTerm }: ReportedState, { header }: Run): string {
   // A lab shows only what it has applied. Its log may be longer, and its commit index higher.
   if (goLabOf(programOf(header)!.command))
     return `${role === 'leader' ? role : 'not leader'}, term ${term}, applied up to ${commit}${snapshot > 0 ? `, snapshot to ${snapshot}` : ''}`;
   return [
     role,
-    term > 0 && `term ${term}`,
+    hasTerm && `term ${term}`,
     commit + last > 0 && `commit ${commit}`,
     snapshot > 0 && `snapshot to ${snapshot}`,
     last > snapshot ? `last entry ${last}${lastTerm > 0 ? ` of term ${lastTerm}` : ''}` : 'no entries reported',
