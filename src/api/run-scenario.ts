@@ -78,8 +78,8 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
     return await withProgram(
       launch,
       { ...plan.cluster, signal },
-      ({ mode, start }) => {
-        const { scenario, speed } = plan.started(mode);
+      ({ traits, start }) => {
+        const { scenario, speed } = plan.started(traits);
         return play(scenario, speed, (drive) => driveProgram(drive, start));
       },
       { warn: (warning) => remarks.push(warning) },

@@ -300,6 +300,7 @@ class RunMonitor implements Monitor {
       case 'lead':
       case 'members':
       case 'decided':
+      case 'label':
         return this.observe({ seq, node: event.node, effect: event });
       case 'reply': {
         const { node, request: id, reply } = event;

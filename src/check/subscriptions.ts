@@ -28,6 +28,7 @@ const optional = [
   'invoke',
   'return',
   'decided',
+  'label',
 ] as const satisfies readonly EventType[];
 
 /** Cached because the fuzzer creates hundreds of monitors a second. */

@@ -20,6 +20,7 @@ import { givenKitOf } from '#engine/cluster/given.ts';
 import { faultSentence } from '#engine/cluster/events/fault-text.ts';
 import { namedMembers, namedText } from '#kit/named-text.ts';
 import { usesReleasedWording, withReleasedWording } from '#util/released-wording.ts';
+import { labelIn, labelText } from '#protocols/program/paxos/label.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -69,6 +70,7 @@ export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
     case 'decided':
       return { event, group: 'decisions', nodes: [event.node], packet: null };
     case 'note':
+    case 'label':
       return { event, group: 'notes', nodes: [event.node], packet: null };
     case 'apply':
     case 'lead':
@@ -205,6 +207,8 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${nameOf(event.node)} got a reply${id}: ${describeResult(JSON.parse(event.result))}`;
     case 'abandon':
       return `${nameOf(event.node)} gave up${id}: ${whyImpossible(protocol, event)}`;
+    case 'label':
+      return `${nameOf(event.node)} ${labelText(labelIn(event))}`;
     case 'handStuck':
       return `the step is impossible: ${whyImpossible(protocol, event)}`;
     case 'placed':

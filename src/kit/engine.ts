@@ -94,6 +94,9 @@ export const ENGINE_LINK_STEPS = 10;
 /** From this engine version on, the term of a program that reports `raft` must not fall. */
 export const ENGINE_REPORTED_TERMS = 10;
 
+/** From this engine version on, a program can label its messages as those of Paxos, and say that it decides values. */
+export const ENGINE_PAXOS_LABELS = 10;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

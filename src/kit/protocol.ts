@@ -148,6 +148,8 @@ export interface NodeView {
   readonly firstUnknown?: number;
   /** Present only for the servers of a replicated log. */
   readonly replica?: ReplicaView;
+  /** For a user's program: the checks that have had something to check. */
+  readonly checked?: readonly string[];
   /** Present only for clients. */
   readonly client?: ClientView;
 }
@@ -353,6 +355,8 @@ export interface Protocol<State, Message, Config, Request> {
   request(given: unknown, engine?: number): Request;
   /** Builds the request to propose `value` in `slot`. `null` if servers accept values only from clients. */
   readonly propose: ((slot: number, value: string) => Request) | null;
+  /** The highest slot in which a server can be asked to propose; 0 if none can. @default there is no end */
+  lastSlot?(config: Config): number;
   /** Classifies a chosen value. @default every value is a command */
   sortOf?(value: string): ValueSort;
   /**

@@ -10,7 +10,7 @@ import { validNamesText } from '#util/listed.ts';
 import { ProtocolError, type AnyProtocol } from '#kit/protocol.ts';
 import { multipaxosKit } from './multipaxos/kit.ts';
 import { paxosKit } from './paxos/kit.ts';
-import { programKit } from './program/kit.ts';
+import { paxosProgramKit, programKit } from './program/kit.ts';
 import { raftKit } from './raft/kit.ts';
 import { twophaseKit } from './twophase/kit.ts';
 import { zabKit } from './zab/kit.ts';
@@ -40,6 +40,7 @@ export function kitNamed(name: string): Kit {
   if (found) return found;
   // A user's program is not listed: it cannot run without a command.
   if (name === programKit.machine.name) return programKit;
+  if (name === paxosProgramKit.machine.name) return paxosProgramKit;
   const names = protocols.map((protocol) => protocol.name).join(', ');
   throw new ProtocolError('protocol', `there is none called ${JSON.stringify(name)}; there are: ${names}`);
 }

@@ -7,8 +7,8 @@ import { ProtocolError } from '#kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { multipaxosProofs } from './multipaxos/proofs/proofs.ts';
 import { paxosProofs } from './paxos/proofs/proofs.ts';
-import { PROGRAM } from './program/config.ts';
-import { programProofs } from './program/proofs.ts';
+import { isProgram, PAXOS_PROGRAM, PROGRAM } from './program/config.ts';
+import { paxosProgramProofs, programProofs } from './program/proofs.ts';
 import { raftProofs } from './raft/proofs/proofs.ts';
 import { twophaseProofs } from './twophase/proofs.ts';
 import { zabProofs } from './zab/proofs/proofs.ts';
@@ -20,6 +20,7 @@ const proofs: { readonly [protocol: string]: Proofs } = {
   zab: zabProofs,
   twophase: twophaseProofs,
   [PROGRAM]: programProofs,
+  [PAXOS_PROGRAM]: paxosProgramProofs,
 };
 
 /** The protocols that can be searched. `explorableHere` lists those that can start from the middle of a run. */
@@ -30,7 +31,7 @@ export const explorableHere: readonly string[] = having(
 export const fuzzable: readonly string[] = having(({ fuzz }) => !('missing' in fuzz));
 
 function having(test: (own: Proofs) => boolean): readonly string[] {
-  return Object.entries(proofs).flatMap(([name, own]) => (name !== PROGRAM && test(own) ? [name] : []));
+  return Object.entries(proofs).flatMap(([name, own]) => (!isProgram(name) && test(own) ? [name] : []));
 }
 
 /** The check that the monitor adds for every protocol: records and messages must be decodable. */

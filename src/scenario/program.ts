@@ -7,7 +7,7 @@ import { Refusal } from '#util/refusal.ts';
 import type { Plain } from './units.ts';
 
 /** The command that the user approved, and the mode detected when the program started. */
-export type StartedProgram = Pick<ProgramConfig, 'command' | 'mode'>;
+export type StartedProgram = Pick<ProgramConfig, 'command' | 'mode' | 'instances'>;
 
 export const programSchema = z.string().trim().min(1).max(COMMAND_LENGTH_MAX);
 

@@ -63,7 +63,7 @@ export class InlineCluster {
     this.scheduler = new Scheduler(header, protocol, keepBytes, start, checks ? createMonitor : undefined);
     this.viewing = { observe, unwatched };
     this.link = programOf(header) && new ProgramLink(this.scheduler, options, from?.checkpoint.program);
-    this.machine = this.link === null ? protocol : programWith(this.link);
+    this.machine = this.link === null ? protocol : programWith(protocol, this.link);
     for (const node of actorsOf(header)) this.disks.set(node, new Disk());
     for (const [node, data] of from?.checkpoint.disks ?? []) this.disks.set(node, new Disk(data));
     for (const [node, data] of from?.checkpoint.runners ?? []) {

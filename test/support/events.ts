@@ -131,6 +131,7 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
     result: '{"type":"begun","transaction":7}',
   },
   { at: 2 ** 40 + 3, type: 'abandon', node: 16, session: 23_001, sequence: 1, why: 'no reply from n1' },
+  { at: 2 ** 40 + 3, type: 'label', node: 1, label: '{"is":"learned","instance":"1","slot":1,"value":"red"}' },
   {
     at: 2 ** 40 + 4,
     type: 'added',
@@ -228,6 +229,9 @@ export function writeEvent(log: EventLog, event: UnnumberedEvent): void {
       fields.uint(event.slot);
       fields.uint(event.members.length);
       for (const node of event.members) fields.byte(node);
+      break;
+    case 'label':
+      fields.text(event.label);
       break;
     case 'invoke':
     case 'return':

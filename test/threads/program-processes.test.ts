@@ -214,7 +214,7 @@ describe.runIf(LINUX)('the probe', () => {
     ['lock-step', `[${MESSAGE}]`],
   ])('the probe recognizes %s and leaves no files', async (mode, answer) => {
     const options = optionsFor(`read x; touch state; echo '[1]'; echo '{"level":"info"}'; echo '${answer}'; read x`);
-    expect(await probeProgram({ ...options, ...cluster })).toBe(mode);
+    expect(await probeProgram({ ...options, ...cluster })).toEqual({ mode });
     expect(readdirSync(options.folder)).toEqual([]);
   });
 

@@ -10,7 +10,7 @@ import { anchorPaths } from '#host/program/shell-command.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
 import { goLabCommand } from '#launch/options.mjs';
-import { programOf, type ProgramMode } from '#protocols/program/config.ts';
+import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { ClusterService } from '#app/run/cluster-service.ts';
 import type { Files } from '#app/files/files.ts';
@@ -32,7 +32,7 @@ export type Probe = (
       readonly onBuild?: (done: number) => void;
       readonly onFallback?: (reason: string) => void;
     },
-) => Promise<ProgramMode>;
+) => Promise<ProgramTraits>;
 
 /** The system's dialogs. `null` means that the user cancelled. */
 export interface ProgramDialogs {
@@ -108,7 +108,7 @@ export class UserPrograms {
       ...(clients !== undefined && { clients }),
       ...(network && { network: completeNetwork(network) }),
       command: launch.command,
-      mode: await this.#probe(launch, choices),
+      ...(await this.#probe(launch, choices)),
     });
     return this.#parts.service.begin({ title: '', header, launch });
   }
@@ -129,7 +129,7 @@ export class UserPrograms {
     const { run, launch: known } = await service.recording();
     const { title, about, playback, notes } = await service.info();
     const launch = known ?? (await this.#locate(run.header));
-    const mode = await this.#probe(launch, namingOf(run.header));
+    const { mode } = await this.#probe(launch, namingOf(run.header));
     // The user may have opened another run meanwhile.
     if ((await service.info()).header !== run.header) throw new TaskCancelledError();
     return service.begin({
@@ -144,15 +144,17 @@ export class UserPrograms {
   async #scenarioStart(scenario: ProgramScenario, given: AllowedLaunch | undefined): Promise<RunStart> {
     const launch = given ?? (await this.#askConsent({ command: scenario.command, cwd: dirname(scenario.path) }, false));
     if (launch === null) throw new TaskCancelledError();
-    return { ...scenario.start({ command: launch.command, mode: await this.#probe(launch, scenario) }), launch };
+    return { ...scenario.start({ command: launch.command, ...(await this.#probe(launch, scenario)) }), launch };
   }
 
   /** Locates and probes a saved run's program, so that a broken one is refused before it crashes every node. */
   async #launchForResume(header: RunHeader): Promise<AllowedLaunch> {
     const launch = await this.#locate(header);
-    const { mode } = programOf(header)!;
-    if ((await this.#probe(launch, namingOf(header))) === mode) return launch;
-    throw new CommandError(`${launch.command} is no longer a ${mode} program. Rerun it to start a new run`);
+    const { mode, instances } = programOf(header)!;
+    const traits = await this.#probe(launch, namingOf(header));
+    if (traits.mode === mode && traits.instances === instances) return launch;
+    const change = traits.mode === mode ? 'has changed its workload' : `is no longer a ${mode} program`;
+    throw new CommandError(`${launch.command} ${change}. Rerun it to start a new run`);
   }
 
   /**
@@ -187,17 +189,17 @@ export class UserPrograms {
   }
 
   /** Probes an allowed program. Only one that starts is remembered, so that a wrong folder can be corrected. */
-  async #probe(launch: AllowedLaunch, { nodes, firstName }: NodeNaming): Promise<ProgramMode> {
+  async #probe(launch: AllowedLaunch, { nodes, firstName }: NodeNaming): Promise<ProgramTraits> {
     const { service, probe } = this.#parts;
     const title = goLabOf(launch.command) ? 'Building the lab' : 'Starting the program';
     const onFallback = (detail: string) => service.showProblem({ title: 'Runs are not exact', detail, warning: true });
-    const mode = await service.tasks.run(title, ({ signal, progress }) =>
+    const traits = await service.tasks.run(title, ({ signal, progress }) =>
       probe({ ...launch, nodes, firstName, signal, onBuild: progress, onFallback }).catch((error: unknown) => {
         throw error instanceof Refusal ? new ProgramStartError(error.message) : error;
       }),
     );
     await this.consents.add(launch);
-    return mode;
+    return traits;
   }
 }
 

@@ -38,7 +38,7 @@ export async function fuzz(given: FuzzOptions): Promise<number> {
   return withProgram(
     launch,
     { nodes, firstName: program.firstName, signal },
-    ({ mode, start }) => {
+    ({ traits: { mode }, start }) => {
       const why = whyUnavailable({ protocol, config: { mode } }, 'fuzz');
       if (why !== null) throw new Refusal(`${program.command}: ${why}. synod test gives it timed random faults`);
       return runAll(options, { ...request, launch: start }, resume, signal);

@@ -10,8 +10,9 @@ import type { NewRequest } from './options.ts';
 import { projectOf, SCENARIO, type ProjectFile } from '#protocols/program/examples/templates.ts';
 
 /** @throws Refusal, before anything is written, if one of the files exists. */
-export async function newProject({ directory, language, example }: NewRequest): Promise<number> {
-  const { command, files } = projectOf(language, example, process.platform === 'win32');
+export async function newProject(request: NewRequest): Promise<number> {
+  const { directory } = request;
+  const { command, files } = projectOf(request, process.platform === 'win32');
   if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new Refusal(`${directory} is a file, not a folder. Choose another name.`);
   await makeFolder(directory);
@@ -20,7 +21,7 @@ export async function newProject({ directory, language, example }: NewRequest): 
   if (taken.length > 0)
     throw new Refusal(`${directory} already has ${taken.join(', ')}. Nothing was written; choose another folder.`);
   writeAll(directory, files);
-  write(printable(nextSteps(directory, command, files)));
+  write(printable(nextSteps(request, command, files)));
   return EXIT_OK;
 }
 
@@ -40,17 +41,19 @@ function writeAll(directory: string, files: readonly ProjectFile[]): void {
   }
 }
 
-function nextSteps(directory: string, command: string, files: readonly ProjectFile[]): string {
+function nextSteps({ directory, paxos, example }: NewRequest, command: string, files: readonly ProjectFile[]): string {
   const synod = invocation();
   const cd = resolve(directory) === process.cwd() ? '' : `  cd ${quoted(directory)}\n`;
+  const width = Math.max(...files.map(({ name }) => name.length));
+  const hasBug = example || !paxos;
   return `Wrote ${files.length} files to ${directory}:
-${files.map(({ name, about }) => `  ${name.padEnd(SCENARIO.length)}  ${about}\n`).join('')}
+${files.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}\n`).join('')}
 Run it:
-${cd}  ${synod} run ${SCENARIO} --program ${quoted(command)}
+${cd}  ${synod} run ${SCENARIO} --program ${quoted(command)}${paxos ? ' --until 30' : ''}
 Watch it, and drag it apart:
   ${synod} app ${SCENARIO}
-Switch on its bug, and let a test find and explain it:
-  ${synod} test --program ${quoted(`${command} --bug`)}
+${hasBug ? 'Switch on its bug, and let a test find and explain it' : 'Write its handlers, and test them'}:
+  ${synod} test --program ${quoted(hasBug ? `${command} --bug` : command)}
 `;
 }
 

@@ -20,9 +20,14 @@ export const newCommand = declareCommand(
     operand: { syntax: '<DIR>', value: folder, help: 'the folder to write to; created if it is missing' },
     options: {
       language: option(languageValue, 'the language of the node', 'python'),
+      paxos: flag('write the skeleton of a single-decree Paxos, in place of a key-value store'),
       example: flag(`write a whole protocol: ${EXAMPLES}`),
     },
-    examples: ['synod new my-node --language python', 'synod new my-store --language javascript --example'],
+    examples: [
+      'synod new my-paxos --paxos',
+      'synod new my-node --language python',
+      'synod new my-store --language javascript --example',
+    ],
   },
   (values, [directory]) => ({ type: 'new', directory: directory!, ...values }),
 );

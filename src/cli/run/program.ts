@@ -27,8 +27,8 @@ export async function runProgram(
     return await withProgram(
       launch,
       { ...plan.cluster, signal },
-      ({ mode, start }) => {
-        const { scenario, speed } = plan.started(mode);
+      ({ traits, start }) => {
+        const { scenario, speed } = plan.started(traits);
         return play(scenario, { ...options, speed, warned }, signal, (drive) =>
           driveProgram(drive, start, stderr === STDIO ? printStderr : undefined),
         );

@@ -7,6 +7,7 @@ import type { Command } from './commands/commands.ts';
 import { createHeader, type Run, type RunHeader } from './run.ts';
 
 export { whyRefused } from './commands/program-commands.ts';
+import { paxosProgram } from '#protocols/program/paxos/machine.ts';
 
 /**
  * The default network for programs. Their timeouts assume real networks, so at the usual 500 ms latency many would
@@ -21,11 +22,19 @@ export function programClients(nodes: number): number {
 }
 
 type ProgramHeaderOptions = Parameters<typeof createHeader>[1] &
-  Pick<ProgramConfig, 'command' | 'mode'> &
+  Pick<ProgramConfig, 'command' | 'mode' | 'instances'> &
   Partial<Pick<ProgramConfig, 'firstName'>>;
 
 /** Creates a header with defaults that suit programs. @throws ProtocolError naming the field that is wrong */
-export function programHeader({ command, mode, firstName, ...choices }: ProgramHeaderOptions): RunHeader {
+export function programHeader({ command, mode, firstName, instances, ...choices }: ProgramHeaderOptions): RunHeader {
+  if (instances !== undefined)
+    return createHeader(paxosProgram, {
+      ...choices,
+      clients: 0,
+      network: choices.network ?? programNetwork,
+      ...(instances === 0 && { client: { enabled: false } }),
+      config: { command, mode, firstName, instances },
+    });
   return createHeader(program, {
     ...choices,
     clients: choices.clients ?? programClients(choices.nodes),

@@ -4,7 +4,7 @@ import { removeFolder } from '#host/busy-files.ts';
 import { probeProgram } from '#host/program/probe.ts';
 import type { ProgramOptions } from '#host/program/processes.ts';
 import { makeWorkFolder } from '#host/work-folder.ts';
-import type { ProgramMode } from '#protocols/program/config.ts';
+import type { ProgramTraits } from '#protocols/program/config.ts';
 import { STDIO } from '../options/values.ts';
 import { workerFile } from '../worker-file.ts';
 
@@ -54,13 +54,13 @@ export interface ProgramNotices {
 export async function withProgram<T>(
   launch: ProgramLaunch,
   cluster: { readonly nodes: number; readonly firstName: 0 | 1; readonly signal?: AbortSignal },
-  use: (program: { readonly mode: ProgramMode; readonly start: ProgramOptions }) => Promise<T>,
+  use: (program: { readonly traits: ProgramTraits; readonly start: ProgramOptions }) => Promise<T>,
   notices: ProgramNotices,
 ): Promise<T> {
   const folder = await makeWorkFolder();
   const start = { ...launch, folder, worker: workerFile('program') };
   try {
-    return await use({ mode: await probeProgram({ ...start, ...cluster, ...notices }), start });
+    return await use({ traits: await probeProgram({ ...start, ...cluster, ...notices }), start });
   } finally {
     await removeFolder(folder);
   }

@@ -9,7 +9,7 @@ import { challengeWarnings } from '#teaching/challenge/slips.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { programHeader } from '#engine/cluster/program.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
-import type { ProgramMode } from '#protocols/program/config.ts';
+import type { ProgramTraits } from '#protocols/program/config.ts';
 import { firstNameOf } from '#scenario/program.ts';
 import type { ParsedRunOptions } from './definition.ts';
 import { UsageError } from '../options/values.ts';
@@ -58,19 +58,23 @@ export function programPlan(
   const { clients } = options;
   const nodes = read?.nodes ?? options.nodes ?? NODES_DEFAULT;
   const firstName = options.firstName ?? (read === null ? 1 : firstNameOf(read));
-  const runOf = (scenario: ReadScenario | null, mode: ProgramMode): ScenarioRun =>
+  const runOf = (scenario: ReadScenario | null, traits: ProgramTraits): ScenarioRun =>
     scenario === null
-      ? plainRun(programHeader({ command, mode, firstName, nodes, seed, ...(clients !== null && { clients }) }))
-      : scenarioRun({ ...scenario, config: { ...scenario.config, firstName } }, seed, { command, mode });
+      ? plainRun(programHeader({ command, ...traits, firstName, nodes, seed, ...(clients !== null && { clients }) }))
+      : scenarioRun({ ...scenario, config: { ...scenario.config, firstName } }, seed, { command, ...traits });
   return {
     cluster: { nodes, firstName },
     /** @throws UsageError if the program cannot run at the speed of `options` */
-    started(mode: ProgramMode): { readonly scenario: ScenarioRun; readonly speed: ParsedRunOptions['speed'] } {
-      const scenario = runOf(read, mode);
+    started(traits: ProgramTraits): { readonly scenario: ScenarioRun; readonly speed: ParsedRunOptions['speed'] } {
+      if (traits.instances !== undefined && clients)
+        throw new UsageError(
+          '--clients: a program that decides values has none, because its servers take the requests',
+        );
+      const scenario = runOf(read, traits);
       const whyFixed = whyUnavailable(scenario.header, 'speed');
       if (whyFixed !== null && (options.speed ?? 1) !== 1) throw new UsageError(`--speed: ${whyFixed}`);
       return { scenario, speed: whyFixed === null ? options.speed : 1 };
     },
-    unstarted: (): ScenarioRun => runOf(read && { ...read, commands: [] }, 'wall-clock'),
+    unstarted: (): ScenarioRun => runOf(read && { ...read, commands: [] }, { mode: 'wall-clock' }),
   };
 }

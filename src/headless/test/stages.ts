@@ -63,7 +63,7 @@ export async function runTest(
     const code = await withProgram(
       launch,
       cluster,
-      ({ mode, start }) => {
+      ({ traits: { mode }, start }) => {
         const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
         if (unfit)
           throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);

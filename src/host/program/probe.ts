@@ -10,6 +10,8 @@ import { modeOf } from './json-line.ts';
 import { startPrograms, type ProgramOptions } from './processes.ts';
 import { surprisingPaths } from './shell-command.ts';
 import { startAdvice } from './start-advice.ts';
+import type { ProgramTraits } from '#protocols/program/config.ts';
+import { traitsOf } from '#protocols/program/traits.ts';
 
 const POLL_MS = 5;
 
@@ -30,10 +32,10 @@ export class StartFailure extends Refusal {
 }
 
 /**
- * Returns the mode that the program's first message shows. Does not block the thread, and leaves nothing in `folder`.
+ * Returns what the program's first message shows. Does not block the thread, and leaves nothing in `folder`.
  * @throws Refusal with the node, the cause and the program's last lines; also when the signal aborts.
  */
-export async function probeProgram(options: ProbeOptions): Promise<'wall-clock' | 'lock-step'> {
+export async function probeProgram(options: ProbeOptions): Promise<ProgramTraits> {
   await buildIfLab(options);
   for (const [word, path] of goLabOf(options.command) ? [] : surprisingPaths(options.command, options.cwd))
     options.warn?.(`the program gets ${path} in place of ${word}, because a file or folder has that name.`);
@@ -48,8 +50,8 @@ export async function probeProgram(options: ProbeOptions): Promise<'wall-clock' 
     process.write(JSON.stringify({ id: 0, src: 'c0', dest: names[0], body }));
     while (!options.signal?.aborted) {
       const { stdout, error } = process.read();
-      const mode = stdout.map(modeOf).find((one) => one !== null);
-      if (mode !== undefined) return mode;
+      const answer = stdout.find((line) => modeOf(line) !== null);
+      if (answer !== undefined) return traitsOf(modeOf(answer)!, answer, options.warn);
       if (error !== null)
         throw new StartFailure(
           `${names[0]} (${options.command})`,

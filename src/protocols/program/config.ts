@@ -1,4 +1,4 @@
-import { DURATION } from '#kit/config/declaration.ts';
+import { DURATION, type Declarations } from '#kit/config/declaration.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { integerField, oneOfField } from '#kit/fields.ts';
 import { ProtocolError } from '#kit/protocol.ts';
@@ -6,6 +6,9 @@ import { checkText } from '#service/check.ts';
 import { loadSettings } from '#service/client/config.ts';
 
 export const PROGRAM = 'program';
+/** A program that decides values, in place of serving a store. */
+export const PAXOS_PROGRAM = 'program-paxos';
+export const INSTANCES_MAX = 1_000_000_000;
 
 const programModes = ['wall-clock', 'lock-step'] as const;
 export type ProgramMode = (typeof programModes)[number];
@@ -15,27 +18,31 @@ export const CLIENT_TIMEOUT_US = 1_000_000;
 
 const sample = { never: 'The user configures a program, and the fuzzer draws only its faults.' };
 
+const launchSettings = {
+  command: {
+    type: 'custom',
+    check: (field, given) => checkText(field, given, COMMAND_LENGTH_MAX),
+    help: 'The command that starts one server.',
+    sample,
+  },
+  mode: {
+    type: 'custom',
+    check: (field, given) => oneOfField(field, given, programModes),
+    help: 'Whether the program uses its own clock (wall-clock) or gets time as messages (lock-step).',
+    sample,
+  },
+  // Synod itself always calls the first server n1.
+  firstName: {
+    type: 'custom',
+    check: (field, given) => integerField(field, given ?? 1, 0, 1, '') as 0 | 1,
+    help: 'The number in the first server’s name, as the program sees it: 1 for n1, 0 for n0.',
+    sample,
+  },
+} as const satisfies Declarations;
+
 export const programSettings = defineSettings(
   {
-    command: {
-      type: 'custom',
-      check: (field, given) => checkText(field, given, COMMAND_LENGTH_MAX),
-      help: 'The command that starts one server.',
-      sample,
-    },
-    mode: {
-      type: 'custom',
-      check: (field, given) => oneOfField(field, given, programModes),
-      help: 'Whether the program uses its own clock (wall-clock) or gets time as messages (lock-step).',
-      sample,
-    },
-    // Synod itself always calls the first server n1.
-    firstName: {
-      type: 'custom',
-      check: (field, given) => integerField(field, given ?? 1, 0, 1, '') as 0 | 1,
-      help: 'The number in the first server’s name, as the program sees it: 1 for n1, 0 for n0.',
-      sample,
-    },
+    ...launchSettings,
     clientTimeout: {
       ...DURATION,
       default: CLIENT_TIMEOUT_US,
@@ -60,8 +67,26 @@ export const programSettings = defineSettings(
   },
 );
 
-export type ProgramConfig = ConfigOf<typeof programSettings>;
+export const decidingSettings = defineSettings({
+  ...launchSettings,
+  instances: {
+    type: 'custom',
+    check: (field, given) => integerField(field, given ?? INSTANCES_MAX, 0, INSTANCES_MAX, ''),
+    help: 'The number of instances in which the program can be asked to propose; 0 if it proposes by itself.',
+    sample,
+  },
+});
+
+/** A store has no `instances`, and a program that decides values has no settings of clients. */
+export type ProgramConfig = ConfigOf<typeof programSettings> & { readonly instances?: number };
+
+/** What a program's answer to `init` says about it. */
+export type ProgramTraits = Pick<ProgramConfig, 'mode' | 'instances'>;
+
+export function isProgram(protocol: string): boolean {
+  return protocol === PROGRAM || protocol === PAXOS_PROGRAM;
+}
 
 export function programOf(run: { readonly protocol: string; readonly config: unknown }): ProgramConfig | null {
-  return run.protocol === PROGRAM ? (run.config as ProgramConfig) : null;
+  return isProgram(run.protocol) ? (run.config as ProgramConfig) : null;
 }

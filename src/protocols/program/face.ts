@@ -19,6 +19,7 @@ import { entryCells } from '../log-family/face.ts';
 import { readableEntry } from './lin-kv.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
+import { labelBreaches } from './paxos/unchecked.ts';
 
 const rankOf: Face['rank'] = ({ round, node }) => ({
   text: String(round),
@@ -117,6 +118,7 @@ export const programFace: Face = {
     node === null ? say`` : say`${reportedFirst({ slot, node })}. Synod cannot see the votes behind a report.`,
   readableValue: readableEntry,
   breaches: {
+    ...labelBreaches,
     Agreement: {
       headline: 'There are two versions of committed {slot}',
       rule: 'every server commits the same entry at an index',

@@ -2,5 +2,9 @@ import type { Kit } from '#kit/kit.ts';
 import { programFace } from './face.ts';
 import { program } from './machine.ts';
 import { programNarrator } from './narrator.ts';
+import { paxosProgramFace } from './paxos/face.ts';
+import { paxosProgram } from './paxos/machine.ts';
 
 export const programKit: Kit = { machine: program, face: programFace, narrator: programNarrator, mutants: [] };
+
+export const paxosProgramKit: Kit = { ...programKit, machine: paxosProgram, face: paxosProgramFace };

@@ -4,7 +4,7 @@
  */
 import { configuredBy } from '#kit/config/describe.ts';
 import { objectField, oneOfField } from '#kit/fields.ts';
-import { isClient, nameOf, type Json, type Protocol } from '#kit/protocol.ts';
+import { isClient, nameOf, type Input, type Json, type Protocol } from '#kit/protocol.ts';
 import { replyWith } from '#kit/reply.ts';
 import { describeLogRequest, serverField } from '#service/log-request.ts';
 import { assert } from '#util/assert.ts';
@@ -13,14 +13,20 @@ import type { ProgramClientState, ProgramRequest } from './client.ts';
 import { PROGRAM, programSettings, type ProgramConfig } from './config.ts';
 import { excerpt } from './json-text.ts';
 import { checkKvOperation } from './lin-kv.ts';
-import { decode, encode, labelOf, messageKinds, type ProgramMessage } from './messages.ts';
+import { decode, encode, isOnceAt, labelOf, messageKinds, type ProgramMessage } from './messages.ts';
 import type { ProgramPort } from './port.ts';
 import { forkServer, initServer, memoryOfServer, OUTPUT_TIMER, OWN_TIMER, viewServer } from './server-state.ts';
 import type { ProgramServerState } from './server-state.ts';
 import { stepServer } from './server.ts';
+import type { ProposeRequest } from './paxos/proposals.ts';
 
 type ProgramActorState = ProgramServerState | ProgramClientState;
-type ProgramProtocol = Protocol<ProgramActorState, ProgramMessage, ProgramConfig, ProgramRequest>;
+export type ProgramProtocol = Protocol<
+  ProgramActorState,
+  ProgramMessage,
+  ProgramConfig,
+  ProgramRequest | ProposeRequest
+>;
 
 const isClientState = (state: ProgramActorState): state is ProgramClientState => isClient(state.setup.node);
 
@@ -53,7 +59,9 @@ export const program: ProgramProtocol = {
   outputTimer: OUTPUT_TIMER,
   ...configuredBy(programSettings),
   whyFixed(before, after) {
-    const changed = (['command', 'mode', 'firstName'] as const).find((field) => before[field] !== after[field]);
+    const changed = (['command', 'mode', 'firstName', 'instances'] as const).find(
+      (field) => before[field] !== after[field],
+    );
     return changed === undefined ? null : `a program’s ${changed} cannot change during a run; start a new run`;
   },
   proposers: (_, nodes) => nodes,
@@ -71,13 +79,13 @@ export const program: ProgramProtocol = {
   encode,
   decode,
   labelOf,
-  isOnce: (bytes, start) => bytes[start] === 1,
+  isOnce: isOnceAt,
   request: checkRequest,
   propose: null,
   configure: (config) => ({ type: 'configure', config }),
   // A last field of this name holds an encoded copy of the message, which would bury the readable fields.
   describe: ({ body }) => excerpt(body.replace(/,"synod_opaque":"[\w+/=]*"\}$/, '}'), Infinity),
-  describeRequest: (request) => describeLogRequest(request) ?? 'use the new configuration',
+  describeRequest: (request) => describeLogRequest(request as ProgramRequest) ?? 'use the new configuration',
   describeSaved: ({ key, value }) => excerpt(value === null ? `the deletion of ${key}` : `${key} = ${value as string}`),
   timers: (node, highest) =>
     isClient(node) ? [NEXT, TIMEOUT].flatMap((name) => Array.from({ length: highest }, (_, i) => name + (i + 1))) : [],
@@ -85,12 +93,13 @@ export const program: ProgramProtocol = {
 };
 
 /** Returns the protocol with which one cluster runs its actors. */
-export function programWith(port: ProgramPort): ProgramProtocol {
+export function programWith(protocol: ProgramProtocol, port: ProgramPort): ProgramProtocol {
   return {
-    ...program,
+    ...protocol,
     step(state, input) {
-      if (isClientState(state)) return stepClient(state, input, port);
+      if (isClientState(state)) return stepClient(state, input as Input<ProgramMessage, ProgramRequest>, port);
       if (input.type !== 'request') return stepServer(state, input, port);
+      if (input.request.type === 'propose') return stepServer(state, { ...input, request: input.request }, port);
       const name = nameOf(state.setup.node);
       const reply =
         input.request.type === 'configure'

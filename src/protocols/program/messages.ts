@@ -1,8 +1,9 @@
 import type { Effect, MessageKind } from '#kit/protocol.ts';
 import type { Reader, Writer } from '#util/codec.ts';
+import type { BallotLabel } from './paxos/label.ts';
 
 export interface ProgramMessage {
-  /** The index into `messageKinds`. */
+  /** The index into `messageKinds` or, for a program that decides values, into `decidingKinds`. */
   readonly kind: number;
   /** Whether the message may carry a client's request, which a program would execute again if it were duplicated. */
   readonly isOnce: boolean;
@@ -12,11 +13,27 @@ export interface ProgramMessage {
   readonly dest: string;
   /** JSON, as it was printed. */
   readonly body: string;
+  /** Absent if there are none. */
+  readonly labels?: readonly BallotLabel[];
 }
 
 export type ProgramEffects = Effect<ProgramMessage>[];
 
 const ofClients = { family: 'other', ofClients: true } as const;
+
+// prettier-ignore
+const paxosKinds = [
+  { name: 'prepare', letter: 'P', shape: 'circle', family: 'phase1', meaning: 'Phase 1a: a proposer asks an acceptor to promise its ballot.' },
+  { name: 'promise', letter: 'p', shape: 'diamond', family: 'phase1', meaning: 'Phase 1b: the acceptor promises to refuse lower ballots, and reports its last vote.' },
+  { name: 'accept', letter: 'A', shape: 'square', family: 'phase2', meaning: 'Phase 2a: a proposer asks an acceptor to vote for a value.' },
+  { name: 'accepted', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'Phase 2b: the acceptor has voted for the value in this ballot.' },
+  { name: 'nack', letter: '×', shape: 'cross', family: 'refuse', meaning: 'The acceptor refuses a ballot.' },
+] as const satisfies readonly MessageKind[];
+
+export const decidingKinds: readonly MessageKind[] = [
+  ...paxosKinds,
+  { name: 'message', letter: 'M', shape: 'triangle', family: 'other', meaning: 'Any other message of the program.' },
+];
 
 // prettier-ignore
 export const messageKinds = [
@@ -31,6 +48,7 @@ export const messageKinds = [
   { name: 'replication-reply', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'A reply whose type mentions append, accept or heartbeat.' },
   { name: 'message', letter: 'M', shape: 'square', family: 'other', meaning: 'Any other message of the program.' },
   { name: 'message-reply', letter: 'm', shape: 'hexagon', family: 'other', meaning: 'Any other reply of the program.' },
+  ...paxosKinds,
 ] as const satisfies readonly MessageKind[];
 
 type KindName = (typeof messageKinds)[number]['name'];
@@ -50,6 +68,12 @@ export function kindFor(type: string, hasReplyId: boolean): number {
   return messageKinds.findIndex(({ name }) => name === wanted);
 }
 
+/** Returns the kind that a label, or a type of the same name, stands for; otherwise that of any other message. */
+export function paxosKindFor(kinds: readonly MessageKind[], is: string): number {
+  const wanted = paxosKinds.some(({ name }) => name === is) ? is : 'message';
+  return kinds.findIndex(({ name }) => name === wanted);
+}
+
 function isOperation(type: string): type is 'read' | 'write' | 'cas' {
   return type === 'read' || type === 'write' || type === 'cas';
 }
@@ -61,14 +85,25 @@ export function looksForwarded({ kind, type, src, body }: Omit<ProgramMessage, '
   return /forward|fwd|proxy|relay|client|prop/i.test(type) || /"(read|write|cas)\\?"/i.test(body);
 }
 
-export function encode({ isOnce, type, src, dest, body }: ProgramMessage, writer: Writer): void {
-  writer.byte(isOnce ? 1 : 0);
+/** The flags in a message's first byte. */
+const ONCE = 1;
+const LABELLED = 2;
+
+export function isOnceAt(bytes: Uint8Array, start: number): boolean {
+  return (bytes[start]! & ONCE) !== 0;
+}
+
+export function encode({ isOnce, type, src, dest, body, labels }: ProgramMessage, writer: Writer): void {
+  writer.byte((isOnce ? ONCE : 0) | (labels ? LABELLED : 0));
   for (const text of [type, src, dest, body]) writer.text(text);
+  if (labels) writer.text(JSON.stringify(labels));
 }
 
 export function decode(kind: number, reader: Reader): ProgramMessage {
-  const isOnce = reader.byte() === 1;
-  return { kind, isOnce, type: reader.text(), src: reader.text(), dest: reader.text(), body: reader.text() };
+  const flags = reader.byte();
+  const isOnce = (flags & ONCE) !== 0;
+  const message = { kind, isOnce, type: reader.text(), src: reader.text(), dest: reader.text(), body: reader.text() };
+  return flags & LABELLED ? { ...message, labels: JSON.parse(reader.text()) as BallotLabel[] } : message;
 }
 
 export function labelOf(reader: Reader): string {

@@ -3,6 +3,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
 import { createFacts, forkFacts, type ReportFacts } from './checks/facts.ts';
 import { createServices, forkServices, type Services } from './services.ts';
+import { createSharedLabels, type SharedLabels } from './paxos/state.ts';
 
 /** State that belongs to no single actor. Sharing it is deterministic because such a run advances in single steps. */
 export interface SharedProgramState {
@@ -12,22 +13,30 @@ export interface SharedProgramState {
   /** The running servers that have not answered `init`, with the time of their start, µs. */
   readonly starting: Map<NodeId, number>;
   readonly facts: ReportFacts;
+  readonly paxos: SharedLabels;
 }
 
 export function createShared(seed: number): SharedProgramState {
-  return { services: createServices(seed), leaders: createPaged(), starting: new Map(), facts: createFacts() };
+  return {
+    services: createServices(seed),
+    leaders: createPaged(),
+    starting: new Map(),
+    facts: createFacts(),
+    paxos: createSharedLabels(),
+  };
 }
 
-export function forkShared({ services, leaders, starting, facts }: SharedProgramState): SharedProgramState {
+export function forkShared({ services, leaders, starting, facts, paxos }: SharedProgramState): SharedProgramState {
   return {
     services: forkServices(services),
     leaders: forkPaged(leaders),
     starting: new Map(starting),
     facts: forkFacts(facts),
+    paxos: { ...paxos },
   };
 }
 
-export type Mistake = 'garbage' | 'destination' | 'extension' | 'reply' | 'silence' | 'snapshot';
+export type Mistake = 'garbage' | 'destination' | 'extension' | 'label' | 'reply' | 'silence' | 'snapshot';
 
 export interface ProgramPort {
   readonly shared: SharedProgramState;

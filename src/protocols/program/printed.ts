@@ -1,29 +1,26 @@
 import { ENGINE_REPORT_CHECKS } from '#kit/engine.ts';
-import { isClient, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { reportedProtocols } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, type JsonFields } from './json-text.ts';
-import { kindFor, looksForwarded, type ProgramEffects, type ProgramMessage } from './messages.ts';
+import { decidingKinds, kindFor, looksForwarded, messageKinds, paxosKindFor, type ProgramMessage } from './messages.ts';
 import { actorAt, INIT_CLIENT, serverName, SYNOD, type Setup } from './names.ts';
-import type { Mistake, ProgramPort } from './port.ts';
+import type { Mistake } from './port.ts';
 import { createReport, reportProblem, applyReport } from './report.ts';
-import { OWN_TIMER, type ProgramServerState } from './server-state.ts';
+import { OWN_TIMER } from './server-state.ts';
 import { serviceNames } from './services.ts';
+import { labelEffect, type BallotLabel } from './paxos/label.ts';
+import { closeProposal } from './paxos/proposals.ts';
+import { LabelError, readLabels, readLearned, readsLabels } from './paxos/read-labels.ts';
+import type { PuppetTurn } from './turn.ts';
 
 /** Calls to a service must take time, or a program that polls the service would stop virtual time. */
 const SERVICE_LATENCY_US = 1000;
 const TIMER_MAX_MS = 1e9;
+const EXTENSIONS: readonly unknown[] = ['set_timer', 'cancel_timer', 'save', 'report'];
 /** Maximum number of a process's mistakes in the event log. The inspector counts all of them. */
 const NOTED_MAX = 20;
 /** Maximum number of characters of a service's request or reply that the event log shows. */
 export const CALL_SHOWN_MAX = 2000;
-
-export interface PuppetTurn {
-  readonly state: ProgramServerState;
-  readonly port: ProgramPort;
-  readonly out: ProgramEffects;
-  /** The message that a lock-step program is answering, if any. */
-  readonly cause: ProgramMessage | null;
-}
 
 /**
  * Reports a non-fatal error in a program's output.
@@ -42,11 +39,17 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
   if (json.trim() === '') return;
   if (message === undefined)
     return reportMistake(turn, 'garbage', `printed a line that is not JSON (log to standard error): ${excerpt(json)}`);
+  if (isObject(message) && message.dest === SYNOD && message.paxos != null && readsLabels(setup)) {
+    out.push(...labelsOn(turn, message, json, null).map(labelEffect));
+    if (!isObject(message.body) || !EXTENSIONS.includes(message.body.type)) return;
+  }
   if (!isObject(message) || typeof message.dest !== 'string' || !isObject(message.body))
     return reportMistake(turn, 'garbage', `printed JSON that is not a message with dest and body: ${excerpt(json)}`);
   state.printed++;
   const { dest, body: fields } = message;
+  const decides = setup.config.instances !== undefined;
   if (dest === SYNOD) {
+    if (fields.type === 'report') handleLearned(turn, fields, json);
     const problem = handleExtension(turn, fields, json);
     if (problem !== null)
       reportMistake(turn, 'extension', `sent synod an invalid message (${problem}): ${excerpt(json)}`);
@@ -54,8 +57,14 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
   }
   const body = bodyOf(json);
   if (dest === INIT_CLIENT) {
-    if (fields.type === 'init_ok') state.isReady = true;
-    else if (!state.isReady) port.fail(setup.node, `the program answered init with ${excerpt(body)}`);
+    if (fields.type === 'init_ok') {
+      state.isReady = true;
+      port.shared.paxos.isRegister = fields.register === true && !decides;
+    } else if (!state.isReady) port.fail(setup.node, `the program answered init with ${excerpt(body)}`);
+    else if (decides) {
+      const problem = closeProposal(turn, fields, body);
+      if (problem !== null) reportMistake(turn, 'reply', `answered a proposal with ${problem}: ${excerpt(body)}`);
+    }
     return;
   }
   const src = typeof message.src === 'string' && message.src !== '' ? message.src : serverName(setup, setup.node);
@@ -74,9 +83,41 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
     return reportMistake(turn, 'destination', `${text}: ${excerpt(json)}`, namingAdvice(setup, dest));
   }
   const type = (typeof fields.type === 'string' && excerpt(fields.type, 40)) || 'message';
+  const labels = labelsOn(turn, message, json, to);
+  if (decides || labels.length > 0) {
+    // A promise may travel with a vote. Paxos tolerates duplicates, so these messages are not spared them.
+    const main = labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
+    const kind = paxosKindFor(decides ? decidingKinds : messageKinds, main?.is ?? type);
+    out.push({ type: 'send', to, message: { kind, type, src, dest, body, isOnce: false, ...(main && { labels }) } });
+    return;
+  }
   const sent = { kind: kindFor(type, Boolean(fields.in_reply_to)), type, src, dest, body, isOnce: false };
   sent.isOnce = !isClient(to) && (passesOn(turn.cause, type) || looksForwarded(sent));
   out.push({ type: 'send', to, message: sent });
+}
+
+function labelsOn(turn: PuppetTurn, { paxos }: JsonFields, json: string, to: NodeId | null): BallotLabel[] {
+  if (paxos == null || !readsLabels(turn.state.setup)) return [];
+  return validLabel(turn, membersOf(json).get('paxos')!, (labels) => readLabels(turn, labels, to)) ?? [];
+}
+
+function handleLearned(turn: PuppetTurn, { learned }: JsonFields, json: string): void {
+  const { setup } = turn.state;
+  const { seen, isRegister } = turn.port.shared.paxos;
+  // A store without labels may use the name for something else.
+  if (learned == null || isRegister || (setup.config.instances === undefined && seen.length === 0)) return;
+  const label = validLabel(turn, membersOf(bodyOf(json)).get('learned')!, (text) => readLearned(turn, text));
+  if (label !== null) turn.out.push(labelEffect(label));
+}
+
+function validLabel<T>(turn: PuppetTurn, json: string, read: (json: string) => T): T | null {
+  try {
+    return read(json);
+  } catch (error) {
+    if (!(error instanceof LabelError)) throw error;
+    reportMistake(turn, 'label', `sent an invalid label, which was ignored (${error.message}): ${excerpt(json)}`);
+    return null;
+  }
 }
 
 /**

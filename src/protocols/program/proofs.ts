@@ -1,10 +1,20 @@
 import type { Proofs } from '#kit/proofs/proofs.ts';
 import { oneDecision } from '#kit/rules/proofs.ts';
 import { reportChecks } from './checks/unchecked.ts';
+import { labelChecker } from './paxos/checks.ts';
+import { decisionChecks, labelChecks } from './paxos/unchecked.ts';
 
 export const programProofs: Proofs = {
   // Reports leave no events of their own, so the servers make the other checks (checks/invariants.ts).
-  checkers: [{ ...oneDecision(reportChecks[0]), checks: reportChecks, reads: [] }],
+  checkers: [
+    { ...oneDecision(reportChecks[0]), checks: [...reportChecks, ...labelChecks], reads: [] },
+    { ...labelChecker, checks: [] },
+  ],
   search: { missing: 'A program’s process cannot be copied' },
   fuzz: { missing: 'A program is fuzzed with its processes, by synod fuzz --program' },
+};
+
+export const paxosProgramProofs: Proofs = {
+  ...programProofs,
+  checkers: [{ ...labelChecker, checks: [...decisionChecks, ...labelChecks] }],
 };

@@ -47,8 +47,6 @@ export interface ProgramReport {
   changes: { readonly from: number; readonly endsWithCommit: boolean } | null;
   /** How far the log has been checked for LeaderCompleteness, and in which term. */
   complete: { readonly term: number; readonly index: number };
-  /** The checks that the run's reports have allowed. */
-  checked: readonly string[];
 }
 
 export interface ReportedSlot extends SlotView {
@@ -58,7 +56,6 @@ export interface ReportedSlot extends SlotView {
 export interface ReportedReplica extends ReplicaView {
   readonly role: string;
   readonly term: Rank;
-  readonly checked: readonly string[];
 }
 
 export function createReport(): ProgramReport {
@@ -79,7 +76,6 @@ export function createReport(): ProgramReport {
     disputed: 0,
     changes: null,
     complete: { term: 0, index: 0 },
-    checked: [],
   };
 }
 
@@ -260,7 +256,7 @@ export function stateOf({ role, term, hasTerm, commit, log, first, last }: Progr
 }
 
 export function viewReport(
-  { role, term, leader, commit, log, first, last, checked }: ProgramReport,
+  { role, term, leader, commit, log, first, last }: ProgramReport,
   { nodes }: Setup,
 ): NodeView {
   const slots: ReportedSlot[] = [];
@@ -275,7 +271,6 @@ export function viewReport(
   const replica: ReportedReplica = {
     role,
     term,
-    checked,
     leader,
     applied,
     memberStatus: 'member',
@@ -295,7 +290,5 @@ export function viewReport(
 
 /** Returns the checks that the reports have allowed, as far as these servers show. */
 export function checkedIn(servers: Iterable<{ readonly view: NodeView | null }>): string[] {
-  return [
-    ...new Set([...servers].flatMap(({ view }) => (view?.replica as ReportedReplica | undefined)?.checked ?? [])),
-  ];
+  return [...new Set([...servers].flatMap(({ view }) => view?.checked ?? []))];
 }

@@ -4,6 +4,8 @@ import { forkPaged } from '#util/paged.ts';
 import type { ProgramMessage } from './messages.ts';
 import { serverName, type Setup } from './names.ts';
 import { viewReport, type ProgramReport } from './report.ts';
+import { viewSlots } from './paxos/view.ts';
+import { createPaxosPuppet, type PaxosPuppet } from './paxos/state.ts';
 
 export const OWN_TIMER = 'synod:';
 export const OUTPUT_TIMER = `${OWN_TIMER}output`;
@@ -27,6 +29,9 @@ export interface ProgramServerState {
   burstFrom: number;
   burst: number;
   report: ProgramReport | null;
+  readonly paxos: PaxosPuppet;
+  /** The checks that the run's reports and labels had allowed at the last step. */
+  checked: readonly string[];
 }
 
 export function initServer(setup: Setup): ProgramServerState {
@@ -42,6 +47,8 @@ export function initServer(setup: Setup): ProgramServerState {
     burstFrom: 0,
     burst: 0,
     report: null,
+    paxos: createPaxosPuppet(),
+    checked: [],
   };
 }
 
@@ -51,11 +58,18 @@ export function forkServer(state: ProgramServerState): ProgramServerState {
     ...state,
     inbox: [...inbox],
     calls: new Map(calls),
+    paxos: { ...state.paxos },
     report: report && { ...report, log: forkPaged(report.log) },
   };
 }
 
-export function viewServer({ report, setup, isReady }: ProgramServerState): NodeView {
+export function viewServer(state: ProgramServerState): NodeView {
+  const { checked } = state;
+  return { ...viewOf(state), ...(checked.length > 0 && { checked }) };
+}
+
+function viewOf({ report, setup, isReady, paxos }: ProgramServerState): NodeView {
+  if (setup.config.instances !== undefined) return viewSlots(paxos);
   if (report !== null) return viewReport(report, setup);
   return { roles: [], leading: false, status: isReady ? 'running' : 'starting', slots: [] };
 }

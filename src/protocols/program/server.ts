@@ -10,10 +10,14 @@ import { excerpt, objectText, parsed, partsOf } from './json-text.ts';
 import type { ProgramEffects, ProgramMessage } from './messages.ts';
 import { actorAt, INIT_CLIENT, serverName, SYNOD } from './names.ts';
 import type { ProgramPort } from './port.ts';
-import { CALL_SHOWN_MAX, handlePrinted, type PuppetTurn } from './printed.ts';
+import { CALL_SHOWN_MAX, handlePrinted } from './printed.ts';
 import { settleReport } from './report.ts';
 import { OUTPUT_TIMER, type Envelope, type ProgramServerState } from './server-state.ts';
 import { callService } from './services.ts';
+import { openProposal, type ProposeRequest } from './paxos/proposals.ts';
+import { hear } from './paxos/slots.ts';
+import { resumeLabels, settleLabels } from './paxos/step-labels.ts';
+import type { PuppetTurn } from './turn.ts';
 
 const LOCK_STEP_VERSION = 1;
 /** A lock-step program that takes more steps than this in `BURST_US` would keep virtual time from advancing. */
@@ -28,7 +32,7 @@ const UNREPORTED_SNAPSHOT =
 
 export function stepServer(
   state: ProgramServerState,
-  input: Input<ProgramMessage, unknown>,
+  input: Input<ProgramMessage, ProposeRequest>,
   port: ProgramPort,
 ): ProgramEffects {
   const turn: PuppetTurn = { state, port, out: [], cause: input.type === 'message' ? input.message : null };
@@ -37,7 +41,12 @@ export function stepServer(
   else if (input.type === 'timer') onTimer(turn, input.name);
   else if (input.type === 'message') {
     if (isClient(input.from) && !isLockStep(state)) watchSilence(turn);
+    if (state.setup.config.instances !== undefined)
+      for (const label of input.message.labels ?? []) hear(state.paxos, input.from, label);
     deliver(turn, input.message);
+  } else if (input.type === 'request') {
+    const proposal = openProposal(turn, input.id, input.request);
+    if (proposal !== null) deliver(turn, proposal);
   }
   if (state.report !== null && settleReport(state.report, port.shared.facts, turn.out))
     port.warn(state.setup.node, 'snapshot', UNREPORTED_SNAPSHOT);
@@ -45,6 +54,8 @@ export function stepServer(
   const isComplete = port.savesAtOnce(state.setup.node) || !turn.out.some(({ type }) => type === 'save');
   checkTerm(turn, isComplete);
   if (isComplete) checkReport(turn);
+  settleLabels(turn);
+  state.checked = port.shared.facts.checked;
   return turn.out;
 }
 
@@ -63,6 +74,7 @@ function start(turn: PuppetTurn, stored: readonly Saved[]): void {
     port.shared.starting.set(node, port.now);
     return port.write(node, lineOf({ src: INIT_CLIENT, dest, body: `{${init}}` }, '"id":0'));
   }
+  resumeLabels(turn, stored);
   const records = objectText(stored.map(({ key, value }) => [key, value as string]));
   // Only Synod's own adapter gets this field: a user's program may reject fields that it does not know.
   const engine =

@@ -18,6 +18,7 @@ export function runClientTurn(cluster: Cluster, at: number): boolean {
   if (nodes.length === 0 || protocol.propose === null) return false;
   let slot = cluster.slotNext;
   while (open.some((reservation) => reservation.slot === slot)) slot++;
+  if (slot > (protocol.lastSlot?.(cluster.config) ?? Infinity)) return false;
   for (const node of nodes) {
     const state = cluster.stateOf(node);
     state.asked.set(slot, cluster.ask(state, 'client', protocol.propose(slot, client.nextWord(slot))));

@@ -139,6 +139,11 @@ function propose(cluster: Cluster, command: Extract<Command, { type: 'propose' }
   let slot = wanted ?? cluster.slotNext;
   const isTaken = (one: number) => state.asked.has(one) || (priority && isContested(cluster, one));
   if (wanted === undefined) while (isTaken(slot)) slot++;
+  const last = cluster.protocol.lastSlot?.(cluster.config) ?? Infinity;
+  if (last === 0) throw new CommandError('the program proposes by itself, and takes no requests');
+  if (wanted !== undefined && wanted > last)
+    throw new CommandError(`the program knows no ${cluster.protocol.slotName} after ${last}`);
+  slot = Math.min(slot, last);
   const request = cluster.ask(
     state,
     'you',

@@ -194,6 +194,7 @@ export const eventTypes = [
   'handRefused',
   'standing',
   'handStuck',
+  'label',
 ] as const satisfies readonly EventType[];
 
 export function isStep(type: EventType): boolean {

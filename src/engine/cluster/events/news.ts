@@ -16,6 +16,7 @@ const EFFECTS: ReadonlySet<EventType> = new Set<EventType>([
   'invoke',
   'return',
   'abandon',
+  'label',
   'duplicate',
   'held',
   'violation',

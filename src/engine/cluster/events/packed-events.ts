@@ -112,6 +112,7 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
     case 'invoke':
     case 'return':
     case 'abandon':
+    case 'label':
     case 'decided':
       return readRecorded(r, { seq, at, type, node: r.byte() });
     case 'duplicate':

@@ -6,7 +6,7 @@ import { ENGINE_REPORT_CHECKS } from '#kit/engine.ts';
 import { violationOf } from '#kit/proofs/violation.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
-import type { PuppetTurn } from '../printed.ts';
+import type { PuppetTurn } from '../turn.ts';
 import { dropThrough, stateOf, type ProgramReport } from '../report.ts';
 import { recordState, type ReportFacts } from './facts.ts';
 import type { ReportCheck } from './unchecked.ts';
@@ -25,7 +25,8 @@ interface Inspection {
 }
 
 export function checkReport({ state: { report, setup }, port, out }: PuppetTurn): void {
-  if (report?.changes == null) return;
+  // A program that decides values has no log to check: its committed entries count as learned (paxos/checks.ts).
+  if (report?.changes == null || setup.config.instances !== undefined) return;
   const { facts } = port.shared;
   const { node, incarnation, engine, config } = setup;
   const { changes, role, term, commit, first, last } = report;
@@ -60,7 +61,6 @@ export function checkReport({ state: { report, setup }, port, out }: PuppetTurn)
   dropThrough(report, report.snapshot);
   recordState(facts, node, stateOf(report));
   report.changes = null;
-  report.checked = facts.checked;
 }
 
 export function noteChecked(facts: ReportFacts, check: ReportCheck): void {

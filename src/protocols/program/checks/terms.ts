@@ -2,7 +2,7 @@
 import { ENGINE_REPORTED_TERMS } from '#kit/engine.ts';
 import { violationOf } from '#kit/proofs/violation.ts';
 import { isClient, nameOf } from '#kit/protocol.ts';
-import type { PuppetTurn } from '../printed.ts';
+import type { PuppetTurn } from '../turn.ts';
 import { noteChecked } from './invariants.ts';
 
 const TERM_FIELD = /term"\s*:\s*(\d+)/gi;

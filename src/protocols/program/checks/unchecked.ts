@@ -1,4 +1,5 @@
 /** The checks of a program's reports. Each needs certain fields, and must not look passed without them. */
+import { decisionChecks, labelChecks, type LabelCheck } from '../paxos/unchecked.ts';
 
 const NO_COMMIT = 'the program reported no committed entry';
 
@@ -27,11 +28,17 @@ export const reportChecks = [
   },
 ] as const;
 
-export type ReportCheck = (typeof reportChecks)[number]['name'];
+export type ReportCheck = (typeof reportChecks)[number]['name'] | LabelCheck;
+
+/** Which checks are expected: `decides` for a program that decides values, `paxos` for a store that reports Paxos. */
+export type ProgramSort = 'store' | 'paxos' | 'decides';
 
 /** Returns a sentence for each check that is not among those that the reports allowed. */
-export function uncheckedReports(checked: readonly string[]): string[] {
-  return reportChecks.flatMap(({ name, lack }) => (checked.includes(name) ? [] : `${name} was not checked: ${lack}.`));
+export function uncheckedReports(checked: readonly string[], sort: ProgramSort = 'store'): string[] {
+  const isPaxos = sort === 'paxos' || labelChecks.some(({ name }) => checked.includes(name));
+  const ofStore = isPaxos ? [...reportChecks.filter(({ lack }) => lack === NO_COMMIT), ...labelChecks] : reportChecks;
+  const expected = sort === 'decides' ? [...decisionChecks, ...labelChecks] : ofStore;
+  return expected.flatMap(({ name, lack }) => (checked.includes(name) ? [] : `${name} was not checked: ${lack}.`));
 }
 
 /**
@@ -39,7 +46,7 @@ export function uncheckedReports(checked: readonly string[]): string[] {
  * @param checked the checks that the reports allowed; `null` if unknown
  */
 export function whyNotChecked(check: string | null, checked: readonly string[] | null): string | null {
-  const found = reportChecks.find(({ name }) => name === check);
+  const found = [...reportChecks, ...labelChecks, ...decisionChecks].find(({ name }) => name === check);
   if (found === undefined || found.lack === NO_COMMIT || checked?.includes(found.name)) return null;
   return checked === null
     ? `no violation occurred; the Checks panel says whether ${found.name} could be checked`

@@ -6,11 +6,17 @@ import javascriptHelper from './javascript/synod.mjs?raw';
 import pythonNode from './python/node.py?raw';
 import paxos from './python/paxos.py?raw';
 import pythonHelper from './python/synod.py?raw';
+import javascriptDecree from './javascript/decree.mjs?raw';
+import javascriptSkeleton from './javascript/decree-skeleton.mjs?raw';
+import javascriptPaxosHelper from './javascript/synod-paxos.mjs?raw';
+import pythonDecree from './python/decree.py?raw';
+import pythonSkeleton from './python/decree-skeleton.py?raw';
+import pythonPaxosHelper from './python/synod_paxos.py?raw';
 
 export const languages = ['python', 'javascript'] as const;
 export type Language = (typeof languages)[number];
 
-export const EXAMPLES = 'Paxos in Python, or Raft in JavaScript';
+export const EXAMPLES = 'a store on Paxos in Python or on Raft in JavaScript; with --paxos, the finished skeleton';
 export const SCENARIO = 'synod.yaml';
 
 export interface ProjectFile {
@@ -38,18 +44,53 @@ const templates = {
   },
 };
 
+const SKELETON = 'the three roles of Paxos: finish this file';
+const DECREE = 'single-decree Paxos';
+const PAXOS_HELPER = 'the helper for Paxos: instances, requests and labels';
+
+const paxosTemplates = {
+  python: {
+    starter: { name: 'decree.py', about: SKELETON, text: pythonSkeleton },
+    example: { name: 'decree.py', about: DECREE, text: pythonDecree },
+    helper: { name: 'synod_paxos.py', about: PAXOS_HELPER, text: pythonPaxosHelper },
+  },
+  javascript: {
+    starter: { name: 'decree.mjs', about: SKELETON, text: javascriptSkeleton },
+    example: { name: 'decree.mjs', about: DECREE, text: javascriptDecree },
+    helper: { name: 'synod-paxos.mjs', about: PAXOS_HELPER, text: javascriptPaxosHelper },
+  },
+};
+
 /** Returns the files, and the command that starts the node from their folder. */
 export function projectOf(
-  language: Language,
-  withExample: boolean,
+  {
+    language,
+    example,
+    paxos: decides,
+  }: { readonly language: Language; readonly example: boolean; readonly paxos: boolean },
   onWindows: boolean,
 ): { command: string; files: ProjectFile[] } {
-  const { interpreter, starter, example, helper } = templates[language];
-  const node = withExample ? example : starter;
+  const { interpreter, helper } = templates[language];
+  const node = (decides ? paxosTemplates : templates)[language][example ? 'example' : 'starter'];
   // Python's installer for Windows provides no python3.
   const command = `${onWindows && language === 'python' ? 'python' : interpreter} ${node.name}`;
+  if (decides) {
+    const scenario = { name: SCENARIO, about: 'five nodes on a slow network', text: classroomOf(command) };
+    return { command, files: [node, paxosTemplates[language].helper, helper, scenario] };
+  }
   const scenario = { name: SCENARIO, about: 'a scenario with a crash and a partition', text: scenarioOf(command) };
   return { command, files: [node, helper, scenario] };
+}
+
+function classroomOf(command: string): string {
+  return `synod: 1
+title: My Paxos
+program: ${command}
+nodes: 5
+seed: 1
+network: { latency: 500 ms }
+client: { enabled: true, demo: true }
+`;
 }
 
 function scenarioOf(command: string): string {

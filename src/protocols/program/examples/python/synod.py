@@ -16,6 +16,9 @@ _lock = threading.Lock()  # Under Maelstrom, timers fire on threads of their own
 class Node:
     """Messages of type "read" go to on_read(body, sender), and the timer "retry" goes to timer_retry()."""
 
+    # What init_ok tells Synod of a Paxos: "propose" if it decides values, 1 if only one, True if it is a register.
+    workload = instances = register = None
+
     def __init__(self, init):
         offer = init.get("lockstep", {})
         self.id = init["node_id"]
@@ -31,9 +34,15 @@ class Node:
     def start(self, stored):
         """Called at every start, with the records that were saved before it."""
 
-    def send(self, dest, body):
+    def send(self, dest, body, paxos=None):
+        """paxos is a list of labels, which say what the message means in Paxos."""
+        labels = {"paxos": paxos} if paxos and self._lockstep else {}
         if self._lockstep or dest != "synod":
-            self._outbox.append(json.dumps({"src": self.id, "dest": dest, "body": body}))
+            self._outbox.append(json.dumps({"src": self.id, "dest": dest, "body": body, **labels}))
+
+    def label(self, *labels):
+        """Labels what this node does as its own acceptor, without a message."""
+        self.send("synod", {"type": "label"}, labels)
 
     def reply(self, dest, request, body):
         self.send(dest, {**body, "in_reply_to": request["msg_id"]})
@@ -66,19 +75,24 @@ class Node:
     def receive(self, message):
         body, sender = message["body"], message["src"]
         self.now = message.get("now", self.now) if self._lockstep else time.monotonic() * 1000
-        if sender == "synod" and body["type"] == "timer":
-            getattr(self, "timer_" + body["name"])()
-        else:
-            getattr(self, "on_" + body["type"])(body, sender)
+        self._dispatch(body, sender)
         # In lock-step, every input gets exactly one line in return.
         for line in ["[" + ",".join(self._outbox) + "]"] if self._lockstep else self._outbox:
             _network.write(line + "\n")
         _network.flush()
         self._outbox.clear()
 
+    def _dispatch(self, body, sender):
+        if sender == "synod" and body["type"] == "timer":
+            getattr(self, "timer_" + body["name"])()
+        else:
+            getattr(self, "on_" + body["type"])(body, sender)
+
     def on_init(self, body, sender):
+        traits = {name: getattr(self, name) for name in ("workload", "instances", "register")}
+        traits = {name: value for name, value in traits.items() if isinstance(value, (str, int))}
         # Every init makes a new instance, so Synod may reset this process instead of starting another.
-        self.reply(sender, body, {"type": "init_ok", "reset": True} if self._lockstep else {"type": "init_ok"})
+        self.reply(sender, body, {"type": "init_ok", "reset": True, **traits} if self._lockstep else {"type": "init_ok"})
         self.start(body.get("lockstep", {}).get("stored", {}))
 
 

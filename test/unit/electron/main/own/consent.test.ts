@@ -47,7 +47,7 @@ async function launch(...args: string[]) {
   const consent = vi.fn<ProgramDialogs['consent']>(async () => 'cancel');
   const probe = vi.fn<Probe>(async ({ command }) => {
     if (command === 'missing') throw new Refusal('n1: not found');
-    return 'lock-step';
+    return { mode: 'lock-step' };
   });
   const dialogs = { consent, file: async () => write('node.py', ''), folder: async () => join(folder, 'chosen') };
   const consents = new Consents(join(folder, 'programs.json'), options.engine.report);
@@ -183,7 +183,7 @@ test('the window is told why a lab runs in wall-clock time', async () => {
   const shown = vi.spyOn(service, 'showProblem');
   probe.mockImplementationOnce(async ({ onFallback }) => {
     onFallback?.('Go is too old.');
-    return 'wall-clock';
+    return { mode: 'wall-clock' };
   });
   await programs.start({ command: 'go-lab lab', cwd: folder }, { nodes: 3, seed: 1, firstName: 1 });
   expect(shown).toHaveBeenCalledWith(expect.objectContaining({ detail: 'Go is too old.', warning: true }));

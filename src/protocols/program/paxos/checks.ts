@@ -1,0 +1,152 @@
+/** Keeps the history of each instance from a program's labels, and applies rules.ts to each new one. */
+import type { Checker, Violation } from '#kit/proofs/checker.ts';
+import { allOf, violationOf } from '#kit/proofs/violation.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
+import { EMPTY_SORTED, findLastSorted, getSorted, withSorted, type SortedMap } from '#util/sorted-map.ts';
+import type { ProgramConfig } from '../config.ts';
+import { ballotKey } from './ballot.ts';
+import { instanceText, labelIn, quotedValue, voteText } from './label.ts';
+import type { Label, LabelAt, LearnedLabel } from './label.ts';
+import type { ProposeRequest } from './proposals.ts';
+import { inBallot, learnedChosen, namesOf, NO_HISTORY, oneValuePerBallot } from './rules.ts';
+import { promiseKept, promiseTruthful, proposalSafe, type BrokenRule, type InstanceHistory } from './rules.ts';
+import { labelChecks, type LabelCheck } from './unchecked.ts';
+
+/** Every field is immutable, so a shallow copy forks the facts. */
+interface LabelFacts {
+  readonly quorum: number;
+  readonly instances: ProgramConfig['instances'];
+  histories: SortedMap<string, InstanceHistory>;
+  /** The event of each node's latest start. */
+  started: { readonly [node: NodeId]: number };
+  /**
+   * The kinds of label that the program has not used yet, each with the first violation that rests on their absence. It
+   * is none if the program never labels such messages.
+   */
+  unseen: { readonly [is in Label['is']]?: Violation | null };
+}
+
+type Findings = { readonly [check in LabelCheck]?: BrokenRule | null };
+
+const RESTS_ON: { readonly [check: string]: Label['is'] } = {
+  PromiseTruthful: 'accepted',
+  ProposalSafe: 'promise',
+  LearnedChosen: 'accepted',
+};
+const KEPT_IN = { promise: 'promises', accept: 'proposals', accepted: 'votes' } as const;
+
+export const labelChecker: Checker<LabelFacts, unknown, ProgramConfig, ProposeRequest | { readonly type: 'other' }> = {
+  checks: labelChecks,
+  reads: [],
+  sees: ['label'],
+  create: (nodes, { instances }) => ({
+    quorum: majorityOf(nodes.length),
+    instances,
+    histories: EMPTY_SORTED,
+    started: {},
+    unseen: { promise: null, accepted: null },
+  }),
+  fork: (facts) => ({ ...facts }),
+  observe(facts, fact) {
+    const { node, seq } = fact;
+    if ('effect' in fact)
+      return fact.effect.type === 'label' ? take(facts, { node, seq, label: labelIn(fact.effect) }) : null;
+    const { input } = fact;
+    if (input.type === 'start') facts.started = { ...facts.started, [node]: seq };
+    else if (input.type === 'request' && input.request.type === 'propose') {
+      const instance = String(input.request.instance);
+      change(facts, instance, { asked: [...historyOf(facts, instance).asked, input.request.value] });
+    }
+    return null;
+  },
+};
+
+function take(facts: LabelFacts, at: LabelAt<Label>): Violation | null {
+  const { label } = at;
+  const { [label.is]: waiting = null, ...unseen } = facts.unseen;
+  facts.unseen = unseen;
+  const findings = label.is === 'learned' ? onLearned(facts, { ...at, label }) : onMessage(facts, { ...at, label });
+  const found = Object.entries(findings).map(([check, broken]) => {
+    if (broken === null) return null;
+    const violation = violationFor(facts, check, at, broken);
+    const needed = RESTS_ON[check];
+    if (needed === undefined || !(needed in unseen)) return violation;
+    facts.unseen = { ...facts.unseen, [needed]: facts.unseen[needed] ?? violation };
+    return null;
+  });
+  return allOf(waiting, ...found);
+}
+
+function onMessage(facts: LabelFacts, at: LabelAt): Findings {
+  const { node, label } = at;
+  const { is, instance, ballot } = label;
+  if (is === 'prepare' || is === 'nack') return {};
+  const history = historyOf(facts, instance);
+  const [key, kept] = [ballotKey(ballot), history[KEPT_IN[is]]];
+  const earlier = getSorted(kept, key) ?? [];
+  if (earlier.some((one) => one.node === node && saysTheSame(one, at))) return {};
+  change(facts, instance, { [KEPT_IN[is]]: withSorted(kept, key, [...earlier, at]) });
+  if (is === 'accept')
+    return { OneValuePerBallot: oneValuePerBallot(history, at), ProposalSafe: proposalSafe(history, at, facts.quorum) };
+  if (is === 'accepted')
+    return {
+      // A vote from before a crash is not new.
+      PromiseKept: label.how === 'saved' ? null : promiseKept(history, at),
+      OneValuePerBallot: oneValuePerBallot(history, at),
+      Agreement: countVote(facts, at),
+    };
+  const highest = history.promised[node];
+  if (highest === undefined || ballotKey(highest.label.ballot) < key)
+    change(facts, instance, { promised: { ...history.promised, [node]: at } });
+  return { PromiseTruthful: promiseTruthful(history, at) };
+}
+
+function saysTheSame({ label: a }: LabelAt, { label: b }: LabelAt): boolean {
+  return a.value === b.value && a.vote?.ballot === b.vote?.ballot && a.vote?.value === b.vote?.value;
+}
+
+/** Returns the disagreement if the vote chooses a second value for a program that decides one. */
+function countVote(facts: LabelFacts, { label }: LabelAt): BrokenRule | null {
+  const { votes, chosen } = historyOf(facts, label.instance);
+  const quorum = inBallot(votes, label.ballot).filter((one) => one.label.value === label.value);
+  if (quorum.length < facts.quorum || getSorted(chosen, label.value!) !== undefined) return null;
+  change(facts, label.instance, { chosen: withSorted(chosen, label.value!, quorum) });
+  const other = findLastSorted(chosen);
+  if (other === undefined || facts.instances === undefined) return null;
+  const [first, second] = [other, quorum].map((all) => `${namesOf(all)} accepted ${voteText(all[0]!.label)}`);
+  return { text: `two values are chosen: ${first}, and ${second}`, evidence: [...other, ...quorum] };
+}
+
+function onLearned(facts: LabelFacts, at: LabelAt<LearnedLabel>): Findings {
+  const { instance, value } = at.label;
+  const history = historyOf(facts, instance);
+  const first = history.learned ?? at;
+  change(facts, instance, { learned: first });
+  const deed = ({ node, label }: typeof at): string => `${nameOf(node)} learned ${quotedValue(label.value)}`;
+  const isValid = !facts.instances || history.asked.includes(value);
+  return {
+    LearnedChosen: learnedChosen(history, at),
+    Validity: isValid ? null : { text: `${deed(at)}, which nobody had asked for`, evidence: [] },
+    Agreement:
+      first.label.value === value ? null : { text: `${deed(first)}, but later ${deed(at)}`, evidence: [first] },
+  };
+}
+
+function violationFor(facts: LabelFacts, check: string, at: LabelAt<Label>, { text, evidence }: BrokenRule): Violation {
+  const { node, seq, label } = at;
+  // A node that contradicts itself across a restart has most likely not saved something.
+  const [only, ...more] = evidence;
+  const isOwn = only?.node === node && more.length === 0 && check !== 'ProposalSafe' && label.is !== 'learned';
+  const when = isOwn && only.seq < facts.started[node]! ? ' before its restart' : '';
+  const where = label.slot === 0 ? ` (${instanceText(label)})` : '';
+  return violationOf(check, label.slot, text + when + where, [...evidence.map((one) => one.seq), seq]);
+}
+
+function historyOf({ histories }: LabelFacts, instance: string): InstanceHistory {
+  return getSorted(histories, instance) ?? NO_HISTORY;
+}
+
+function change(facts: LabelFacts, instance: string, changes: Partial<InstanceHistory>): void {
+  facts.histories = withSorted(facts.histories, instance, { ...historyOf(facts, instance), ...changes });
+}

@@ -1,0 +1,90 @@
+/** A deciding program's promise, vote and proposal in each instance, as its labels show them. */
+import type { NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
+import { compareRanks, NO_RANK, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { getSorted, sortedValues, withoutSorted, withSorted } from '#util/sorted-map.ts';
+import type { PaxosSlot, Proposing } from '../../paxos-family/view.ts';
+import type { PuppetTurn } from '../turn.ts';
+import type { BallotLabel, LearnedLabel } from './label.ts';
+import { ballotId, type PaxosPuppet } from './state.ts';
+
+/** Number of votes that a learner is taken to remember in an instance. */
+const HEARD_MAX = 64;
+
+function slotOf({ slots }: PaxosPuppet, slot: number): PaxosSlot {
+  return getSorted(slots, slot) ?? { slot, promised: null, accepted: null, proposing: null, chosen: null };
+}
+
+function change(puppet: PaxosPuppet, slot: number, changes: Partial<PaxosSlot>): void {
+  puppet.slots = withSorted(puppet.slots, slot, { ...slotOf(puppet, slot), ...changes });
+}
+
+const higher = (a: Rank | null | undefined, b: Rank): Rank => (a && compareRanks(a, b) > 0 ? a : b);
+
+/** Takes a label of the node itself. */
+export function say(turn: PuppetTurn, label: BallotLabel): void {
+  const { paxos, setup } = turn.state;
+  const { is, slot, rank, value = null, how } = label;
+  const { promised, proposing, chosen } = slotOf(paxos, slot);
+  if (is === 'promise') change(paxos, slot, { promised: higher(promised, rank) });
+  else if (is === 'accepted') {
+    change(paxos, slot, { accepted: { ballot: rank, value: value! } });
+    countVote(turn, label);
+  } else if (is !== 'nack' && how !== 'saved' && chosen === null) {
+    const wanted = paxos.open.find((open) => open.slot === slot)?.value ?? '';
+    const fresh = { ballot: rank, wanted, promises: [], accepts: [], overtaken: proposing?.overtaken ?? 0 };
+    const base = proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
+    change(paxos, slot, { proposing: { ...base, phase: is, value } });
+  }
+  if (how === 'own') hear(paxos, setup.node, label);
+}
+
+/** Takes a label that has reached the node. */
+export function hear(puppet: PaxosPuppet, node: NodeId, { is, slot, rank, value, vote }: BallotLabel): void {
+  const { proposing, chosen } = slotOf(puppet, slot);
+  if (is === 'accepted' && chosen === null) {
+    const others = (getSorted(puppet.heard, slot) ?? []).filter(
+      (one) => one.node !== node || !sameRank(one.rank, rank),
+    );
+    puppet.heard = withSorted(puppet.heard, slot, [...others.slice(-HEARD_MAX), { node, rank, value: value! }]);
+  }
+  if (proposing === null || !sameRank(proposing.ballot, rank)) return;
+  const update = (changes: Partial<Proposing>) => change(puppet, slot, { proposing: { ...proposing, ...changes } });
+  const withNode = (nodes: readonly NodeId[]) => [...new Set([...nodes, node])].sort((a, b) => a - b);
+  if (is === 'accepted') update({ accepts: withNode(proposing.accepts) });
+  else if (is === 'promise' && proposing.phase === 'prepare')
+    update({
+      promises: withNode(proposing.promises),
+      ...(vote && { reported: higher(proposing.reported, vote.rank) }),
+    });
+}
+
+function countVote({ state: { setup }, port }: PuppetTurn, label: BallotLabel): void {
+  const { paxos } = port.shared;
+  const key = `${label.slot} ${label.value}`;
+  if (getSorted(paxos.choices, key)?.isChosen) return;
+  const voters = setup.nodes.filter((node) => getSorted(paxos.ballots, ballotId(label, node))?.value === label.value);
+  const isChosen = voters.length >= majorityOf(setup.nodes.length);
+  paxos.choices = withSorted(paxos.choices, key, { rank: label.rank, isChosen });
+}
+
+export function learn({ state: { paxos, setup }, port, out }: PuppetTurn, { slot, value }: LearnedLabel): void {
+  const { seen, choices } = port.shared.paxos;
+  const heard = (getSorted(paxos.heard, slot) ?? []).filter((vote) => vote.value === value);
+  const votersIn = (ballot: Rank) => heard.flatMap(({ node, rank }) => (sameRank(rank, ballot) ? node : []));
+  const counted = heard.find((vote) => votersIn(vote.rank).length >= majorityOf(setup.nodes.length));
+  const rank = (counted ?? getSorted(choices, `${slot} ${value}`))?.rank ?? NO_RANK;
+  const quorum = counted ? votersIn(rank).sort((a, b) => a - b) : [];
+  out.push(
+    seen.includes('accepted') ? { type: 'chosen', slot, value, rank, quorum } : { type: 'decided', slot, value },
+  );
+  change(paxos, slot, { chosen: { value, ballot: rank }, proposing: null });
+  paxos.heard = withoutSorted(paxos.heard, slot);
+  while (getSorted(paxos.slots, paxos.firstUnknown)?.chosen) paxos.firstUnknown++;
+}
+
+/** A new process is bound by the node's promises and votes, but has not said what it proposes or knows. */
+export function restartSlots({ state: { paxos } }: PuppetTurn, earlier: PaxosPuppet['slots']): void {
+  for (const { slot, promised, accepted } of sortedValues(earlier))
+    if (promised !== null || accepted !== null) change(paxos, slot, { promised, accepted });
+}

@@ -1,0 +1,125 @@
+/**
+ * Places the labels of a step among its effects. A crash at a save drops the effects after it, so a label counts only
+ * if the others could have heard of it.
+ */
+import type { Saved } from '#kit/protocol.ts';
+import { EMPTY_SORTED, getSorted, withSorted } from '#util/sorted-map.ts';
+import type { ProgramEffects } from '../messages.ts';
+import type { PuppetTurn } from '../turn.ts';
+import { labelEffect, labelIn, type BallotLabel, type Label, type LearnedLabel } from './label.ts';
+import { learn, restartSlots, say } from './slots.ts';
+import { ballotId, NO_LABELS, type LastStep, type NodeLabels } from './state.ts';
+import { labelChecksMade } from './unchecked.ts';
+
+/** Rewrites `turn.out`, in which only the labels for `synod` are effects so far. */
+export function settleLabels(turn: PuppetTurn): void {
+  const { state, port, out } = turn;
+  const decides = state.setup.config.instances !== undefined;
+  const all = out.flatMap(labelsOf);
+  if (all.length === 0 && !decides && port.shared.paxos.seen.length === 0) return;
+  const before = state.paxos.slots;
+  const saves: { records: readonly Saved[]; labels: BallotLabel[] }[] = [];
+  const said = new Set<string>();
+
+  function emit(label: BallotLabel): void {
+    const key = JSON.stringify({ ...label, how: null });
+    if (said.has(key)) return;
+    said.add(key);
+    const { instance, vote } = label;
+    if (vote !== undefined) {
+      // The next ballot's promise may travel with the vote that it reports, in either order.
+      const isVote = (one: Label): one is BallotLabel => votesFor(one, instance, vote.value, vote.ballot);
+      for (const one of [...takeUnsent(turn, isVote), ...all.filter(isVote)]) emit(one);
+    }
+    record(turn, label);
+    saves.at(-1)?.labels.push(label);
+    if (decides) say(turn, label);
+  }
+
+  const own: BallotLabel[] = [];
+  const learned: LearnedLabel[] = [];
+  const replies: ProgramEffects = [];
+  for (const effect of out.splice(0)) {
+    if (effect.type === 'label') {
+      const label = labelIn(effect);
+      if (label.is === 'learned') learned.push(label);
+      else own.push(label);
+    } else if (effect.type === 'decided' && decides) {
+      learned.push({ is: 'learned', instance: String(effect.slot), slot: effect.slot, value: effect.value });
+    } else if (effect.type === 'reply') replies.push(effect);
+    else {
+      // What a node tells itself shows only with its next message.
+      if (effect.type === 'send') [...own.splice(0), ...(effect.message.labels ?? [])].forEach(emit);
+      if (effect.type === 'save') saves.push({ records: effect.records, labels: [] });
+      out.push(effect);
+    }
+  }
+  own.forEach(emit);
+  // A learner may count its own vote of this step.
+  for (const label of learned) {
+    if (getSorted(state.paxos.slots, label.slot)?.chosen?.value === label.value) continue;
+    takeUnsent(turn, (one, isSaved) => isSaved && votesFor(one, label.instance, label.value)).forEach(emit);
+    record(turn, label);
+    if (decides) learn(turn, label);
+  }
+  out.push(...replies);
+  const isSure = saves.length === 0 || port.savesAtOnce(state.setup.node);
+  keep(turn, { slots: state.paxos.slots, last: isSure ? null : { before, saves } });
+}
+
+/** Takes up what the node said before it crashed. The disk shows how far its last step came. */
+export function resumeLabels(turn: PuppetTurn, stored: readonly Saved[]): void {
+  const { slots, last, unsent } = keptOf(turn);
+  const saves = last?.saves ?? [];
+  const count = countSaved(stored, saves);
+  restartSlots(turn, stored.length === 0 ? EMPTY_SORTED : count === saves.length ? slots : last!.before);
+  const cut = saves.flatMap(({ labels }, index) => labels.map((label) => ({ label, isSaved: index < count })));
+  const hasVote = count > 0 && cut.some(({ label }) => label.is === 'accepted');
+  keep(turn, { last: null, unsent: hasVote ? [...unsent, ...cut] : unsent });
+}
+
+function countSaved(stored: readonly Saved[], saves: LastStep['saves']): number {
+  const disk = new Map(stored.map(({ key, value }) => [key, value]));
+  const last = saves.findLastIndex((_, index) => {
+    const records = saves.slice(0, index + 1).flatMap((save) => save.records);
+    return [...new Map(records.map(({ key, value }) => [key, value]))].every(
+      ([key, value]) => (disk.get(key) ?? null) === value,
+    );
+  });
+  return last + 1;
+}
+
+/** Returns a vote that was saved before a crash, with the node's own promise and proposal that led to it. */
+function takeUnsent(turn: PuppetTurn, isVote: (label: Label, isSaved: boolean) => boolean): BallotLabel[] {
+  const { unsent } = keptOf(turn);
+  const vote = unsent.find(({ label, isSaved }) => isVote(label, isSaved));
+  const taken = vote ? unsent.filter(({ label }) => ballotId(label) === ballotId(vote.label)) : [];
+  if (vote) keep(turn, { unsent: unsent.filter((one) => !taken.includes(one)) });
+  return taken.map(({ label }) => ({ ...label, how: 'saved' }));
+}
+
+function votesFor(label: Label, instance: string, value: string, ballot?: string): boolean {
+  if (label.is !== 'accepted') return false;
+  return label.instance === instance && label.value === value && label.ballot === (ballot ?? label.ballot);
+}
+
+function labelsOf(effect: ProgramEffects[number]): readonly Label[] {
+  return effect.type === 'label' ? [labelIn(effect)] : (effect.type === 'send' && effect.message.labels) || [];
+}
+
+function record({ state, port, out }: PuppetTurn, label: Label): void {
+  const { paxos, facts } = port.shared;
+  out.push(labelEffect(label));
+  if (paxos.seen.includes(label.is)) return;
+  paxos.seen = [...paxos.seen, label.is];
+  facts.checked = [...new Set([...facts.checked, ...labelChecksMade(paxos, state.setup.config)])];
+}
+
+function keptOf({ state, port }: PuppetTurn): NodeLabels {
+  return getSorted(port.shared.paxos.nodes, state.setup.node) ?? NO_LABELS;
+}
+
+function keep(turn: PuppetTurn, changes: Partial<NodeLabels>): void {
+  const { paxos } = turn.port.shared;
+  paxos.nodes = withSorted(paxos.nodes, turn.state.setup.node, { ...keptOf(turn), ...changes });
+}
