@@ -41,6 +41,22 @@ describe('synod new', () => {
     expect(run.stdout).toContain('Linearizable;');
   });
 
+  test.each(starters)(
+    'the Paxos in %s decides, its --bug is unsafe, and its skeleton says what is left',
+    (language) => {
+      const run = (flags: string[], bug = '') => {
+        const folder = scratch();
+        const { stdout } = synod(folder, 'new', '.', '--paxos', '--language', language, ...flags);
+        const command = /--program '(.+?)'/.exec(stdout)![1] + bug;
+        return synod(folder, 'run', '--program', command, '--seed', '1', '--loss', '40%', '--until', '400');
+      };
+      const ends = (status: number, text: string) => ({ status, stdout: expect.stringContaining(text) });
+      expect(run(['--example'])).toMatchObject(ends(0, 'instances decided'));
+      expect(run(['--example'], ' --bug')).toMatchObject(ends(6, 'VIOLATED ProposalSafe'));
+      expect(run([])).toMatchObject(ends(7, 'left to write: on_prepare'));
+    },
+  );
+
   test('existing files are never overwritten', () => {
     const folder = scratch();
     writeFileSync(join(folder, 'synod.yaml'), 'mine');

@@ -91,7 +91,7 @@ async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortS
   }
   if (stderr === STDIO) printStderr(shown.journal);
   else if (stderr !== null) await saveStderr(stderr, shown, warn);
-  const program = report.judgeProgram(shown, replayed.warnings, replayed.checked);
+  const program = report.judgeProgram(shown, replayed.warnings, replayed.checked, at);
   const digest = stopped ? watch.digest : replayed.digest;
   const code = conclude(report, { at, digest, exact, divergence, unrun, program }, options.strict);
   if (divergence !== null) return EXIT_DIVERGED;

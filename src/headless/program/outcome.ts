@@ -17,6 +17,8 @@ import { namedIds } from '#kit/named-text.ts';
 import { lastStderr } from './stderr.ts';
 import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
+import { DecisionJudge } from './decision-judge.ts';
+import { reportsPaxos } from '#protocols/program/journal.ts';
 
 interface ServerFailure {
   readonly node: NodeId;
@@ -58,6 +60,8 @@ export class ProgramJudge {
   readonly #trail = new Trail();
   readonly #election = new ElectionJudge();
   readonly #recovery = new RecoveryJudge();
+  readonly #decisions = new DecisionJudge();
+  #isDeciding = false;
   #end = { seq: 0, at: 0 };
   readonly #failures = new Map<NodeId, ServerFailure>();
 
@@ -70,16 +74,27 @@ export class ProgramJudge {
     this.#trail.take(event);
     this.#election.take(event);
     this.#recovery.take(event);
+    this.#decisions.take(event);
     this.#end = { seq: event.seq + 1, at: event.at };
     if (event.type === 'crash' && event.error !== '' && !this.#failures.has(event.node))
       this.#failures.set(event.node, { node: event.node, at: event.at, error: event.error });
   }
 
-  outcome(run: Run, warnings: readonly ProgramWarning[], checked: readonly string[] = []): ProgramOutcome {
-    const { command, mode } = programOf(run.header)!;
+  /** @param at the end of the run, µs */
+  outcome(
+    run: Run,
+    warnings: readonly ProgramWarning[],
+    checked: readonly string[] = [],
+    at = this.#end.at,
+  ): ProgramOutcome {
+    const { command, mode, instances } = programOf(run.header)!;
     const evidence = this.#history.evidence();
     const { calls, verdict: found, answered: operations, full } = evidence;
-    const { state, text } = programVerdict(evidence);
+    this.#isDeciding =
+      instances !== undefined || (run.header.clients === 0 && this.#decisions.hasDecided && reportsPaxos(run));
+    const { state, text } = this.#isDeciding
+      ? this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq))
+      : programVerdict(evidence);
     const incident =
       found.type === 'violation'
         ? wrongReplyIn(calls, found.failure, this.#trail)
@@ -106,6 +121,7 @@ export class ProgramJudge {
   }
 
   requiringRecovery(outcome: ProgramOutcome, nodes: readonly NodeId[]): ProgramOutcome {
+    if (this.#isDeciding) return outcome;
     const why = this.#recovery.failure(this.#history.evidence().calls, nodes, rulesOf(outcome.command));
     return why === null || outcome.verdict !== 'passed'
       ? outcome
@@ -114,6 +130,7 @@ export class ProgramJudge {
 
   /** Applies `--require-service` to the outcome of a run that ended at `at`, µs. */
   requiringService(outcome: ProgramOutcome, hasClients: boolean, at: number): ProgramOutcome {
+    if (this.#isDeciding) return outcome;
     if (!hasClients) {
       const elected = this.#election.verdictAt(at);
       return { ...outcome, ...elected, ...(elected.verdict === 'passed' && { stderr: [] }) };

@@ -36,7 +36,7 @@ export function endingOf(
   required: Partial<Pick<ParsedRunOptions, 'requireService' | 'requireRecovery'>>,
 ): RunEnding {
   const unrun = unrunCommands(driven.run, driven.script, driven.end.at);
-  const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked);
+  const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked, driven.end.at);
   const served = judged && required.requireService ? report.requiringService(judged, driven.end.at) : judged;
   const program = served && required.requireRecovery ? report.requiringRecovery(served) : served;
   return { at: driven.end.at, digest: driven.digest, unrun, program };

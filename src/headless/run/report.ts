@@ -22,8 +22,7 @@ import type { UnrunCommands } from '#scenario/waiting.ts';
 import { eventLine, RANK_FIELD } from '#exports/event-line.ts';
 import { lossTexts } from '#exports/loss-texts.ts';
 import type { ProgramWarning } from '#simulator/program/link.ts';
-import { whyUnchecked } from '#protocols/program/availability.ts';
-import { programOf } from '#protocols/program/config.ts';
+import { PROGRAM, programOf } from '#protocols/program/config.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#check/recheck.ts';
@@ -46,6 +45,8 @@ import { withNames } from '#util/names.ts';
 import { harmIn } from '#engine/cluster/violations/telling.ts';
 import { clientHarms } from '#kit/proofs/harm.ts';
 import { violationLines } from './violation-lines.ts';
+import { checkedLines } from '../program/checked-lines.ts';
+import { reportsPaxos } from '#protocols/program/journal.ts';
 
 /** The indent of a summary line's continuation. */
 const HANGING = 13;
@@ -97,6 +98,7 @@ export class RunReport {
   readonly #options: ReportOptions;
   readonly #judge: RunJudge;
   readonly #program: ProgramJudge | null;
+  #reportsPaxos = false;
   readonly #script: ScriptWarnings;
   /** The warnings that the user has been shown already. */
   readonly #warned: string[] = [];
@@ -161,9 +163,12 @@ export class RunReport {
     run: Run,
     warnings: readonly ProgramWarning[] = [],
     checked: readonly string[] = [],
+    at?: number,
   ): ProgramOutcome | undefined {
     this.#judge.expectations.reportChecks = checked;
-    return this.#program?.outcome(run, warnings, checked);
+    this.#reportsPaxos = this.#program !== null && reportsPaxos(run);
+    return this.#program?.outcome(run, warnings, checked, at);
+
   }
 
   requiringService(outcome: ProgramOutcome, at: number): ProgramOutcome {
@@ -318,8 +323,8 @@ export class RunReport {
   #textSummary(ending: RunEnding): void {
     const { counters } = this.#world;
     const { program } = ending;
-    // A program's log entries are opaque and would bury the verdict, so only conflicts are printed.
-    const kept = this.#chosen().filter(({ conflict }) => !program || conflict);
+    // A store's log entries are opaque and would bury the verdict, so only conflicts are printed.
+    const kept = this.#chosen().filter(({ conflict }) => this.#header.protocol !== PROGRAM || conflict);
     const { byHand, steps, seq, chosenCount } = this.#world;
     const isTimed = !(byHand && ending.at === 0);
     const values = !isTimed || this.#groups.includes('decisions') ? kept : listedSlots(this.#world, kept);
@@ -331,7 +336,7 @@ export class RunReport {
     const { given } = this.#header;
     for (const line of given ? givenLines(this.#header) : []) this.#line(line);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
-    if (program) this.#line(`  log      ${this.#reportedText(program)}`);
+    for (const line of program ? checkedLines(this.#world, program.checked, this.#reportsPaxos) : []) this.#line(line);
     else if (kept.length === 0)
       this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
     else if (values.length < kept.length)
@@ -392,13 +397,6 @@ export class RunReport {
     if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
     if (this.broken) return 'Failed: an expectation was broken.';
     return this.unevaluated ? 'Not passed: an expectation could not be evaluated.' : null;
-  }
-
-  #reportedText({ checked }: ProgramOutcome): string {
-    const why = whyUnchecked(this.#world);
-    return why === null
-      ? `${this.#world.chosenCount} committed, checked for ${checked.join(', ') || 'Agreement'}`
-      : `Agreement was not checked: ${why}${checked.length > 0 ? `. Checked: ${checked.join(', ')}` : ''}`;
   }
 
   #violations(): ReturnType<Recheck['merged']> {

@@ -14,3 +14,10 @@ export function* messagesToSynod({ journal }: Recording): Generator<JsonFields> 
       for (const message of [parsed(line)].flat())
         if (isObject(message) && message.dest === SYNOD && isObject(message.body)) yield message.body;
 }
+
+/** Whether the program's first report names Paxos. */
+export function reportsPaxos(run: Recording): boolean {
+  for (const { type, protocol } of messagesToSynod(run))
+    if (type === 'report') return String(protocol).toLowerCase() === 'paxos';
+  return false;
+}

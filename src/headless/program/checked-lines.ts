@@ -1,0 +1,23 @@
+/** The lines of a summary that say which checks a program's reports and labels allowed. */
+import type { World } from '#engine/cluster/world/world.ts';
+import { whyUnchecked } from '#protocols/program/availability.ts';
+import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { PAXOS_PROGRAM } from '#protocols/program/config.ts';
+import { labelChecks } from '#protocols/program/paxos/unchecked.ts';
+
+const indented = (text: string): string => `           ${text}`;
+
+export function checkedLines(world: World, checked: readonly string[], reportsPaxos: boolean): string[] {
+  const names = checked.join(', ');
+  if (world.protocol === PAXOS_PROGRAM)
+    return [`  checked  ${names || 'nothing'}`, ...uncheckedReports(checked, 'decides').map(indented)];
+  const why = whyUnchecked(world);
+  const log =
+    why === null
+      ? `${world.chosenCount} committed, checked for ${names || 'Agreement'}`
+      : `Agreement was not checked: ${why}${names && `. Checked: ${names}`}`;
+  const ofPaxos = uncheckedReports(checked, reportsPaxos ? 'paxos' : 'store').filter((text) =>
+    labelChecks.some(({ name }) => text.startsWith(name)),
+  );
+  return [`  log      ${log}`, ...ofPaxos.map(indented)];
+}

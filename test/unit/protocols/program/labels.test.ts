@@ -1,0 +1,171 @@
+import { describe, expect, it } from 'vitest';
+import { ProgramJudge } from '#headless/program/outcome.ts';
+import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { ballotKey } from '#protocols/program/paxos/ballot.ts';
+import { traitsOf } from '#protocols/program/traits.ts';
+import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
+import { programRun } from '../../../support/memory-programs.ts';
+
+const sent = (...paxos) => ({
+  dest: 'n3',
+  body: { type: 'any' },
+  paxos: paxos.map((one) => ({ instance: 1, ...one })),
+});
+const own = (message) => ({ dest: 'synod', paxos: message.paxos });
+const promise = (ballot, at?, value?) =>
+  sent({ is: 'promise', ballot, vote: at === undefined ? null : { ballot: at, value } });
+const accept = (ballot, value) => sent({ is: 'accept', ballot, value });
+const vote = (ballot, value) => sent({ is: 'accepted', ballot, value });
+const learned = (value) => ({ dest: 'synod', body: { type: 'report', learned: { instance: 1, value } } });
+const save = (records) => ({ dest: 'synod', body: { type: 'save', records } });
+const crash = (point = 'now') => ({ type: 'crash', node: 1, point });
+const restart = { type: 'restart', node: 1, disk: 'kept' };
+const promised = (ballot) => [
+  [1, promise(ballot)],
+  [2, promise(ballot)],
+];
+
+/** A step is a command, or a node and what it prints. */
+function play(steps, choices = {}) {
+  let next = [];
+  const run = programRun(
+    'lock-step',
+    (io) => {
+      const wait = () => io.send('synod', { type: 'set_timer', name: 'go', after: 1e9 });
+      wait();
+      return ({ src }) => {
+        if (src !== 'synod') return;
+        wait();
+        for (const message of next) io.raw(JSON.stringify(message));
+      };
+    },
+    { clients: 0, client: { enabled: false }, ...choices },
+  );
+  run.play(0.01);
+  for (const step of steps) {
+    if (Array.isArray(step)) next = step.slice(1);
+    run.cluster.command(Array.isArray(step) ? { type: 'fire', node: step[0], timer: 'go' } : step);
+    run.play(0.01);
+  }
+  return { ...run, violations: run.eventsOf('violation').map(({ check, text }) => `${check}: ${text}`) };
+}
+
+const asRegister = [1, { dest: 'c0', body: { type: 'init_ok', register: true } }];
+
+// prettier-ignore
+const wrong = [
+  ['PromiseKept: n1 accepted 9 = "a", although it had promised 10', [[1, promise(10)], [1, promise(9)], [1, vote(9, 'a')]]],
+  ['PromiseKept: n1 accepted 2.1 = "a", although it had promised 2.3 before its restart', [[1, promise([2, 'n3'])], crash(), restart, [1, vote([2, 'n1'], 'a')]]],
+  ['PromiseTruthful: n1 promised 2 and reported no vote, although it had accepted 1 = "a"', [[1, vote(1, 'a')], [1, promise(2)]]],
+  ['PromiseTruthful: n1 promised 3 and reported 1 = "a", although it had accepted 2 = "b"', [[1, vote(2, 'b'), vote(1, 'a')], [1, promise(3, 1, 'a')]]],
+  ['PromiseTruthful: n1 promised 3 and reported 2 = "a", a vote that it never cast: it had accepted 1 = "a"', [[1, vote(1, 'a')], [2, vote(2, 'a')], [1, promise(3, 2, 'a')]]],
+  ['PromiseTruthful: n1 promised 2 and reported no vote, although it had accepted 0 = "a"', [[1, vote(0, 'a')], [1, promise(2, 0, null)]]],
+  ['OneValuePerBallot: n2 proposed "b" in ballot 1, in which n1 had proposed "a"', [...promised(1), [1, accept(1, 'a')], [2, accept(1, 'b')]]],
+  ['ProposalSafe: n1 proposed 2 = "a", but only n1 had promised that ballot, and it takes 2', [...promised(1), [1, promise(2)], [1, promise(2)], [1, accept(2, 'a')]]],
+  ['ProposalSafe: n1 proposed 3 = "a", but no majority of promises allows that: n2 reported 2 = "b"', [[1, vote(1, 'a'), promise(3, 1, 'a')], [2, vote(2, 'b'), promise(3, 2, 'b')], [1, accept(3, 'a')]]],
+  ['ProposalSafe: n1 proposed 1 = "a", but no acceptor had promised that ballot, and it takes 2', [asRegister, [1, accept(1, 'a')], ...promised(1)]],
+  ['LearnedChosen: n3 learned "a", but no ballot has a majority of votes for it: n1 in 1; n2 in 2', [[1, vote(1, 'a')], [2, vote(2, 'a')], [3, learned('a')]]],
+];
+
+// prettier-ignore
+const right = [
+  ['a vote repeated after a higher promise', [[1, vote(1, 'a')], [1, promise(2, 1, 'a')], [1, vote(1, 'a')]]],
+  ['a promise repeated after its vote', [[1, promise(1)], [1, vote(1, 'a')], [1, promise(1)], [1, promise(1, 1, 'a')]]],
+  ['a lower vote that overwrites nothing', [[1, vote(3, 'b')], [1, vote(1, 'a')], [1, promise(2, 1, 'a')], [1, promise(4, 3, 'b')]]],
+  ['a value that only one majority allows', [...promised(2), [3, vote(1, 'a'), promise(2, 1, 'a')], [1, accept(2, 'b')]]],
+  ['the next promise before the vote that it travels with', [[1, sent(...promise(2, 1, 'a').paxos, ...vote(1, 'a').paxos)]]],
+  ['a learner that counts its own vote of the same step', [[2, vote(1, 'a')], [1, learned('a'), own(vote(1, 'a'))]]],
+  ['a register that changes its value', [asRegister, [1, vote(1, 'a'), promise(2, 1, 'a')], [2, promise(2)], [1, accept(2, 'b')]]],
+  ['ballot 0 for no vote', [[2, vote(1, 'a')], [1, promise(2, 0, null)], [3, promise(2, -1, 'initial')]]],
+  ['objects whose fields differ in order', [[1, vote(1, { x: 1, y: 2 })], [2, vote(1, { y: 2, x: 1 })]]],
+  ['another instance', [[1, promise(2)], [1, sent({ is: 'accepted', instance: 'key', ballot: 1, value: 'a' })]]],
+  ['a report of a vote that was saved and never sent', [[2, vote(1, 'a')], crash('after-save'), [1, save({ v: 1 }), save({ p: 1 }), vote(1, 'a')], restart, [1, promise(2, 1, 'a')]]],
+  ['learning from a vote that was saved and never sent', [[2, vote(1, 'a')], crash('after-save'), [1, save({ v: 1 }), vote(1, 'a')], restart, [1, learned('a')]]],
+  ['no report of a vote that a crash undid', [[2, vote(1, 'a')], crash('after-save'), [1, own(vote(1, 'a')), save({ p: 1 }), save({ v: 1 })], restart, [1, promise(2)]]],
+];
+
+describe('the labels of a Paxos', () => {
+  it.each(wrong)('fail: %s', (text, steps) => expect(play(steps).violations).toEqual([text]));
+
+  it.each(right)('pass: %s', (_, steps) => {
+    const { violations, cluster, eventsOf } = play(steps);
+    expect([violations, cluster.warnings]).toEqual([[], []]);
+    expect(eventsOf('label').length).toBeGreaterThan(1);
+  });
+
+  it('name the checks that lack a kind of label, and fail none of them', () => {
+    const { violations, cluster } = play([[1, accept(1, 'a'), learned('a')]], { instances: 0 });
+    const names = uncheckedReports(cluster.checked, 'decides').map((text) => text.split(' ')[0]);
+    expect(names).toEqual(['Validity', 'PromiseKept', 'PromiseTruthful', 'ProposalSafe', 'LearnedChosen']);
+    expect(violations).toEqual([]);
+  });
+
+  it.each([
+    [{ is: 'vote', ballot: 1 }, '"is" must be one of'],
+    [{ is: 'prepare', ballot: '1' }, 'must be a number, or a list'],
+    [{ is: 'accept', ballot: 1 }, 'the value of accept is missing'],
+    [{ is: 'promise', ballot: 1, vote: [1, 'a'] }, 'vote must be an object'],
+    [{ is: 'prepare', ballot: 1, instance: null }, 'instance is missing'],
+  ])('warn of %j, and deliver its message', (label, why) => {
+    const { cluster, eventsOf } = play([[1, sent(label)]]);
+    expect(cluster.warnings.map(({ text }) => text)).toEqual([expect.stringContaining(why)]);
+    expect(eventsOf('deliver')).toHaveLength(1);
+  });
+
+  it('order ballots by number, and element by element', () => {
+    const ascending = '-2 -1 0 1.5 9 [9,2] [9,10] [9,"n10"] [9,"n2"] 10 9007199254740992 9007199254740993'.split(' ');
+    const keys = ascending.map(ballotKey);
+    expect([...new Set(keys)].sort()).toEqual(keys);
+  });
+});
+
+describe('a program that decides values', () => {
+  const ask = (node, value) => ({ type: 'propose', node, value });
+  const answer = (request, value) => ({ dest: 'c0', body: { type: 'propose_ok', in_reply_to: request + 2, value } });
+  const one = { instances: 1 };
+
+  it('is judged by its answers even without labels', () => {
+    expect(play([ask(1, 'a'), ask(2, 'b'), [1, answer(1, 'a')], [2, answer(2, 'b')]], one).violations).toEqual([
+      'Agreement: n1 learned "a", but later n2 learned "b"',
+    ]);
+    expect(play([ask(1, 'a'), [1, answer(1, 'z')]], one).violations).toEqual([
+      'Validity: n1 learned "z", which nobody had asked for',
+    ]);
+  });
+
+  it('is never asked for an instance that it does not know', () => {
+    const client = { type: 'client', settings: { enabled: true, interval: 1000 } };
+    const { eventsOf, cluster } = play([ask(1, 'a'), [1, answer(1, 'a')], ask(2, 'b'), client], one);
+    expect(eventsOf('request').map(({ body }) => JSON.parse(body).instance)).toEqual([1, 1]);
+    expect(() => cluster.command({ ...ask(3, 'c'), slot: 2 })).toThrow('knows no instance after 1');
+  });
+
+  const answered = [ask(2, 'a'), [2, answer(1, 'a')], ask(1, 'b')];
+  it.each([
+    ['unanswered', 'no server learned a value', [ask(1, 'a')]],
+    ['unanswered', 'n1 did not answer the proposal', answered],
+    ['passed', '1 of 2 proposals answered', [...answered, { type: 'partition', groups: [[1], [2, 3]] }]],
+    ['passed', '1 of 2 proposals answered', [...answered, crash(), restart]],
+  ])('ends as %s: %s', (verdict, text, steps) => {
+    const { cluster, events } = play(steps, one);
+    cluster.runUntil(200e6);
+    const judge = new ProgramJudge(new HistoryJudge());
+    for (const event of events()) judge.take(event);
+    expect(judge.outcome(cluster.run(), [], [], cluster.now)).toMatchObject({
+      verdict,
+      text: expect.stringContaining(text),
+    });
+  });
+
+  it.each([
+    [{}, undefined, 0],
+    [{ workload: 'propose', instances: 1 }, 1, 0],
+    [{ workload: 'none' }, 0, 0],
+    [{ workload: 'proposer' }, undefined, 1],
+  ])('says so in init_ok: %j', (fields, instances, count) => {
+    const warnings = [];
+    const line = JSON.stringify([{ dest: 'c0', body: { type: 'init_ok', ...fields } }]);
+    expect(traitsOf('lock-step', line, (text) => warnings.push(text)).instances).toBe(instances);
+    expect(warnings).toHaveLength(count);
+  });
+});
