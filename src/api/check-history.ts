@@ -29,7 +29,8 @@ export async function checkHistory(history: Source, options: HistoryOptions = {}
       path === null
         ? textOf(history, NAME, { format: 'synod-history', version: 1 })
         : await readRun(file, request.cluster);
-    const checked = await judgeHistory(text, { ...request, file, json: true }, signal);
+    const advise = (value: string) => `give the option initial: ${JSON.stringify(value)}`;
+    const checked = await judgeHistory(text, { ...request, file, json: true }, signal, advise);
     if (checked === null) throw signal.reason;
     const unsaved = await saveHistorySvg(request.svg, checked);
     return { ...checkSummary(checked), warnings: [...checked.warnings, ...unsaved], exitCode: checked.exitCode };

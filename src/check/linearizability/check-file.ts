@@ -4,11 +4,12 @@
  */
 import { Refusal } from '#util/refusal.ts';
 import { countAnswers, type AnswerCounts } from './answered.ts';
-import { checkHistory, type LinearizabilityVerdict } from './check.ts';
+import { checkHistory, toEnd, type LinearizabilityVerdict } from './check.ts';
 import type { FaultSpan } from './faults.ts';
 import type { ClientHistory } from './history.ts';
 import { withInitial } from './initial.ts';
 import { readHistory } from './read-file.ts';
+import { initialHints } from './initial-hint.ts';
 
 const BYTES_MAX = 1_000_000_000;
 
@@ -36,6 +37,10 @@ export function checkFile({ name, text, states, initial }: HistoryPiece): Checke
   const { faults = [], warnings = [], ...read } = readHistory(text, name);
   if (read.calls.length === 0) throw new Refusal(`${name} has no operations of clients, so there is nothing to check`);
   const history = withInitial(read, initial);
-  const verdict = checkHistory(history, { statesMax: states + history.calls.length, bytesMax: BYTES_MAX });
-  return { name, states, initial, history, faults, verdict, answered: countAnswers(read.calls), warnings };
+  const limits = { statesMax: states + history.calls.length, bytesMax: BYTES_MAX };
+  const verdict = checkHistory(history, limits);
+  const advise = (value: string) => `enter ${value} under “Initial value”`;
+  const hints = verdict.type === 'violation' ? toEnd(initialHints(read, initial, limits, advise)) : [];
+  const answered = countAnswers(read.calls);
+  return { name, states, initial, history, faults, verdict, answered, warnings: [...warnings, ...hints] };
 }

@@ -83,7 +83,11 @@ const operationsOf: { readonly [name in ModelName]: readonly Call['operation']['
 
 /** @throws ModelError if the model does not support one of the operations. */
 export function checkHistory(history: ClientHistory, options: HistoryCheckOptions = {}): LinearizabilityVerdict {
-  const steps = checkHistorySteps(history, options);
+  return toEnd(checkHistorySteps(history, options));
+}
+
+/** Runs a search without its pauses. */
+export function toEnd<Result>(steps: Generator<void, Result>): Result {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;

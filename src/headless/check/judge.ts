@@ -1,12 +1,7 @@
-import { setImmediate } from 'node:timers/promises';
 import { Trail } from '#check/incident/trail.ts';
 import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
 import { countAnswers, historyStateOf, programVerdict } from '#check/linearizability/answered.ts';
-import {
-  checkHistorySteps,
-  type HistoryCheckOptions as HistoryLimits,
-  type LinearizabilityVerdict,
-} from '#check/linearizability/check.ts';
+import { checkHistorySteps } from '#check/linearizability/check.ts';
 import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '#check/linearizability/faults.ts';
 import { HistoryRecorder, type ClientHistory } from '#check/linearizability/history.ts';
 import { withInitial } from '#check/linearizability/initial.ts';
@@ -29,6 +24,9 @@ import { replayInline } from '../drive/inline.ts';
 import { assertFileKind } from '../files/file-kind.ts';
 import { inputName } from '../files/input.ts';
 import { strictExitCode } from '../run/conclude.ts';
+import { initialHints } from '#check/linearizability/initial-hint.ts';
+import { finishInTurns } from '#host/turn.ts';
+import { shellWord } from '#util/shell-word.ts';
 
 interface JudgedHistory extends CheckedHistory {
   readonly faults: readonly FaultSpan[];
@@ -40,6 +38,7 @@ export async function judgeHistory(
   text: string,
   { file, branch, model, initial, seconds, megabytes, states, requireComplete, strict, json }: CheckCommandOptions,
   signal: AbortSignal,
+  adviseInitial = (value: string) => `give --initial ${shellWord(value)}`,
 ): Promise<JudgedHistory | null> {
   const name = inputName(file);
   assertFileKind(['run', 'history'], file, text);
@@ -48,15 +47,24 @@ export async function judgeHistory(
   const seen = isRun
     ? await replayForHistory(selectBranch(openRunFile(text, name), branch), name, signal)
     : readHistory(text, name);
-  if (seen === null) return null;
+  if (seen === null || signal.aborted) return null;
   const [history, faults] = [withInitial(seen, initial), seen.faults ?? []];
   const against = model ?? history.model;
   const begun = performance.now();
   const elapsed = (): number => (performance.now() - begun) / 1000;
-  const limits = { statesMax: states ?? Infinity, bytesMax: megabytes * MEGABYTE, late: () => elapsed() >= seconds };
+  const limits = {
+    model: against,
+    statesMax: states ?? Infinity,
+    bytesMax: megabytes * MEGABYTE,
+    late: () => elapsed() >= seconds,
+  };
   const empty = history.calls.length === 0;
-  const verdict = empty ? null : await verdictOn({ ...history, model: against }, limits, signal);
+  const verdict = empty ? null : await finishInTurns(checkHistorySteps(history, limits), signal);
   if (verdict === null && !empty) return null;
+  // The keys of a run are known to start empty.
+  const isDoubtful = verdict?.type === 'violation' && !isRun;
+  const hints = isDoubtful ? await finishInTurns(initialHints(seen, initial, limits, adviseInitial), signal) : [];
+  if (hints === null) return null;
   const isProgram = 'protocol' in seen && seen.protocol === PROGRAM;
   const counts = countAnswers(seen.calls);
   const full = 'full' in seen && seen.full;
@@ -75,6 +83,7 @@ export async function judgeHistory(
   const code = state === 'violation' ? EXIT_VIOLATION : isOk ? EXIT_OK : EXIT_UNKNOWN;
   const warnings = [
     ...(('warnings' in seen && seen.warnings) || []),
+    ...hints,
     ...(state === 'unanswered' ? [NOTHING_SUCCEEDED] : []),
     ...(state === 'unknown' && full
       ? [`Only the first ${counts.invoked.toLocaleString('en')} operations were checked`]
@@ -143,22 +152,6 @@ async function replayForHistory(
   throw new UsageError(
     `${name} cannot be checked: it does not replay exactly; synod replay ${name} says where it differs`,
   );
-}
-
-/** Returns null if interrupted. */
-async function verdictOn(
-  history: ClientHistory,
-  limits: HistoryLimits,
-  signal: AbortSignal,
-): Promise<LinearizabilityVerdict | null> {
-  const steps = checkHistorySteps(history, limits);
-  while (!signal.aborted) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-    // Yield so that Ctrl+C is handled.
-    await setImmediate();
-  }
-  return null;
 }
 
 /** Saves the picture, if a path is given. Returns a warning if there is nothing to draw. */
