@@ -9,10 +9,10 @@ import { withAddedNames } from './added-names.ts';
 import { isPlain, type Plain } from './units.ts';
 
 /** The fields that hold nodes, alone or in lists. */
-const NODE_FIELDS = new Set(
+export const NODE_FIELDS = new Set(
   'node beside from to server nodes groups add remove proposers nonVoting'.split(' ').concat(VOTERS_FIELD),
 );
-const NESTING_FIELDS = new Set(['commands', 'links', 'regions', 'client', 'request', 'settings', 'do']);
+export const NESTING_FIELDS = new Set(['commands', 'links', 'regions', 'client', 'request', 'settings', 'do']);
 
 /** Returns `A, B, C` as a list, and anything else unchanged. */
 function listed(value: unknown): unknown {
@@ -39,6 +39,11 @@ function protocolIn({ protocol, like }: Plain) {
   return protocols.find(({ name }) => name === (protocol ?? systemNamed(like)?.protocol));
 }
 
+/** Otherwise, a vote in `given` is for a value. */
+export function votesForNodes(file: Plain): boolean {
+  return protocolIn(file)?.votes?.candidateOf !== undefined;
+}
+
 type Rename = (node: string) => string;
 
 /** Renames the nodes in every field that holds one. */
@@ -57,11 +62,9 @@ function renamed(fields: Plain, rename: Rename, names: readonly string[]): Plain
     };
     return Object.fromEntries(Object.entries(value).map(replaced));
   };
-  // Elsewhere, a vote in `given` is for a value.
-  const hasElections = protocolIn(fields)?.votes?.candidateOf !== undefined;
   return {
     ...(inFields(fields) as Plain),
-    ...(isPlain(fields.given) && { given: renamedGiven(fields.given, rename, names, hasElections) }),
+    ...(isPlain(fields.given) && { given: renamedGiven(fields.given, rename, names, votesForNodes(fields)) }),
   };
 }
 

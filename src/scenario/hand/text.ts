@@ -13,6 +13,7 @@ import type { Run, RunHeader } from '#engine/cluster/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { Refusal } from '#util/refusal.ts';
 import { withNames } from '#util/names.ts';
+import { bareNodeRemarks } from '../bare-nodes.ts';
 import { commandOf, fileCommandSchema } from '../file-commands.ts';
 import { withNamedNodes, withNodeIds } from '../names.ts';
 import { timeText } from '../quantity.ts';
@@ -91,9 +92,12 @@ export function readHandText(text: string, header: RunHeader): ReadText {
   );
   const lines = trace.steps.map((step, at): TypedLine => ({ command: { type: 'step', step }, row: trace.lines[at]! }));
   const problems = [...trace.problems];
+  const warnings = [...trace.warnings];
   for (const [at, row] of rows.entries()) {
+    const warn = (message: string) => warnings.push({ line: at + 1, message });
     try {
-      if (COMMAND_ROW.test(row)) lines.push({ ...readCommand(row.replace(COMMAND_ROW, ''), header), row: at + 1 });
+      if (COMMAND_ROW.test(row))
+        lines.push({ ...readCommand(row.replace(COMMAND_ROW, ''), header, warn), row: at + 1 });
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       problems.push({ line: at + 1, message: error.message });
@@ -105,11 +109,11 @@ export function readHandText(text: string, header: RunHeader): ReadText {
     text,
     lines.map(({ row }) => row),
   );
-  return { lines, comments, problems, warnings: trace.warnings };
+  return { lines, comments, problems, warnings: warnings.sort((a, b) => a.line - b.line) };
 }
 
 /** @throws Refusal */
-function readCommand(text: string, header: RunHeader): TextLine {
+function readCommand(text: string, header: RunHeader, warn: (message: string) => void): TextLine {
   const document = parseDocument(text, { logLevel: 'error' });
   let hasAlias = false;
   if (document.errors.length === 0) visit(document, { Alias: () => void (hasAlias = true) });
@@ -127,5 +131,6 @@ function readCommand(text: string, header: RunHeader): TextLine {
   if (condition !== undefined) throw new Refusal(`only a scenario can use "${condition}". Give a time with "at"`);
   const command = commandSchema.safeParse(commandOf(data, protocolOf(header)));
   if (!command.success) throw new Refusal('only a scenario can name a node by its role. Give its name');
+  for (const { message } of bareNodeRemarks(file)) warn(message);
   return { command: command.data, at: data.at };
 }

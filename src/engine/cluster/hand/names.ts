@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { actorNamed, CLIENT_FIRST, isClient, idOf, NODES_MAX, ProtocolError, type NodeId } from '#kit/protocol.ts';
 import { protocols } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';
-import { EVERYONE, isKeyword, NOBODY, SELF } from './grammar/vocabulary.ts';
+import { EVERYONE, isKeyword, NOBODY, SELF, wordKey } from './grammar/vocabulary.ts';
 
 const NAME_LENGTH_MAX = 16;
 
@@ -22,6 +22,15 @@ export function hidesIds(names: readonly string[] = []): boolean {
     const node = actorNamed(name.toLowerCase());
     return node !== null && !isClient(node) && node !== at + 1;
   });
+}
+
+/** A bare number counts the nodes from 1. Returns a warning if it also ends another node's name, as 1 does among R0 and R1. */
+export function numberDoubt(typed: string, names: readonly string[] = []): string | null {
+  const read = /^\d+$/.test(wordKey(typed)) ? names[Number(wordKey(typed)) - 1] : undefined;
+  if (read === undefined) return null;
+  const alike = names.filter((name) => Number(/\d+$/.exec(wordKey(name))?.[0]) === Number(wordKey(typed)));
+  if (alike.length === 0 || alike.includes(read)) return null;
+  return `"${typed}" was read as ${read}, because a bare number counts the nodes from 1. Write ${[read, ...alike].join(' or ')}`;
 }
 
 /** Returns the header's `names` field. @throws ProtocolError unless each server has one unmistakable word as its name */

@@ -2,7 +2,7 @@
 import type { LinkStep } from '#kit/trace.ts';
 import { directionsOfStep } from '../link-step.ts';
 import { subject, type Form } from './form.ts';
-import { nodes, oneNode } from './nodes.ts';
+import { namedNode, nodes, oneNode } from './nodes.ts';
 import { either, optional, set, verb, type Rule } from './rules.ts';
 
 const near = nodes('from');
@@ -12,7 +12,7 @@ const oneWay = set({ oneWay: true });
 /** Elsewhere, `A-C` is the range from A to C. */
 const dashed: Rule = (cursor) => {
   const { text } = cursor.word();
-  const [from, to, ...more] = text.split(/[-–—↔]+/).map((name) => cursor.roster.node(name));
+  const [from, to, ...more] = text.split(/[-–—↔]+/).map((name) => namedNode(cursor, name));
   if (!from || !to || more.length > 0 || cursor.roster.node(text) !== null) return false;
   return cursor.take(1, { from: [from], to: [to] });
 };

@@ -1,5 +1,6 @@
 /** Reads NODES: names, ranges, roles, `all` and `except`. A role selects or is checked, and a count is never a node. */
 import { actorNamed, type NodeId } from '#kit/protocol.ts';
+import { numberDoubt } from '../names.ts';
 import type { Role } from './roster.ts';
 import { anyOf, type Cursor, type Rule } from './rules.ts';
 import { EVERYONE, isKeyword, NOBODY, SELF } from './vocabulary.ts';
@@ -23,10 +24,18 @@ export function nodes(field: 'from' | 'to', everyone: Everyone = ({ roster }) =>
   };
 }
 
+/** Returns the node that a word names, and warns if it is a number that could mean another. */
+export function namedNode(cursor: Cursor, text = cursor.word().text): NodeId | null {
+  const node = cursor.roster.node(text);
+  const message = node === null ? null : numberDoubt(text, cursor.roster.scope.names);
+  if (message !== null && !cursor.found.doubts?.some((doubt) => doubt.message === message)) cursor.warn({ message });
+  return node;
+}
+
 /** A single node, where `and` leads to something other than the next of a list. */
 export function oneNode(field: 'from' | 'to'): Rule {
   return (cursor) => {
-    const node = cursor.roster.node(cursor.word().text);
+    const node = namedNode(cursor);
     return node !== null && cursor.take(1, { [field]: [node] });
   };
 }
@@ -161,7 +170,7 @@ function readMember(cursor: Cursor, role: Role | undefined, text = cursor.word()
 }
 
 function nodeOf(cursor: Cursor, role: Role | undefined, text: string): NodeId | false {
-  if (role === undefined || !/^#?\d+$/.test(text)) return cursor.roster.node(text) ?? false;
+  if (role === undefined || !/^#?\d+$/.test(text)) return namedNode(cursor, text) ?? false;
   const meant = cursor.roster.numbered(role, Number(text.replace('#', '')));
   if (meant.length === 1) return meant[0]!;
   return failAtCount(cursor, `${role.name} ${text}`, meant.length > 1 ? meant : (role.holders ?? undefined));
