@@ -14,6 +14,7 @@ import { playedSteps } from '#simulator/played-steps.ts';
 import { finish } from '#simulator/replay.ts';
 import { plural } from '#util/plural.ts';
 import { printWarnings, warnAboutYaml } from './files.ts';
+import { shellWord } from '#util/shell-word.ts';
 
 interface RunChoice {
   readonly file: string;
@@ -47,7 +48,11 @@ function played(text: string, file: string, until: number | null): string {
   const scenario = parseScenario(text, name, null, {}, until === null ? null : until + 1);
   if (scenario.program !== undefined)
     throw new UsageError(`${name} runs a program; save its run first: synod run ${file} --out my.synod`);
-  if (scenario.steps !== undefined) throw new UsageError(`${name} is a lesson; save a run from it in the window first`);
+  if (scenario.steps !== undefined)
+    throw new UsageError(
+      `${name} is a lesson. To hand it out as a live page: synod export ${shellWord(file)} --format page --out lesson.html. ` +
+        'For anything else, save a run from it in the window first',
+    );
   const end = scenario.until ?? (until === null ? null : until + 1);
   if (end === null) throw new UsageError(`${name} never ends; give it an end time, such as "until: 30 s"`);
   printWarnings([...warnAboutYaml(text, file, scenario.remarks), ...warningsBeforeRun(scenario.expect)]);

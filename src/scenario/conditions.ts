@@ -307,8 +307,23 @@ function messagesOf({ protocol: { title, messages } }: ConditionVocabulary, unkn
   )}`;
 }
 
+/** Words of steps and of lectures, each with the word that conditions have for it. */
+const SYNONYMS: readonly (readonly [RegExp, string])[] = [
+  [/elect|\bwins?\b|\b(?:is|becomes?|has)\b.*\b(?:leader|primary)\b|\b(?:a|new) leader\b/, 'leads'],
+  [/\b(?:fail|die[sd]?\b|down\b|crash|stop)/, 'crashes'],
+  [/\b(?:recover|reboot|restart|back\b)/, 'restarts'],
+  [/\b(?:decide|agree|consensus|commit)/, 'chosen'],
+  [/\b(?:replicate|append|store)/, 'accepts'],
+  [/\b(?:cut|isolate|split|partition)/, 'partitioned'],
+  [/\b(?:heal|reconnect)/, 'healed'],
+  [/\b(?:repl(?:y|ie)|respon|answer)/, 'answered'],
+  [/\badd(?:s|ed)\b/, 'joins'],
+  [/\bremove/, 'leaves'],
+];
+
 export function formsLike(text: string, forms: readonly string[], most = FORMS_SHOWN): string {
   const words = new Set(text.toLowerCase().match(/[a-z]{3,}/g));
+  for (const [typed, word] of SYNONYMS) if (typed.test(text.toLowerCase())) words.add(word);
   const shared = (form: string): number => (form.match(/[a-z]{3,}/g) ?? []).filter((word) => words.has(word)).length;
   const ranked = forms.map((form) => ({ form, shared: shared(form) })).sort((a, b) => b.shared - a.shared);
   return ranked
