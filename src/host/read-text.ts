@@ -13,15 +13,16 @@ export async function readText(name: string, read: () => Promise<Uint8Array>): P
   try {
     return checkedText(fileText(await read()), name);
   } catch (error) {
-    if (error instanceof RunFileError) throw error;
-    if (error instanceof EncodingError) throw runFileError(name, error.line, error.message);
-    const { reason, remedy } = systemFault(error, 'read');
-    throw runFileError(
-      name,
-      null,
-      `the file cannot be read: ${reason}${systemCode(error) === '' ? '' : `. ${remedy}`}`,
-    );
+    throw unreadable(name, error);
   }
+}
+
+/** Words the error with which reading or decoding a file has failed. */
+export function unreadable(name: string, error: unknown): RunFileError {
+  if (error instanceof RunFileError) return error;
+  if (error instanceof EncodingError) return runFileError(name, error.line, error.message);
+  const { reason, remedy } = systemFault(error, 'read');
+  return runFileError(name, null, `the file cannot be read: ${reason}${systemCode(error) === '' ? '' : `. ${remedy}`}`);
 }
 
 /** @throws RunFileError if the text is empty or starts with a Markdown code fence */

@@ -10,30 +10,33 @@ import { checkSize, readText } from './read-text.ts';
  * @throws RunFileError if it is unreadable, not a regular file, in an unsupported encoding or too large
  */
 export async function readRunText(path: string): Promise<string> {
-  const name = basename(path);
-  return readText(name, async () => {
-    const found = await stat(path);
-    // Reading a pipe or a device might never end.
-    if (!found.isFile()) throw new Error(found.isDirectory() ? 'it is a folder' : 'it is not an ordinary file');
-    if (found.size > RUN_FILE_BYTES_MAX) checkSize(name, found.size, await startOf(path));
-    return readFile(path);
-  });
+  return readText(basename(path), () => readRunBytes(path));
+}
+
+export async function readRunBytes(path: string): Promise<Buffer> {
+  const found = await stat(path);
+  // Reading a pipe or a device might never end.
+  if (!found.isFile()) throw new Error(found.isDirectory() ? 'it is a folder' : 'it is not an ordinary file');
+  if (found.size > RUN_FILE_BYTES_MAX) checkSize(basename(path), found.size, await startOf(path));
+  return readFile(path);
 }
 
 export function readStreamText(stream: AsyncIterable<Buffer>, name: string): Promise<string> {
-  return readText(name, async () => {
-    const chunks: Buffer[] = [];
-    let size = 0;
-    for await (const chunk of stream) {
-      size += chunk.length;
-      chunks.push(chunk);
-      if (size > RUN_FILE_BYTES_MAX) checkSize(name, size, Buffer.concat(chunks, FILE_START_BYTES));
-    }
-    return Buffer.concat(chunks);
-  });
+  return readText(name, () => readStreamBytes(stream, name));
 }
 
-async function startOf(path: string): Promise<Buffer> {
+export async function readStreamBytes(stream: AsyncIterable<Buffer>, name: string): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of stream) {
+    size += chunk.length;
+    chunks.push(chunk);
+    if (size > RUN_FILE_BYTES_MAX) checkSize(name, size, Buffer.concat(chunks, FILE_START_BYTES));
+  }
+  return Buffer.concat(chunks);
+}
+
+export async function startOf(path: string): Promise<Buffer> {
   const file = await open(path);
   return (await file.read({ buffer: Buffer.alloc(FILE_START_BYTES) }).finally(() => file.close())).buffer;
 }

@@ -123,6 +123,7 @@ const allowedImports: Record<string, readonly string[]> = {
     'zod',
     'yaml',
     'commander',
+    'yauzl',
     'tinyglobby',
   ],
   'src/api': [...BELOW_FRONT_ENDS, 'src/headless', 'node'],

@@ -1,14 +1,11 @@
-import { readdir, stat } from 'node:fs/promises';
-import { basename, dirname, join, resolve, sep } from 'node:path';
-import { Grader, rejected } from '#teaching/challenge/grade.ts';
-import { gradeAnswer } from '#teaching/challenge/grade-answer.ts';
+import { rejected } from '#teaching/challenge/grade.ts';
+import { gradeFile, type TitledSetup } from '#teaching/challenge/grade-file.ts';
 import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
 import { identify, readChallenge } from '#teaching/challenge/library.ts';
-import type { ChallengeSetup } from '#teaching/challenge/setup.ts';
 import { challengeWarnings } from '#teaching/challenge/slips.ts';
-import type { Grade } from '#teaching/challenge/verdict.ts';
+import { withWarnings, type Grade } from '#teaching/challenge/verdict.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { isRunFile, parseRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { isRunFile } from '#engine/cluster/run-file/run-file.ts';
 import { finishInTurns } from '#host/turn.ts';
 import { checkTarget } from '#host/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -24,16 +21,14 @@ import { inputName, readInput } from '#headless/files/input.ts';
 import { strictExitCode } from '#headless/run/conclude.ts';
 import { followRunNames } from '../names.ts';
 import { guardCommand } from '../command-outputs.ts';
+import { fileIdentity } from '#headless/files/output-guard.ts';
+import { startOf } from '#host/run-file.ts';
+import { listPath, type Listed } from './listing.ts';
+import { SubmissionReader, type Submission } from './submissions.ts';
 
-const TRACE_FILE = /\.(ya?ml|json|txt|trace)$/i;
 /** Grading lets Ctrl+C through after this many time slices or steps. */
 const TURN_SLICES = 50;
-
-interface Submission {
-  readonly file: string;
-  /** Why the path yields no file to grade. */
-  readonly lack?: string;
-}
+const [STDOUT, STDERR] = [1, 2];
 
 /** @throws Refusal if the challenge cannot be read, or there is no submission at all. */
 export async function grade(options: GradeOptions): Promise<number> {
@@ -46,26 +41,42 @@ export async function grade(options: GradeOptions): Promise<number> {
   const scenario = parseScenario(text, inputName(challenge));
   const warnings = [...scenario.remarks, ...challengeWarnings(scenario, text, inputName(challenge))];
   printWarnings(warnings);
-  const submissions: Submission[] = [];
-  const skipped: string[] = [];
   const takesTraces = allowsByHand(header);
-  for (const path of files) submissions.push(...(await submissionsIn(path, skipped, takesTraces, challenge)));
-  for (const { file, lack } of submissions) if (lack !== undefined) printWarnings([printableLine(`${file}: ${lack}`)]);
-  if (submissions.every(({ lack }) => lack !== undefined))
+  const reader = new SubmissionReader(takesTraces);
+  const listed: Listed[] = [];
+  for (const path of files) {
+    const own: Listed[] = [];
+    for (const one of await listPath(path, reader.emptyFolder))
+      if (!one.isFound || !(await isTeachers(one.file, options))) own.push(one);
+    listed.push(...(own.length > 0 ? own : [{ file: path, lack: reader.emptyFolder }]));
+  }
+  const lackText = ({ file, lack }: Listed): string => printableLine(`${file}: ${lack}`);
+  const absent = listed.filter(({ lack }) => lack !== undefined).map(lackText);
+  printWarnings(absent);
+  if (absent.length === listed.length)
     throw new Refusal(
       `no submission was found, so nothing was graded. Name .synod files${takesTraces ? ' or traces' : ''}, or a folder that holds them`,
     );
-  const runs = submissions.map(({ file }) => file);
+  const runs = listed.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
     guardCommand({ ...options, files: runs });
     await checkTarget(out);
   }
   const signal = interruptSignal();
   const rows: GradedFile[] = [];
-  for (const { file, lack } of submissions) {
+  const ungraded: string[] = [];
+  for (const { file, lack } of listed) {
     if (signal.aborted) break;
-    const graded = lack === undefined ? await gradeFile(setup, file, signal) : rejected('damaged', lack);
-    if (graded !== null) rows.push({ file, ...graded });
+    if (lack !== undefined) {
+      rows.push({ file, ...rejected('damaged', lack) });
+      continue;
+    }
+    for await (const submission of reader.read(file)) {
+      const graded = await gradeSubmission(setup, submission, signal);
+      if (graded === null || signal.aborted) break;
+      rows.push({ file: submission.file, ...graded });
+      if ('lack' in submission) ungraded.push(lackText(submission));
+    }
   }
   // After an interruption, print the incomplete table instead of saving it, so that it does not replace grades that
   // were saved earlier.
@@ -76,78 +87,35 @@ export async function grade(options: GradeOptions): Promise<number> {
       par: header.challenge.par,
       proof: identify(header).proof,
       rows,
-      skipped: skipped.length,
-      takesTraces,
     }),
   );
   if (signal.aborted) return EXIT_INTERRUPTED;
   const doubts = rows.flatMap((row) => gradeWarnings(row).map((warning) => printableLine(`${row.file}: ${warning}`)));
   if (format !== 'json' || out !== null) printWarnings(doubts);
-  const ungraded = [...skipped, ...submissions.flatMap(({ lack }) => lack ?? [])];
-  return options.strict ? strictExitCode(EXIT_OK, [...warnings, ...ungraded, ...doubts]) : EXIT_OK;
+  // A printed table says so itself.
+  if (out !== null || options.strict) printWarnings(ungraded);
+  return options.strict ? strictExitCode(EXIT_OK, [...warnings, ...absent, ...ungraded, ...doubts]) : EXIT_OK;
 }
 
-/**
- * Lists the submissions under a folder, and the students' folders without one. Any other path is one submission.
- * @param skipped receives the other files
- * @param challenge the teacher's file, which may lie in the same folder
- */
-async function submissionsIn(
-  path: string,
-  skipped: string[],
-  takesTraces: boolean,
-  challenge: string,
-): Promise<Submission[]> {
-  if (path === STDIO) return [{ file: path }];
-  const found = await stat(path).catch(() => null);
-  if (found === null)
-    return [
-      { file: path, lack: /[*?]/.test(path) ? 'no file matches this pattern' : 'there is no such file or folder' },
-    ];
-  if (!found.isDirectory()) return [{ file: path }];
-  const names = await readdir(path, { recursive: true }).catch(() => null);
-  if (names === null) return [{ file: path, lack: 'this folder, or one in it, cannot be read' }];
-  // Archives made on macOS have a ._ file beside each file.
-  const runs = names.filter((name) => /\.synod$/i.test(name) && !basename(name).startsWith('._'));
-  const wanted = takesTraces ? '.synod file or trace' : '.synod file';
-  const folders: string[] = [];
-  for (const name of names.filter((one) => !runs.includes(one) && !/(^|[\\/])(\.|__MACOSX)/.test(one)).sort()) {
-    const file = join(path, name);
-    const entry = await stat(file).catch(() => null);
-    if (entry?.isDirectory()) folders.push(name);
-    if (!entry?.isFile()) continue;
-    if (takesTraces && TRACE_FILE.test(name)) {
-      const isTeachers = resolve(file) === resolve(challenge) || isReport(await readInput(file).catch(() => ''));
-      if (!isTeachers) runs.push(name);
-      continue;
-    }
-    // Warn, so that a misnamed submission is not silently skipped.
-    process.stderr.write(`synod: skipped ${printableLine(file)}: not a ${wanted}\n`);
-    skipped.push(file);
-  }
-  const lack = `this folder holds no ${wanted}`;
-  if (runs.length === 0) return [{ file: path, lack }];
-  const hasRun = (folder: string): boolean => runs.some((run) => run.startsWith(folder + sep));
-  // A folder counts as a student's if one beside it has a run. That leaves out the pictures next to a student's run.
-  const parents = new Set(folders.filter(hasRun).map((folder) => dirname(folder)));
-  const empty = folders.filter((folder) => !hasRun(folder) && parents.has(dirname(folder)));
-  return [...runs, ...empty].sort().map((name) => ({ file: join(path, name), ...(empty.includes(name) && { lack }) }));
+/** The challenge and tables of grades may lie in the students' folder. */
+async function isTeachers(file: string, { challenge, out }: GradeOptions): Promise<boolean> {
+  const identity = fileIdentity(file);
+  if (identity === null) return false;
+  // Any other --out may be a student's file, which the guard then protects.
+  const own = [challenge, STDOUT, STDERR, ...(out !== null && /\.(?:csv|jsonl)$/i.test(out) ? [out] : [])];
+  if (own.some((one) => fileIdentity(one) === identity)) return true;
+  // If the file cannot be read, its row says why.
+  return isReport(await startOf(file).catch(() => Buffer.alloc(0)));
 }
 
 /** Returns `null` if the signal stopped the grading. */
-async function gradeFile(setup: ChallengeSetup, file: string, signal: AbortSignal): Promise<Grade | null> {
+async function gradeSubmission(setup: TitledSetup, submission: Submission, signal: AbortSignal): Promise<Grade | null> {
+  if ('lack' in submission) return rejected('damaged', submission.lack);
+  const { file, text, warnings } = submission;
   try {
-    const text = await readInput(file);
-    const mayBeTrace = !isRunFile(text) && !/\.synod$/i.test(file);
-    if (mayBeTrace && allowsByHand(setup.header)) {
-      assertFileKind(['scenario'], file, text);
-      return await finishInTurns(gradeAnswer(setup, text, inputName(file)), signal, TURN_SLICES);
-    }
-    if (mayBeTrace && (/\.(txt|trace)$/i.test(file) || /^trace:/m.test(text)))
-      throw new Refusal('this challenge does not allow delivering, so it takes a saved run, and no trace');
-    assertFileKind(['run'], file, text);
-    const { tree, marks } = parseRunFile(text, inputName(file));
-    return await finishInTurns(new Grader(setup).grade(tree, marks), signal, TURN_SLICES);
+    assertFileKind(['run', 'scenario'], file, text);
+    const graded = await finishInTurns(gradeFile(setup, text, inputName(file)), signal, TURN_SLICES);
+    return graded && withWarnings(graded, warnings);
   } catch (error) {
     // A bug in one file's replay must not abort grading of the others.
     const reason = error instanceof Refusal ? error.message : `the replay hit a bug in Synod: ${String(error)}`;

@@ -14,7 +14,7 @@ export const gradeCommand = declareCommand(
     operand: {
       syntax: '<FILE...>',
       value: { ...path, words: Object.keys(challenges) },
-      help: 'saved runs, traces (a scenario, or a step in each line), or folders that hold them',
+      help: 'saved runs, scenarios, traces (a step in each line), or folders and zips that hold them',
     },
     options: {
       csv: flag('print the table as CSV'),

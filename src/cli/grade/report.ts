@@ -11,9 +11,6 @@ interface Grades {
   readonly par: number;
   readonly proof: string | null;
   readonly rows: readonly GradedFile[];
-  /** The number of files in the folders that are not named as runs. */
-  readonly skipped: number;
-  readonly takesTraces: boolean;
 }
 
 const FIELDS = ['file', 'outcome', 'moves', 'par', 'proved', 'branch', 'reason'] as const;
@@ -45,8 +42,7 @@ function json(grades: Grades): string {
     .join('');
 }
 
-function text({ title, par, proof, rows, skipped, takesTraces }: Grades): string {
-  const endings = takesTraces ? '.synod, .yaml, .yml, .json, .txt or .trace' : '.synod';
+function text({ title, par, proof, rows }: Grades): string {
   const table = [
     ['File', 'Outcome', 'Moves', 'Details'],
     ...rows.map((row) => {
@@ -65,14 +61,14 @@ function text({ title, par, proof, rows, skipped, takesTraces }: Grades): string
     '',
     ...table.map((cells) => cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')),
     '',
-    ...(skipped === 0 ? [] : [`Skipped ${skipped} ${skipped === 1 ? 'file' : 'files'} not ending in ${endings}.`]),
     `${rows.filter(({ outcome }) => outcome === 'solved').length} of ${rows.length} solved.\n`,
   ].join('\n');
 }
 
-/** Whether a text is the result of an earlier grading. */
-export function isReport(saved: string): boolean {
-  return /^(\{"file":|file,outcome,|.*: par \d+, (best known|proved)\.)/.test(saved);
+/** Whether a file that starts so is the result of an earlier grading, also one that a spreadsheet has saved again. */
+export function isReport(start: Buffer): boolean {
+  const saved = new TextDecoder(start[0] === 0xff ? 'utf-16le' : 'utf-8').decode(start);
+  return /^(\{"file":|"?file"?[,;\t]"?outcome\b|.*: par \d+, (best known|proved)\..*\s+File +Outcome)/.test(saved);
 }
 
 export const reports = { text, csv, json };

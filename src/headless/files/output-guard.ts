@@ -73,7 +73,7 @@ function stringsIn(request: object, field: string): string[] {
 }
 
 /** Identifies a regular file across all its names and links. Returns null if there is no such file. */
-function fileIdentity(file: string | number): string | null {
+export function fileIdentity(file: string | number): string | null {
   let stats: BigIntStats;
   try {
     stats = typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });

@@ -17,6 +17,7 @@ import { OverwriteDetector } from './overwrites.ts';
 import { Reach } from './dead-ends.ts';
 import type { ChallengeHeader } from './setup.ts';
 import { meantGoals } from './values.ts';
+import { quotedGoal } from './verdict.ts';
 
 const isMissed = ({ state }: ExpectationState): boolean => state === 'broken' || state === 'not-evaluated';
 
@@ -113,10 +114,10 @@ export class GoalTracker {
     if (first === undefined) return null;
     if (first.state === 'not-evaluated') {
       const cause = this.#whyStuck === null ? '' : `, because ${this.#whyStuck}`;
-      return `“${first.text}” could not be judged: ${first.why}${cause}`;
+      return `${quotedGoal(first.text)} could not be judged: ${first.why}${cause}`;
     }
     const isOutOfReach = [...this.#outOfReach.values()].includes(first.why);
-    return `“${first.text}” ${isOutOfReach ? 'is out of reach' : 'was not met'}: ${first.why}`;
+    return `${quotedGoal(first.text)} ${isOutOfReach ? 'is out of reach' : 'was not met'}: ${first.why}`;
   }
 
   /** Returns the state of each part of the goal. For an open part, `why` tells how far it has come, if at all. */

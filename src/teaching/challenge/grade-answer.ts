@@ -1,10 +1,11 @@
 /** Grades a handed-in trace. It is played into a run first, so that one judge grades traces and runs. */
 import { playedSteps } from '#simulator/played-steps.ts';
 import { Judge, WORK_MAX } from './judge.ts';
-import { playAnswer, type PlayedAnswer } from './play-answer.ts';
+import { playAnswer, type Lateness, type PlayedAnswer } from './play-answer.ts';
 import { readAnswer, type ChallengeAnswer } from './read-answer.ts';
 import type { ChallengeSetup } from './setup.ts';
 import { withWarnings, type Grade } from './verdict.ts';
+import { shortDelivery } from './short-delivery.ts';
 
 const HOW_TO_RUN = 'no time passes By hand: end a text with the line "let it run", or give a scenario "until"';
 
@@ -26,6 +27,7 @@ export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string):
     (yield* whyStuck(played)) ?? reason,
     outcome === 'solved' && obstacle !== null && `after the goal, ${obstacle.reason}`,
     outcome === 'unfinished' && isByHand && judge.lacksOnlyTime && HOW_TO_RUN,
+    (outcome === 'unfinished' || outcome === 'failed') && (yield* shortDelivery(setup, answer, played)),
     ...answer.warnings,
   ];
   const moves = outcome === 'solved' ? judge.verdict.moves : null;
@@ -47,19 +49,28 @@ function* judgedAsMeant(setup: ChallengeSetup, answer: ChallengeAnswer): Generat
     if (!atLastStep.judge.lacksOnlyTime) return atLastStep;
   }
   const first = yield* judged(setup, answer);
+  // A scenario does not record where in its instant a command came, or the run ended.
   const enters = answer.commands.some(({ command }) => command.type === 'by-hand');
-  if (first.obstacle === null || first.judge.isDecided || !enters) return first;
-  // A scenario does not record where in its instant a command came.
-  const second = yield* judged(setup, answer, true);
-  return second.obstacle === null ? second : first;
+  if (enters && first.obstacle !== null && !first.judge.isDecided) {
+    const second = yield* judged(setup, answer, 'by-hand');
+    if (second.obstacle === null) return second;
+  }
+  if (!answer.isSaved || answer.until === null || ['solved', 'too-long'].includes(first.judge.verdict.outcome))
+    return first;
+  const until = Math.min(answer.until + 1, setup.header.challenge.until);
+  for (const late of ['none', 'all'] as const) {
+    const other = yield* judged(setup, { ...answer, until }, late);
+    if (other.judge.verdict.outcome === 'solved') return other;
+  }
+  return first;
 }
 
 function* judged(
   { header, workMax = WORK_MAX }: ChallengeSetup,
   answer: ChallengeAnswer,
-  entersLate = false,
+  late: Lateness = 'none',
 ): Generator<void, JudgedAnswer> {
-  const played = yield* playAnswer(header, answer, workMax, entersLate);
+  const played = yield* playAnswer(header, answer, workMax, late);
   const judge = new Judge(header, workMax);
   for (const _ of judge.follow(played.run, played.end)) {
     if (judge.isDecided) break;

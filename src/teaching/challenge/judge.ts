@@ -17,7 +17,7 @@ import { sameJson } from '#util/json.ts';
 import { GoalTracker } from './goal.ts';
 import { MoveCount } from './move-count.ts';
 import { setupCommands, type ChallengeHeader } from './setup.ts';
-import { withWarnings, type ChallengeVerdict, type GradeOutcome } from './verdict.ts';
+import { quotedGoal, withWarnings, type ChallengeVerdict, type GradeOutcome } from './verdict.ts';
 
 /** The work limit for one run. Work is counted, not timed, so that every machine gives the same verdict. */
 export const WORK_MAX = 500_000;
@@ -65,7 +65,7 @@ export class Judge {
     const verdict = this.#verdictOf('unfinished', '');
     const open = verdict.goal
       .filter(({ state }) => state === 'open')
-      .map(({ text, why }) => (why === '' ? `“${text}”` : `“${text}” (${why})`));
+      .map(({ text, why }) => (why === '' ? quotedGoal(text) : `${quotedGoal(text)} (${why})`));
     const missing = `${new Intl.ListFormat('en-GB').format(open)} ${open.length === 1 ? 'is' : 'are'}`;
     const place = this.#cluster.scheduler.hand === null ? `at ${this.#time}` : 'By hand';
     return { ...verdict, reason: `the run ends ${place}, before ${missing} decided` };

@@ -24,18 +24,22 @@ export interface PlayedAnswer {
   /** The first line whose step began but could not finish, such as a lost election. */
   readonly stuckLine: string | null;
   readonly isByHand: boolean;
+  /** The number of events after each line that was played. */
+  readonly lineEnds: readonly number[];
 }
+
+/** Which commands come after the other events of their instant, as they do after single steps. */
+export type Lateness = 'none' | 'by-hand' | 'all';
 
 /**
  * Yields at each line and time slice.
  * @param workMax the judge's limit, past which nothing needs to be played
- * @param entersLate whether By hand begins after the other events of its instant, as it does after single steps
  */
 export function* playAnswer(
   header: ChallengeHeader,
   answer: ChallengeAnswer,
   workMax: number,
-  entersLate = false,
+  late: Lateness = 'none',
 ): Generator<void, PlayedAnswer> {
   const { lines, commands, until } = answer;
   // The script knows how to wait for a condition and to find the leader. The judge counts such commands as moves.
@@ -44,7 +48,7 @@ export function* playAnswer(
   const obstacle = (lines && (yield* player.playLines(lines))) ?? null;
   if (obstacle !== null || until === null) return player.result(obstacle);
   if (lines !== null) player.letRun();
-  return player.result(yield* player.playCommands(commands.filter(isPlain), until, entersLate));
+  return player.result(yield* player.playCommands(commands.filter(isPlain), until, late));
 }
 
 function isPlain(one: ScriptedCommand): one is TimedCommand {
@@ -54,6 +58,7 @@ function isPlain(one: ScriptedCommand): one is TimedCommand {
 class Player {
   readonly #header: ChallengeHeader;
   readonly #workMax: number;
+  readonly #lineEnds: number[] = [];
   #cluster: InlineCluster;
   #slices = 0;
   #stuckLine: string | null = null;
@@ -72,6 +77,7 @@ class Player {
       obstacle,
       stuckLine: this.#stuckLine,
       isByHand: hand !== null,
+      lineEnds: this.#lineEnds,
     };
   }
 
@@ -95,6 +101,7 @@ class Player {
         if (obstacle !== null) return placed(obstacle, line);
         if (command.type === 'step' && this.#cluster.scheduler.hand?.isStuck) this.#stuckLine ??= line;
       }
+      this.#lineEnds.push(this.#cluster.scheduler.log.seq);
     }
     return null;
   }
@@ -102,7 +109,7 @@ class Player {
   *playCommands(
     commands: readonly TimedCommand[],
     until: number,
-    entersLate: boolean,
+    late: Lateness,
   ): Generator<void, AnswerFailure | null> {
     const { scheduler } = this.#cluster;
     for (const { at, command } of commands.filter((one) => one.at < until).sort((a, b) => a.at - b.at)) {
@@ -110,7 +117,7 @@ class Player {
       if (scheduler.now < at) break;
       const enters = command.type === 'by-hand' && command.on;
       // The window opens with the nodes started.
-      if (enters && (entersLate || at === 0)) this.#settle();
+      if (late === 'all' || (enters && (late === 'by-hand' || at === 0))) this.#settle();
       while (scheduler.isScriptDue()) this.#cluster.executeWindow(scheduler.plan(at + 1, true));
       if (scheduler.hand !== null) this.#settle();
       const obstacle = this.#give(command);

@@ -1,17 +1,21 @@
 /** Reads an answer that is handed in as a trace. Only its moves are taken: the set-up is always the challenge's. */
 import type { Command } from '#engine/cluster/commands/commands.ts';
+import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
+import { ProseFinder } from '#engine/cluster/hand/grammar/prose.ts';
 import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
 import { kindOf } from '#engine/cluster/run-file/kind.ts';
 import { namesRole } from '#engine/cluster/script/leader-placeholder.ts';
 import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
-import { lineText, readHandText } from '#scenario/hand/text.ts';
+import { lineText, readHandText, type ReadText } from '#scenario/hand/text.ts';
 import { readScenarioSource, scenarioIn } from '#scenario/parse.ts';
 import { withNodeIds } from '#scenario/names.ts';
 import { sameJson } from '#util/json.ts';
 import { Refusal } from '#util/refusal.ts';
+import { closestName } from '#util/spelling.ts';
 import type { SettingsTree } from './engines.ts';
 import type { ChallengeHeader, ChallengeSetup } from './setup.ts';
+import { ownSetupOf } from './own-setup.ts';
 
 export interface AnswerLine {
   readonly command: Command | 'wait';
@@ -29,11 +33,17 @@ export interface ChallengeAnswer {
   readonly until: number | null;
   /** In a copy of the challenge's file, `until` is the time limit, and not the student's choice. */
   readonly isCopy: boolean;
+  /** Whether it may have been saved from a run. */
+  readonly isSaved: boolean;
   readonly warnings: readonly string[];
 }
 
 const WAIT = /^[\s\d.)*-]*wait\.?\s*(#.*)?$/i;
 const LET_IT_RUN = /^[\s\d.)*-]*let it run\.?\s*(#.*)?$/i;
+
+/** A row quotes the start of the first few lines that it skips, and gives the numbers of the others. */
+const QUOTED_LINES = 5;
+const QUOTE_LENGTH = 40;
 
 /** The fields of a challenge that decide how steps and commands are read. */
 const SCOPE_FIELDS = [
@@ -50,10 +60,13 @@ const SCOPE_FIELDS = [
   VOTERS_FIELD,
 ];
 
+export function isScenarioText(text: string): boolean {
+  return kindOf(text) === 'scenario' || /(^|[{,])[ \t]*["']?(trace|commands)["']?\s*:/m.test(text);
+}
+
 /** @throws Refusal with the line that cannot be read */
 export function readAnswer(setup: ChallengeSetup, text: string, name: string): ChallengeAnswer {
-  const isScenario = kindOf(text) === 'scenario' || /(^|[{,])\s*["']?(trace|commands)["']?\s*:/m.test(text);
-  const answer = isScenario ? fromScenario(setup, text, name) : fromText(setup.header, text);
+  const answer = isScenarioText(text) ? fromScenario(setup, text, name) : fromText(setup.header, text);
   return withoutSetup(setup.header, answer);
 }
 
@@ -61,7 +74,12 @@ export function readAnswer(setup: ChallengeSetup, text: string, name: string): C
 function fromText(header: ChallengeHeader, text: string): ChallengeAnswer {
   const rows = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const plain = rows.map((row) => row.replace(WAIT, '').replace(LET_IT_RUN, '{ type: by-hand, on: false }'));
-  const read = readHandText(plain.join('\n'), header);
+  const whole = readHandText(plain.join('\n'), header);
+  const prose = proseIn(rows, whole, header);
+  const read =
+    prose.length === 0
+      ? whole
+      : readHandText(plain.map((row, at) => (prose.includes(at) ? '' : row)).join('\n'), header);
   const told = ({ line, message }: (typeof read.problems)[number]) => `line ${line}: ${message}`;
   if (read.problems.length > 0) throw new Refusal(told(read.problems[0]!));
   if (read.lines.length === 0) throw new Refusal('the file has no step');
@@ -78,15 +96,41 @@ function fromText(header: ChallengeHeader, text: string): ChallengeAnswer {
     commands: [],
     until: isByHand ? null : header.challenge.until,
     isCopy: false,
-    warnings: read.warnings.map(told),
+    isSaved: false,
+    warnings: [...(prose.length === 0 ? [] : [skippedText(rows, prose)]), ...read.warnings.map(told)],
   };
 }
 
+/** Returns the indexes of the rows that are prose. Without any step, there is nothing that prose could stand around. */
+function proseIn(rows: readonly string[], { lines, problems }: ReadText, header: ChallengeHeader): number[] {
+  if (problems.length === 0) return [];
+  const finder = new ProseFinder(header);
+  const steps = new Set(lines.map(({ row }) => row - 1));
+  const isTiming = (row: string): boolean =>
+    /^[\s\d.)*-]*(?:(?:then|now|finally),? )?(?:wait\b|let\b.{0,20}\brun)/i.test(row) ||
+    closestName(row.replace(/^[\s\d.)*-]+/, ''), ['wait', 'let it run']) !== undefined;
+  const unread = problems.map(({ line }) => line - 1);
+  const end = unread.findIndex((at) => isTiming(rows[at]!) || !finder.isProse(rows, at, steps));
+  return end >= 0 ? unread.slice(0, end) : steps.size === 0 ? [] : unread;
+}
+
+function skippedText(rows: readonly string[], prose: readonly number[]): string {
+  const named = prose.map((at, index) => {
+    const letters = Array.from(rows[at]!.trim());
+    const start =
+      letters.length > QUOTE_LENGTH ? `${letters.slice(0, QUOTE_LENGTH).join('').trimEnd()}…` : letters.join('');
+    return index < QUOTED_LINES ? `${at + 1} (“${start}”)` : at + 1;
+  });
+  return `skipped as prose: ${prose.length === 1 ? 'line' : 'lines'} ${named.join(', ')}`;
+}
+
 function fromScenario({ header, stated }: ChallengeSetup, text: string, name: string): ChallengeAnswer {
+  const { differing = [], isSaved = false } = ownSetupOf({ header, stated }, text, name) ?? {};
   return readScenarioSource(text, name, (written) => {
     const given = written.given as SettingsTree;
     const own = withNodeIds(given) as SettingsTree;
-    if (own.trace === undefined && own.commands === undefined) throw new Refusal('the scenario has no "trace"');
+    if (own.trace === undefined && own.commands === undefined)
+      throw new Refusal(`the scenario has no "${allowsByHand(header) ? 'trace' : 'commands'}"`);
     const takesNames = header.names === undefined && own.nodes === header.nodes.length;
     const { trace, commands, until, remarks } = scenarioIn(written, {
       synod: 1,
@@ -96,7 +140,7 @@ function fromScenario({ header, stated }: ChallengeSetup, text: string, name: st
       ...picked(given, ['trace', 'commands', 'until']),
     });
     const ours: SettingsTree = { ...header, nodes: header.nodes.length };
-    const ignored = ['protocol', 'nodes', 'seed', 'mutant', 'given'].filter(
+    const ignored = ['protocol', 'nodes', 'seed', 'mutant', 'given', 'links'].filter(
       (field) => field in own && ![ours[field], stated[field]].some((one) => sameJson(one, given[field])),
     );
     return {
@@ -105,9 +149,12 @@ function fromScenario({ header, stated }: ChallengeSetup, text: string, name: st
       commands,
       until: trace?.thenRuns === false ? null : Math.min(until ?? Infinity, header.challenge.until),
       isCopy: 'challenge' in given,
+      isSaved,
       warnings: [
-        ...ignored.map((field) => `"${field}" is not as in the challenge, and was ignored`),
-        ...remarks.filter((remark) => /: trace\b/.test(remark)),
+        ...[...new Set([...ignored, ...differing])].map(
+          (field) => `"${field}" is not as in the challenge, and was ignored`,
+        ),
+        ...remarks.filter((remark) => /: trace\b|: commands\b.* was read as/.test(remark)),
       ],
     };
   });

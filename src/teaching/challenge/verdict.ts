@@ -57,3 +57,8 @@ export interface ChallengeStatus extends ChallengeVerdict {
 export function scoreText(moves: number, par: number): string {
   return moves === par ? 'at par' : `${Math.abs(moves - par)} ${moves < par ? 'under' : 'over'} par`;
 }
+
+/** Quotes a part of a goal. A value that is quoted within it gets single marks. */
+export function quotedGoal(text: string): string {
+  return `“${text.replace(/"([^"]*)"/g, '‘$1’')}”`;
+}

@@ -216,7 +216,7 @@ test('synod grade gives every file a row, in each format', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-grade-'));
   const output = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const warnings = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  writeFileSync(join(folder, 'anna.yaml'), HOMEWORK);
+  writeFileSync(join(folder, 'anna.pdf'), '%PDF-1.7');
   onTestFinished(() => {
     warnings.mockRestore();
     output.mockRestore();
@@ -234,20 +234,17 @@ test('synod grade gives every file a row, in each format', async () => {
   expect(await grade(gradeCommand.read(['fewest-cuts', folder, '--strict']))).toBe(7);
   warnings.mockClear();
   const rows = (await printed('--json')).map((line) => JSON.parse(line));
-  expect(warnings.mock.calls.flat()).toEqual([
-    expect.stringMatching(/skipped .*anna.yaml/),
-    expect.stringMatching(/missing: there is no such file/),
-  ]);
-  const outcomes = [...Array(4).fill('damaged'), 'other-setup', 'forbidden-move', 'solved'];
+  expect(warnings.mock.calls.flat()).toEqual([expect.stringMatching(/missing: there is no such file/)]);
+  const outcomes = [...Array(3).fill('damaged'), 'other-setup', 'other-setup', 'forbidden-move', 'solved', 'damaged'];
   expect(rows.map(({ outcome }) => outcome)).toEqual(outcomes);
-  expect(new Set(rows.map(({ reason }) => reason)).size).toBe(7);
-  expect((await printed('--csv')).at(-1)).toBe(`"${join(folder, '5, é.synod')}",solved,8,8,true,,`);
-  expect((await printed()).slice(-2)).toEqual(['Skipped 1 file not ending in .synod.', '1 of 7 solved.']);
+  expect(new Set(rows.map(({ reason }) => reason)).size).toBe(8);
+  expect((await printed('--csv')).at(-2)).toBe(`"${join(folder, '5, é.synod')}",solved,8,8,true,,`);
+  expect((await printed()).at(-1)).toBe('1 of 8 solved.');
 
   for (const name of ['ben/pictures', 'cleo', 'dan']) mkdirSync(join(folder, name), { recursive: true });
-  for (const name of ['ben/hw.synod', 'cleo/hw.zip', 'dan/hw.synod.json']) writeFileSync(join(folder, name), good);
+  for (const name of ['ben/hw.synod', 'dan/hw.synod.json']) writeFileSync(join(folder, name), good);
   expect((await printed()).slice(-6).join('\n')).toMatch(
-    /hw.synod +solved.*\n.*cleo +damaged.*holds no .synod file\n.*dan +damaged.*\n\nSkipped 3 files.*\n2 of 10 solved/,
+    /hw.synod +solved.*\n.*cleo +damaged.*holds no .synod file\n.*json +solved.*\n\n3 of 11 solved/,
   );
 
   mkdirSync(join(folder, 'empty'));

@@ -209,7 +209,7 @@ function strayWords({ words, failure: { at }, roster }: Cursor): string[] {
 }
 
 /** Returns how some words of a line would read by themselves. @param refusals receives why a form that fits is refused */
-function readingIn(words: readonly Word[], roster: Roster, refusals: string[] = []): Reading | undefined {
+export function readingIn(words: readonly Word[], roster: Roster, refusals: string[] = []): Reading | undefined {
   for (const form of FORMS.filter((one) => isAvailable(one, roster)))
     for (const rule of form.spellings) {
       const cursor = new Cursor(words, roster, false);
