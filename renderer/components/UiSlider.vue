@@ -2,6 +2,9 @@
 import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
 import { gripSlider } from '../lib/slider-grip.ts';
 
+/** A finger that has moved this far sideways is not scrolling, px. */
+const SLIDE_PX = 8;
+
 defineProps<{
   label: string;
   min: number;
@@ -12,6 +15,28 @@ defineProps<{
   disabled?: boolean;
 }>();
 const value = defineModel<number>({ required: true });
+/** A finger's press, which is held back while it may be the start of a scroll. */
+let held: PointerEvent | null = null;
+
+function press(event: PointerEvent): void {
+  if (held !== null) return;
+  gripSlider(event);
+  if (event.pointerType !== 'touch') return;
+  held = event;
+  event.stopPropagation();
+}
+
+/** Passes the held press on once it proves to be a tap or a slide. A scroll cancels the pointer instead. */
+function follow(event: PointerEvent): void {
+  if (held === null) return;
+  const isSlide = Math.abs(event.clientX - held.clientX) > Math.max(SLIDE_PX, Math.abs(event.clientY - held.clientY));
+  if (event.type === 'pointermove') {
+    event.stopPropagation();
+    if (!isSlide) return;
+  }
+  if (event.type !== 'pointercancel') held.target!.dispatchEvent(new PointerEvent('pointerdown', held));
+  held = null;
+}
 </script>
 
 <template>
@@ -22,7 +47,10 @@ const value = defineModel<number>({ required: true });
     :max="max"
     :step="step"
     :disabled="disabled"
-    @pointerdown.capture="gripSlider"
+    @pointerdown.capture="press"
+    @pointermove.capture="follow"
+    @pointerup.capture="follow"
+    @pointercancel="follow"
     @keydown.capture="gripSlider"
     @update:model-value="(next) => next !== undefined && (value = next[0]!)"
   >
@@ -37,7 +65,7 @@ const value = defineModel<number>({ required: true });
   display: flex;
   align-items: center;
   height: 24px;
-  touch-action: none;
+  touch-action: pan-y;
 }
 
 .track {

@@ -337,7 +337,7 @@ export class Person {
   /** Opens the settings. Returns whether they were closed. */
   async openSettings(): Promise<boolean> {
     const closed = (await this.settings.count()) === 0;
-    if (closed && (await this.app.isCompact())) await this.show('Network');
+    if (closed && (await this.app.isCompact())) await this.show('Settings');
     else if (closed) await this.page.getByRole('button', { name: 'Settings', exact: true }).click();
     await waitForLazyParts(this.page);
     return closed;

@@ -39,7 +39,7 @@ const tabs = computed(() => {
     ...(column.card === null ? [] : [{ id: 'task', label: task, show: () => ui.showInSheet('task') }]),
     viewTab(ui.lowerTab),
     { id: 'story', label: column.home, show: () => (column.closePanel(), ui.showBeside('story')) },
-    { id: 'settings', label: 'Network', show: ui.showSettings },
+    { id: 'settings', label: 'Settings', show: ui.showSettings },
   ];
 });
 const selected = computed(() => {

@@ -31,17 +31,6 @@ fieldset:disabled:not(.forbidden) :deep(:is(.segment, .field, .unit, .switch, .s
   pointer-events: none;
 }
 
-/* A finger that scrolls the settings must not change them, so only a slider's thumb takes it. */
-@media (pointer: coarse) {
-  fieldset :deep(.slider) {
-    pointer-events: none;
-  }
-
-  fieldset:enabled :deep(.thumb) {
-    pointer-events: auto;
-  }
-}
-
 fieldset:disabled {
   cursor: not-allowed;
 }

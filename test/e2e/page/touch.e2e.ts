@@ -43,3 +43,33 @@ test('a finger drags, heals, crashes, restarts, opens a menu, undoes and steps @
   await expect(headline).not.toHaveText(before);
   await expect(page.getByRole('tooltip')).toHaveCount(0);
 });
+
+test('a slider takes a tap and a slide, and a swipe across it only scrolls @page @slow', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1 });
+  await app.resize(390, 664);
+  await person.openSettings();
+  const thumb = person.slider('Loss').first();
+  const value = async () => Number(await thumb.getAttribute('aria-valuenow'));
+  const level = async () => (await thumb.boundingBox())!.y + 12;
+  const y = await level();
+
+  await touch(page, [{ x: 100, y }]);
+  await expect.poll(value).toBeGreaterThan(0);
+  await expect(page.getByRole('button', { name: /^Undo/ })).toBeEnabled();
+  const tapped = await value();
+  await touch(
+    page,
+    [200, 230, 260].map((x) => ({ x, y })),
+  );
+  await expect.poll(value).toBeGreaterThan(tapped);
+  await app.waitForPaint();
+  const slid = await value();
+  const onThumb = (await thumb.boundingBox())!.x + 12;
+  await touch(
+    page,
+    [0, 4, 30, 60].map((up) => ({ x: onThumb + up / 4, y: y - up })),
+  );
+  await expect.poll(level).toBeLessThan(y);
+  expect(await value()).toBe(slid);
+});

@@ -138,7 +138,7 @@ steps:
     point: latency
     hint: >
       In “Settings”, scroll down and open “Elections”. Set the longest timeout to 4000 ms and the shortest to 2000 ms,
-      then choose “Run it”. On a small screen, “Settings” is under “Views”.
+      then choose “Run it”. On a small screen, that button is under “Task”.
     do:
       - { type: configure, config: { electionMin: 2 s, electionMax: 4 s } }
     done: a node leads
