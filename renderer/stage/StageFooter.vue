@@ -8,7 +8,7 @@ import HoldBar from './packets/HoldBar.vue';
 import StageLegend from './packets/StageLegend.vue';
 import StageTools from './StageTools.vue';
 
-const props = defineProps<{ held: number }>();
+const props = defineProps<{ held: number; width: number }>();
 
 const run = useRun();
 const ui = useUi();
@@ -20,7 +20,7 @@ const offersByHand = computed(() => run.whyNot('step') === null && !ui.compared)
 
 <template>
   <div class="footer flex-row space-between" data-no-drag>
-    <StageLegend />
+    <StageLegend :stage-width="width" />
     <HoldBar v-if="holding" :held="held" />
     <div class="right flex-row gap-2 no-shrink">
       <span v-if="offersByHand" :class="{ offer: !byHand.active }">

@@ -27,6 +27,8 @@ const LETTER_PX = 6.9;
 /** In a narrower box the headline wraps, in lines of this height, px. */
 const ONE_LINE_WIDTH = 576;
 const WRAPPED_LINE = 18;
+/** A sentence that must be shown takes two smaller lines if need be. They hold this many times as much. */
+const SMALL_LINES = 2.2;
 
 const ProgramVerdict = onDemand(() => import('../panels/program/ProgramVerdict.vue'));
 
@@ -121,15 +123,17 @@ function detailSentences(): readonly string[] {
 const detailRoom = computed(() => {
   const width = size.value.width || Infinity;
   if (wraps.value) return width * ((props.low ? 2 : 3) - Math.round(titleSize.value.height / WRAPPED_LINE));
-  return props.low ? width - titleSize.value.width : width;
+  return props.low ? width - titleSize.value.width - 12 : width;
 });
+
+const fits = (line: string, lines = 1): boolean => line.length * LETTER_PX <= lines * detailRoom.value;
 
 /** As many whole sentences as fit. */
 const detail = computed(() => {
   const said = isMoving.value || stepping.said === '' ? [] : [stepping.said];
   const sentences = [...said, ...detailSentences()];
   const kept = wraps.value || props.low ? 0 : isMoving.value ? 1 : said.length;
-  while (sentences.length > kept && sentences.join(' ').length * LETTER_PX > detailRoom.value) sentences.pop();
+  while (sentences.length > 0 && !fits(sentences.join(' '), sentences.length > kept ? 1 : SMALL_LINES)) sentences.pop();
   return sentences.join(' ');
 });
 const asks = computed(
@@ -148,7 +152,7 @@ const asks = computed(
     :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.program !== null }"
   >
     <p ref="title" class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
-    <p class="why" :title="detail"><NodeText :text="detail" /></p>
+    <p class="why" :class="{ long: !fits(detail) }"><NodeText :text="detail" /></p>
   </div>
 </template>
 
@@ -193,11 +197,17 @@ const asks = computed(
 
 .why {
   margin-top: -2px;
-  overflow: hidden;
-  text-overflow: ellipsis;
+  overflow-wrap: anywhere;
+  white-space: normal;
   color: var(--text-2);
   font-size: 14px;
   line-height: 18px;
+}
+
+.long {
+  margin-top: -4px;
+  font-size: 12px;
+  line-height: 14px;
 }
 
 .low:not(.wraps) {

@@ -378,6 +378,7 @@ function sideOf(node: NodeId): Side {
           v-if="hasRun && !ui.presenting"
           :class="{ away: previewText !== '' || knife.isOut.value }"
           :held="held"
+          :width="size.width"
         />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :size="size" :top="room.top" />
         <p v-else-if="showsHint" class="hint"><Hand aria-hidden="true" />Drag a node off its island to cut its links</p>

@@ -5,7 +5,8 @@ import { mediaQuery, persistedRef, readPreference, writePreference } from './per
 
 /** `story` means that the side is at home, with the story or the steps. */
 const sideTabs = ['story', 'node', 'checks', 'branches', 'settings'] as const;
-export type SideTab = (typeof sideTabs)[number];
+/** The legend borrows the side where the stage is too narrow for it. No menu lists it, and no session starts with it. */
+export type SideTab = (typeof sideTabs)[number] | 'legend';
 const lowerTabs = ['rows', 'results', 'diagram', 'log', 'database', 'history', 'stderr'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
 const clientTabs: readonly LowerTab[] = ['database', 'history'];
@@ -99,7 +100,7 @@ export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation
     },
   });
   const tab = computed({
-    get: (): SideTab => (panels.value.includes(sideTab.value) ? sideTab.value : 'story'),
+    get: (): SideTab => (sideTab.value === 'legend' || panels.value.includes(sideTab.value) ? sideTab.value : 'story'),
     set(next: SideTab) {
       if (host !== null) return host.showTab(next);
       sideTab.value = next;

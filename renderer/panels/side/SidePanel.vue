@@ -8,6 +8,7 @@ import TextMenu from '../../components/TextMenu.vue';
 import ToastList from '../../components/ToastList.vue';
 import LessonOffer from '../../learn/LessonOffer.vue';
 import { onDemand } from '../../lib/on-demand.ts';
+import LegendCard from '../../stage/packets/LegendCard.vue';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
@@ -21,6 +22,7 @@ import PanelItems from './PanelItems.vue';
 
 const StepsPanel = onDemand(() => import('../steps/StepsPanel.vue'));
 const panels = {
+  legend: LegendCard,
   node: onDemand(() => import('./NodePanel.vue')),
   why: onDemand(() => import('../why/WhyPanel.vue')),
   checks: onDemand(() => import('../checks/ChecksPanel.vue')),

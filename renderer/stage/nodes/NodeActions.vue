@@ -10,9 +10,12 @@ import { isAlone } from '../../actions/partition.ts';
 import NodeText from '../../components/NodeText.vue';
 import { isTouch } from '../../lib/pointer.ts';
 import { elementBounds } from '../../lib/scale.ts';
-import { useSize } from '../../lib/use-size.ts';
+import { useSize, type ElementSize } from '../../lib/use-size.ts';
 import { useRun } from '../../stores/run.ts';
 import { openMenuOf } from '../gestures/subject.ts';
+
+/** Where a row would cover nodes, the actions stand in a column under a short name. Sizes, px. */
+const COLUMN = { width: 60, nameHeight: 16, nameLetters: 4 };
 
 const { node, layout, stage } = defineProps<{ node: NodeId; layout: StageLayout; stage: HTMLElement }>();
 const emit = defineEmits<{ inspect: [node: NodeId]; close: [] }>();
@@ -22,6 +25,7 @@ const { offered, bind, perform } = useActions();
 const isForFinger = isTouch.value;
 const bar = useTemplateRef<HTMLElement>('bar');
 const size = useSize(bar);
+const row = computed<ElementSize>((before) => (before && size.value.width < size.value.height ? before : size.value));
 const actions = computed(() =>
   Object.entries({
     crash: 'Crash',
@@ -29,12 +33,15 @@ const actions = computed(() =>
     ...(isAlone(run, node) ? { join: 'Join' } : { isolate: 'Isolate' }),
   }).filter(([id]) => offered().some((action) => action.id === id) && bind(id, node).blocked === null),
 );
-const position = computed(() => {
+const place = computed(() => {
   const origin = elementBounds(stage);
   const controls = [...stage.parentElement!.querySelectorAll('button:not(.node, .caption, .none, .node-action)')];
   const taken = controls.map((control) => shifted(elementBounds(control), -origin.left, -origin.top));
-  const { left, top } = actionsRect(layout, node, size.value, taken);
-  return { left: `${left}px`, top: `${top}px` };
+  const column = { width: COLUMN.width, height: COLUMN.nameHeight + (actions.value.length + 2) * row.value.height };
+  const mayStand = row.value.width > 0 && nameOf(node).length <= COLUMN.nameLetters;
+  const { left, top, right, bottom } = actionsRect(layout, node, [row.value, ...(mayStand ? [column] : [])], taken);
+  const upright = bottom - top > right - left;
+  return { upright, style: { left: `${left}px`, top: `${top}px`, height: upright ? `${bottom - top}px` : '' } };
 });
 
 function closeIfOutside({ target }: Event): void {
@@ -49,8 +56,8 @@ onUnmounted(() => document.removeEventListener('pointerdown', closeIfOutside));
   <div
     ref="bar"
     class="node-actions flex-row"
-    :class="{ touch: isForFinger }"
-    :style="position"
+    :class="{ touch: isForFinger, upright: place.upright }"
+    :style="place.style"
     role="group"
     :aria-label="`Actions of ${nameOf(node)}`"
     data-no-drag
@@ -93,6 +100,21 @@ onUnmounted(() => document.removeEventListener('pointerdown', closeIfOutside));
   max-width: 130px;
   padding: 0 2px 0 10px;
   overflow-wrap: anywhere;
+}
+
+.upright {
+  display: grid;
+  grid-template: 16px / 60px;
+  grid-auto-rows: minmax(0, 1fr);
+}
+
+.upright .button {
+  height: 100%;
+}
+
+.upright .name {
+  padding: 4px 0 0;
+  text-align: center;
 }
 
 .touch {

@@ -136,32 +136,27 @@ const crown = computed(() =>
 
 <style scoped>
 .legend-card {
+  max-height: 100%;
+  padding: var(--space-2) var(--space-3);
+  color: var(--text-2);
+  font-size: var(--size-m);
+  line-height: 19px;
+  overflow-y: auto;
+}
+
+.floating {
   position: absolute;
   z-index: 6;
   bottom: calc(100% + 2px);
   left: 4px;
   width: clamp(280px, 38cqw, 400px);
   max-height: calc(100cqh - 92px);
-  padding: var(--space-2) var(--space-3);
   border: 1px solid var(--line);
   border-radius: var(--radius-3);
   background: var(--surface);
   box-shadow: var(--shadow-2);
-  color: var(--text-2);
-  font-size: var(--size-m);
-  line-height: 19px;
-  overflow-y: auto;
   touch-action: pan-y;
   pointer-events: auto;
-}
-
-/* The islands have no room beside the card, so it takes the whole stage. */
-@container (max-width: 599px) {
-  .legend-card {
-    left: -4px;
-    width: calc(100cqw - 8px);
-    max-height: calc(100cqh - 38px);
-  }
 }
 
 .kinds {

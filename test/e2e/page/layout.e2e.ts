@@ -44,6 +44,22 @@ async function expectLaidOut(person: Person, what: string, parts: readonly strin
   expect.soft(faults, what).toEqual([]);
 }
 
+/** Taps each node, whose actions must leave the headline and the stage's buttons free. */
+async function expectActionsClear({ page }: Person, alsoFree: string): Promise<void> {
+  for (const disc of await page.locator('[data-node] .disc').all()) {
+    await disc.tap();
+    const covered = await page.locator('.node-actions').evaluate((actions, parts) => {
+      const own = actions.getBoundingClientRect();
+      return [...document.querySelectorAll(parts)].flatMap((part) => {
+        const { left, right, top, bottom } = part.getBoundingClientRect();
+        return left < own.right && own.left < right && top < own.bottom && own.top < bottom ? part.textContent : [];
+      });
+    }, `#stage :is(.headline p, .questions, .footer button, ${alsoFree})`);
+    expect.soft(covered, `the actions of ${await disc.textContent()}`).toEqual([]);
+    await page.locator('.node-actions').dispatchEvent('click');
+  }
+}
+
 async function openExercise({ app, page }: Person, name: string): Promise<void> {
   await app.waitForRun((await app.request('learn:open', { name })).run);
   await page.locator('.stage.ready').waitFor();
@@ -61,6 +77,12 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
       await app.advance(12);
       await expectLaidOut(person, 'the first screen');
       await expectAccessible(person, 'the first screen');
+      if (hasTouch) await expectActionsClear(person, '.disc');
+      const legend = page.getByRole('button', { name: 'Legend' });
+      await legend.click();
+      await expectLaidOut(person, 'Legend', ['.legend-card']);
+      await legend.click();
+      await expect(page.locator('.legend-card')).toHaveCount(0);
       await app.show('Ballots');
       await expectLaidOut(person, 'Ballots');
       await page.keyboard.press('y');
@@ -72,6 +94,7 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
       await expect(person.island(5)).toBeVisible();
       await app.advance(10);
       await expectLaidOut(person, 'the log of a node that is cut off', ['[data-back]', '.heal button']);
+      if (hasTouch) await expectActionsClear(person, '.heal button');
       for (const view of VIEWS) {
         await app.show(view);
         await expectLaidOut(person, view);
@@ -104,6 +127,18 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
     });
   });
 }
+
+test('a step’s long sentence is whole below the headline @page', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ protocol: 'raft', seed: 7 });
+  await app.advance(9);
+  await app.resize(704, 900);
+  await page.locator('[data-action="step"]').click();
+  const line = page.locator('.headline .why');
+  await expect(line).toHaveText(/^n\d got .{90,}\.$/);
+  expect(await line.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  await expectLaidOut(person, 'a long sentence');
+});
 
 test('the check of the layout finds small text, a covered button and nested scrolling @page', async ({ page }) => {
   await page.setContent(`<i style="font-size: 11px">fine</i><button>Save</button>

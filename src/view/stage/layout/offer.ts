@@ -1,6 +1,6 @@
 import type { NodeId } from '#kit/protocol.ts';
 import { clamp, overlaps, rectAround, type Rect } from './geometry.ts';
-import type { StageLayout } from './layout.ts';
+import { roomOf, type StageLayout } from './layout.ts';
 import { keptIn } from './pack.ts';
 import { discRect, rectsOf, type Side } from './plate.ts';
 import { HEAL_SIZE } from './water.ts';
@@ -9,7 +9,9 @@ const OFFER_SIZE = { width: 112, height: 28 };
 /** A node's actions keep this far from the stage's edge and from the node, and are tried on a grid around it, px. */
 const ACTIONS = { margin: 4, gap: 12, step: 6, steps: 30 };
 /** What it costs the actions to cover something, in px of distance from their node. */
-const COVER_COST = { own: 1e4, node: 160, control: 70, headline: 20 };
+const COVER_COST = { own: 1e4, node: 300, control: 400, headline: 400 };
+/** On a low stage, a column of actions may shrink to this share of its height. */
+const SQUEEZE_MIN = 0.85;
 const WAYS: Record<Side, readonly [number, number]> = { below: [0, 1], above: [0, -1], right: [1, 0], left: [-1, 0] };
 
 /**
@@ -40,11 +42,15 @@ export function offerRect(layout: StageLayout, node: NodeId, hasWords: boolean):
     .reduce((best, rect) => (cost(rect) < cost(best) ? rect : best));
 }
 
-/** Returns the place of a node's actions: on the stage, near the node, and clear of nodes and `controls` if possible. */
+/**
+ * Returns the place of a node's actions: between headline and footer, near the node, and clear of nodes and `controls` if
+ * possible.
+ * @param sizes the shapes that the actions can take. The first is used even if the stage is too low for it
+ */
 export function actionsRect(
   { look, nodes, width, height, room }: StageLayout,
   node: NodeId,
-  size: { readonly width: number; readonly height: number },
+  sizes: readonly { readonly width: number; readonly height: number }[],
   controls: readonly Rect[],
 ): Rect {
   const { margin, gap, step, steps } = ACTIONS;
@@ -53,16 +59,19 @@ export function actionsRect(
   const discs = [...nodes].map(([one, at]) => discRect(look, { node: one, ...at }));
   const costOf = (rect: Rect): number =>
     Math.hypot(x - clamp(x, rect.left, rect.right), y - clamp(y, rect.top, rect.bottom)) +
-    Math.hypot(x - rect.left - size.width / 2, y - rect.top - size.height / 2) / 10 +
+    Math.hypot(x - (rect.left + rect.right) / 2, y - (rect.top + rect.bottom) / 2) / 10 +
     COVER_COST.own * Number(overlaps(rect, own, gap)) +
     COVER_COST.node * discs.filter((disc) => overlaps(rect, disc, 2)).length +
     COVER_COST.control * controls.filter((control) => overlaps(rect, control)).length +
     COVER_COST.headline * Number(rect.top < room.top);
-  const area = { left: margin, top: margin, right: width - margin, bottom: height - margin };
+  const { top, bottom } = roomOf(width, height);
+  const area = { left: margin, top, right: width - margin, bottom: bottom - 1 };
   const offsets = Array.from({ length: 2 * steps + 1 }, (_, i) => (i - steps) * step);
-  return offsets
-    .flatMap((dx) => offsets.map((dy) => keptIn({ ...size, wanted: { x: x + dx, y: y + dy }, weight: 1 }, area)))
-    .map((centre) => rectAround(centre, size))
+  const centres = offsets.flatMap((dx) => offsets.map((dy) => ({ x: x + dx, y: y + dy })));
+  return sizes
+    .filter((size, i) => i === 0 || size.height * SQUEEZE_MIN <= area.bottom - top)
+    .map((size, i) => (i === 0 ? size : { ...size, height: Math.min(size.height, area.bottom - top) }))
+    .flatMap((size) => centres.map((wanted) => rectAround(keptIn({ ...size, wanted, weight: 1 }, area), size)))
     .map((rect) => ({ rect, cost: costOf(rect) }))
     .reduce((best, spot) => (spot.cost < best.cost ? spot : best)).rect;
 }

@@ -323,10 +323,20 @@ describe('on a phone', () => {
     );
   });
 
-  it('the actions of a node are on the stage, and cover no node', () => {
+  it('the actions of a node are on the stage, and cover no node, headline or footer', () => {
     const layout = layOut({ groups: [nodesUpTo(5)], ...phone });
     for (const node of layout.nodes.keys()) {
-      const bar = actionsRect(layout, node, { width: 200, height: 44 }, []);
+      const bar = actionsRect(
+        layout,
+        node,
+        [
+          { width: 228, height: 44 },
+          { width: 60, height: 192 },
+        ],
+        [],
+      );
+      expect(bar.top).toBeGreaterThanOrEqual(layout.room.top);
+      expect(bar.bottom).toBeLessThan(layout.room.bottom);
       expect(Math.min(bar.left, bar.top, phone.width - bar.right, phone.height - bar.bottom)).toBeGreaterThan(0);
       for (const place of layout.nodes.values()) expect(isWithin(bar, place, layout.look.radius)).toBe(false);
     }
