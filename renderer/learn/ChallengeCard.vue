@@ -118,9 +118,7 @@ watch(
       <p v-if="run.past !== null" class="detail">You are viewing the past. This card judges the whole branch.</p>
       <template v-if="!isSolved">
         <h3 class="detail">
-          Allowed moves<template v-if="hasLimit"
-            >, with a time limit of {{ latencyText(challenge.until).replace(/ 0 s$/, '') }}</template
-          >
+          Allowed moves<template v-if="hasLimit">, with a time limit of {{ latencyText(challenge.until) }}</template>
         </h3>
         <ul class="moves small-text">
           <li v-for="{ text, control } in allowedMoves" :key="text">

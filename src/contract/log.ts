@@ -13,7 +13,7 @@ import { inRank, rankPhrase, readable, slotWord, type ShownRank } from '#kit/fac
 import { faceOf } from '#protocols/kits.ts';
 import type { LossCause, RunEvent } from '#engine/cluster/events/events.ts';
 import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
-import { latencyText } from '#util/format.ts';
+import { latencyText, withDurations } from '#util/format.ts';
 import { whyImpossible } from '#engine/cluster/hand/obstacles.ts';
 import { nodesIn, stepText } from '#engine/cluster/hand/step-text.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
@@ -302,4 +302,9 @@ export function packetText(protocol: AnyProtocol, packet: PacketWorld | null, re
 export function plainSentence(protocol: AnyProtocol, row: LogRow): string {
   const { event } = row;
   return event.type === 'violation' ? `a rule is broken: ${violationText(event.text)}` : sentence(protocol, row);
+}
+
+/** The plain sentence, with durations as the window writes them. */
+export function shownSentence(protocol: AnyProtocol, row: LogRow): string {
+  return withDurations(plainSentence(protocol, row));
 }

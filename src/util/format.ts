@@ -29,12 +29,31 @@ const QUOTE_OR_MOMENT = new RegExp(
   'g',
 );
 
+/** Matches a quotation, or else a time that begins the text, ends a range, or follows a word that makes it a duration. */
+const QUOTE_OR_DURATION = new RegExp(
+  String.raw`“[^”]*”|"(?:[^"\\]|\\.)*"|(?<=^|s–|\b(?:for|takes|of|in|within|after|plus|only|about|up to) )${AMOUNT.source}`,
+  'g',
+);
+
 /**
- * Rewrites the moments of a verdict for the window: `at 12.5 s` becomes `at 0:12.5`. Verdicts are also printed and
+ * Rewrites durations for the window, in the units of `latencyText`: `for 0.8 s` becomes `for 800 ms`. The terminal and
+ * JSON keep their released wording. Nothing is rounded, since a field may be read back.
+ */
+export function withDurations(text: string): string {
+  return text.replace(QUOTE_OR_DURATION, (whole, amount?: string, unit?: string) => {
+    if (unit === undefined || unit === 'min' || Number(amount) === 0) return whole;
+    const us = Math.round(Number(amount) * UNITS_US[unit]!);
+    if (us < 1_000_000) return us < 1000 ? `${us} µs` : `${us / 1000} ms`;
+    return `${us < 60_000_000 ? '' : `${Math.floor(us / 60_000_000)} min `}${(us % 60_000_000) / 1_000_000} s`;
+  });
+}
+
+/**
+ * Rewrites the times of a verdict for the window: `at 12.5 s` becomes `at 0:12.5`. Verdicts are also printed and
  * saved as JSON, where their wording must stay.
  */
 export function withMoments(verdict: string): string {
-  return verdict.replace(QUOTE_OR_MOMENT, (whole, time?: string) => {
+  return withDurations(verdict).replace(QUOTE_OR_MOMENT, (whole, time?: string) => {
     if (time === undefined) return whole;
     let us = 0;
     for (const [, amount, unit] of time.matchAll(AMOUNT)) us += Math.round(Number(amount) * UNITS_US[unit!]!);

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One line of the log, which unfolds into its events. */
 import { computed } from 'vue';
-import { plainSentence, type LogRow } from '#contract/index.ts';
+import { shownSentence, type LogRow } from '#contract/index.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';
@@ -57,7 +57,7 @@ const shown = (text: string, isVerdict: boolean): string =>
     <ol v-if="events !== null" class="events selectable" aria-label="Events of this line">
       <li v-for="row in events" :key="row.event.seq" :class="{ later: row.event.seq >= (run.past?.seq ?? Infinity) }">
         <span class="time">{{ places.ofEvent(row.event, 3) }}</span>
-        <SentenceText :text="shown(plainSentence(run.protocol, row), row.event.type === 'violation')" />
+        <SentenceText :text="shown(shownSentence(run.protocol, row), row.event.type === 'violation')" />
       </li>
     </ol>
   </div>

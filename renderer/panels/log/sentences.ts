@@ -1,5 +1,5 @@
 /** Returns a function that formats a row's sentence, cached for as long as the row lives. */
-import { plainSentence, type LogRow } from '#contract/index.ts';
+import { shownSentence, type LogRow } from '#contract/index.ts';
 import type { Face } from '#kit/face/face.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { namedParts } from '#view/model/named-parts.ts';
@@ -8,7 +8,7 @@ export function sentenceCache(protocol: () => AnyProtocol): (row: LogRow) => str
   const made = new WeakMap<LogRow, string>();
   return (row) => {
     let text = made.get(row);
-    if (text === undefined) made.set(row, (text = plainSentence(protocol(), row)));
+    if (text === undefined) made.set(row, (text = shownSentence(protocol(), row)));
     return text;
   };
 }

@@ -17,7 +17,7 @@ import { faceOf } from '#protocols/kits.ts';
 import { describeResult, isUserSession } from '#service/operation.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { Reader } from '#util/codec.ts';
-import { capital } from '#util/format.ts';
+import { capital, withDurations } from '#util/format.ts';
 import { breachText } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
@@ -372,7 +372,7 @@ export class Story {
   }
 
   private textOf(row: LogRow): string {
-    return capital(sentence(this.protocol, row));
+    return capital(withDurations(sentence(this.protocol, row)));
   }
 }
 

@@ -77,11 +77,11 @@ const faultIcons = { frozen: Snowflake, saving: Hourglass };
       <Crown />
     </span>
     <span
-      v-if="card.incarnation > 1 && (look.form !== 'tiny' || card.diskText !== '')"
+      v-if="card.restarts > 0 && (look.form !== 'tiny' || card.diskText !== '')"
       class="badge again"
       :class="{ unsafe: card.diskText !== '' }"
     >
-      <RotateCw />{{ card.incarnation }}
+      <RotateCw />{{ card.restarts }}
     </span>
     <span v-if="figure.faults.length > 0" class="faults">
       <span

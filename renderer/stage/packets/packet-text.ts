@@ -4,7 +4,7 @@ import { say, type Statement } from '#kit/face/claim.ts';
 import { slotWord, type Face } from '#kit/face/face.ts';
 import { nameOf, packetLabel, type AnyProtocol } from '#kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
-import { latencyText } from '#util/format.ts';
+import { latencyText, withDurations } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
 import { reportLabels } from './report-label.ts';
 
@@ -21,7 +21,7 @@ export function arrivalText({ waits }: PacketWorld, left: number): string {
 }
 
 export function packetText(protocol: AnyProtocol, { kind, body }: PacketWorld): string {
-  return protocol.describe(protocol.decode(kind, new Reader(body)));
+  return withDurations(protocol.describe(protocol.decode(kind, new Reader(body))));
 }
 
 const TYPE_MAX = 22;

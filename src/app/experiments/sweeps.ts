@@ -9,9 +9,10 @@ import { gridOf, SweepError } from '#experiments/sweep/grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from '#experiments/sweep/limits.ts';
 import { recordPiece, runCount, sweepPlan, type SweepResults } from '#experiments/sweep/results.ts';
 import { variablesOf } from '#experiments/sweep/settings.ts';
-import type { SweepStart, Sweep } from '#experiments/sweep/sweep.ts';
+import type { SweepReport, SweepStart, Sweep } from '#experiments/sweep/sweep.ts';
 import { sweepScenario } from '#experiments/sweep/write.ts';
 import { sameJson } from '#util/json.ts';
+import { withDurations, withMoments } from '#util/format.ts';
 import type { BackgroundJob } from './background-job.ts';
 import type { Files } from '../files/files.ts';
 import type { OpenComparisonOptions } from './open-comparison.ts';
@@ -77,9 +78,9 @@ export class Sweeps {
     const all = starts.flatMap(({ header }) => variablesOf(header));
     const settings = all
       .filter(({ name }, i) => all.findIndex((other) => other.name === name) === i)
-      .map(({ name, label, suggested }) => ({ name, label, suggested }));
+      .map(({ name, label, suggested }) => ({ name, label, suggested: suggested.map(withDurations) }));
     const commands = Math.max(...starts.map(({ header }) => header.script?.length ?? 0));
-    return { settings, spec, until: timeText(until), commands };
+    return { settings, spec, until: withDurations(timeText(until)), commands };
   }
 
   async start({ spec, until: length }: WindowOutput<'sweep:start'>): Promise<string | null> {
@@ -130,7 +131,7 @@ export class Sweeps {
   state(measure: string, beside?: string): WindowResults['sweep:state'] {
     const [column, second] = [measure, beside].map((name) => sweepColumns.find(({ id }) => id === name));
     if (column === undefined) throw new CommandError(`there is no measure “${measure}”`);
-    const report = this.#current?.results.report(column, second) ?? null;
+    const report = this.#current && forWindow(this.#current.results.report(column, second));
     return {
       ...this.#job.state,
       report: report && this.#isOutdated ? { ...report, warnings: [OUTDATED, ...report.warnings] } : report,
@@ -164,4 +165,14 @@ export class Sweeps {
     if (this.#current === null) throw new CommandError('no sweep has been started');
     return this.#current;
   }
+}
+
+/** Writes the times of a report as the window does. JSON and CSV keep theirs. */
+function forWindow(report: SweepReport): SweepReport {
+  const axes = report.axes.map((axis) => ({
+    ...axis,
+    values: axis.values.map((value) => ({ ...value, label: withDurations(value.label) })),
+  }));
+  const warnings = report.warnings.map(withMoments);
+  return { ...report, axes, warnings, ...(report.beside && { beside: forWindow(report.beside) }) };
 }

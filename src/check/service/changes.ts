@@ -7,6 +7,7 @@ import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import { directionKey, sameGroups, type Direction } from '#engine/network/topology.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { sameJson } from '#util/json.ts';
+import { withDurations } from '#util/format.ts';
 import type { ActKind } from './period.ts';
 
 export interface Change {
@@ -98,7 +99,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     case 'fault': {
       const fault = nodeFaultNamed(event.fault);
       const kind = fault?.active(event.settings) === false ? 'repair' : 'fault';
-      const text = faultSentence(event).slice(`${nameOf(event.node)} `.length);
+      const text = withDurations(faultSentence(event).slice(`${nameOf(event.node)} `.length));
       return [
         {
           key: `${event.fault} ${event.node}`,

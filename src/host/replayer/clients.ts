@@ -9,6 +9,7 @@ import { historyBefore, HistoryRecorder } from '#check/linearizability/history.t
 import type { Linearization } from '#check/linearizability/linearization.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
+import { withDurations } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */
 const FAULTS_MAX = 10_000;
@@ -57,7 +58,8 @@ export class ClientHistoryChecker {
     const now = historyBefore(this.#recorder.history(), head.seq);
     const history = historyBefore(now, seq);
     const changed = since === null ? [] : this.#recorder.since(since).filter(({ call }) => call.invoked < head.seq);
-    const faults = since === null ? [] : faultsOf(this.#faults.filter((event) => event.seq < head.seq));
+    const spans = since === null ? [] : faultsOf(this.#faults.filter((event) => event.seq < head.seq));
+    const faults = spans.map((span) => ({ ...span, text: withDurations(span.text) }));
     const full = this.#recorder.full;
     const verdict = this.#known(seq) ?? (yield* this.#search(history, seq, states));
     const calls = changed.map(({ index }) => ({ index, call: now.calls[index]! }));

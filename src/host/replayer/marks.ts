@@ -13,6 +13,7 @@ import { connected } from '#engine/network/topology.ts';
 import { sameJson } from '#util/json.ts';
 import { bridgeText, briefFaultSentence, faultLabel } from '#engine/cluster/events/fault-text.ts';
 import { settingChanges } from '#engine/cluster/events/setting-changes.ts';
+import { withDurations } from '#util/format.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
@@ -83,7 +84,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
       return mark(cuts ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
     }
     case 'fault':
-      return mark('fault', event.node, briefFaultSentence(event));
+      return mark('fault', event.node, withDurations(briefFaultSentence(event)));
     case 'network':
     case 'link': {
       const changes = settingChanges(world, event).map(({ text }) => text);

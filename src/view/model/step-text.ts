@@ -1,5 +1,5 @@
 /** Finds the steps of a run that show something new, and says what their nodes did. */
-import { plainSentence, type LogRow } from '#contract/log.ts';
+import { shownSentence, type LogRow } from '#contract/log.ts';
 import { isEffect, isNews } from '#engine/cluster/events/news.ts';
 import type { Face } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
@@ -41,7 +41,7 @@ export function newsIn(rows: Iterable<LogRow>, hidden: ReadonlySet<number>): Ste
 export function nodeStepText(words: MessageWords, [first, ...effects]: StepRows): string {
   const { protocol } = words;
   const { event } = first;
-  if (!('node' in event)) return `${capital(plainSentence(protocol, first))}.`;
+  if (!('node' in event)) return `${capital(shownSentence(protocol, first))}.`;
   const cause = causeOf(words, event.node, first);
   const done = deedsOf(words, event.node, effects);
   if (done.length === 0) return event.type === 'deliver' ? `${cause}, and sent nothing.` : `${cause}.`;
@@ -54,7 +54,7 @@ function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
   if (event.type === 'request')
     return `${name} got a request (${oneLine(protocol.describeRequest(JSON.parse(event.body)))})`;
   if (event.type === 'timer' && event.name !== protocol.outputTimer) return `${name} timed out`;
-  if (event.type !== 'deliver' || packet === null) return plainSentence(protocol, row);
+  if (event.type !== 'deliver' || packet === null) return shownSentence(protocol, row);
   const message = briefMessageText(words, packet);
   return packet.from === packet.to
     ? `${name} got its own ${message}`
@@ -72,7 +72,7 @@ function deedsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]):
       actions.push(`learned that ${oneLine(face.readableValue?.(event.value) ?? event.value)} is ${face.words.chosen}`);
     else if (event.type === 'lead') actions.push(event.on ? 'became the leader' : 'stepped down');
     else if (['note', 'apply', 'invoke', 'return', 'abandon'].includes(event.type))
-      actions.push(plainSentence(protocol, row).replace(`${nameOf(node)} `, ''));
+      actions.push(shownSentence(protocol, row).replace(`${nameOf(node)} `, ''));
   }
   if (actions.length + sent.size === 0 && effects.some(({ event }) => event.type === 'save')) actions.push('saved it');
   return [...actions.slice(0, 2), ...[...sent].map(([text, nodes]) => `sent ${text} to ${nodeList(nodes)}`)];

@@ -66,7 +66,8 @@ describe('the stage', () => {
     expect(one('.caption').textContent).toContain('4 of 5');
     await made.run.command({ type: 'restart', node: 3 });
     await play(made, 1000);
-    expect(node(3).getAttribute('aria-label')).toContain('started 2 times');
+    expect(node(3).getAttribute('aria-label')).toContain('restarted once');
+    expect(one('.badge.again').textContent.trim()).toBe('1');
   });
 
   it('the stage previews and then isolates a node that is dropped outside its island', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { latencyText, momentText, tickText, withMoments } from '#util/format.ts';
+import { latencyText, momentText, tickText, withMoments, withDurations } from '#util/format.ts';
 
 const SECOND = 1_000_000;
 
@@ -29,6 +29,14 @@ it.each([
   ['“crash at 2 s” at 500 ms', '“crash at 2 s” at 0:00.5'],
   ['latency of up to 2 s, delayed by 1 s, to 3 servers', 'latency of up to 2 s, delayed by 1 s, to 3 servers'],
 ])('the window shows the verdict %j as %j', (verdict, shown) => expect(withMoments(verdict)).toBe(shown));
+
+it.each([
+  ['is frozen for 60 s', 'is frozen for 1 min 0 s'],
+  ['asks for a lease of 3000 ms', 'asks for a lease of 3 s'],
+  ['retries in 1234 ms', 'retries in 1.234 s'],
+  ['0.5 s–90.25 s', '500 ms–1 min 30.25 s'],
+  ['"wait for 90 s" and x = 90 s after 2 min 5 s', '"wait for 90 s" and x = 90 s after 2 min 5 s'],
+])('the window shows the durations of %j as %j', (text, shown) => expect(withDurations(text)).toBe(shown));
 
 describe('time axis labels', () => {
   it('time axis labels are as precise as the tick spacing needs', () => {

@@ -22,7 +22,7 @@ export const slowDisk: NodeFault = {
     },
   },
   offers: [
-    { label: 'Slow disk: 0.3 s per sync', settings: { sync: 300_000 } },
+    { label: 'Slow disk: 300 ms per sync', settings: { sync: 300_000 } },
     { label: 'Slow disk: 2 s per sync', settings: { sync: 2_000_000 } },
   ],
   active: ({ sync }) => (sync as number) > 0,

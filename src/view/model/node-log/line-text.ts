@@ -10,7 +10,7 @@ import { namedText } from '#kit/named-text.ts';
 import { plainText } from '#kit/plain-text.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { capital, latencyText } from '#util/format.ts';
+import { capital, latencyText, withDurations } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
 import type { LineRow, LogLine } from './line.ts';
@@ -114,7 +114,7 @@ export class LineWriter {
   #actSentence(row: LogRow): string {
     const { event } = row;
     if ((event.type !== 'network' && event.type !== 'link') || event.settings === null)
-      return sentence(this.#protocol, row);
+      return withDurations(sentence(this.#protocol, row));
     const subject = event.type === 'link' ? `the link ${directionText(event)}` : 'the network';
     return `${subject} now has ${listText(settingTexts(event.settings))}`;
   }
@@ -137,7 +137,7 @@ export class LineWriter {
     // What a program prints is the user's own text.
     const stored = faceOf(this.#protocol).isOpaque ? namedText : plainText;
     const notes = step.effects.flatMap((effect) =>
-      effect.type === 'note' ? stored(effect.text).replace(PAST, (verb) => PRESENT[verb]!) : [],
+      effect.type === 'note' ? withDurations(stored(effect.text)).replace(PAST, (verb) => PRESENT[verb]!) : [],
     );
     const who = (nodes: readonly NodeId[]): string => whoText(node, nodes, servers);
     const clauses = narrator.tell(step, { before: line.before, who, notes }).filter(Boolean);

@@ -4,6 +4,7 @@ import { namedText } from '#kit/named-text.ts';
 import { gossipIn, isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { clientClauses } from '#service/narration.ts';
+import { withDurations } from '#util/format.ts';
 
 /** A narrator that can say of every message whether it is gossip. */
 export type FullNarrator = Narrator & Required<Pick<Narrator, 'isGossip'>>;
@@ -14,7 +15,7 @@ const clientNarrator: FullNarrator = { recall: () => CLIENT, tell: clientClauses
 /** For a protocol whose kit has no narrator. */
 function plainNarrator(protocol: AnyProtocol): Narrator {
   const text = (message: unknown) =>
-    `${protocol.messages[protocol.kindOf(message)]!.name} (${protocol.describe(message)})`;
+    `${protocol.messages[protocol.kindOf(message)]!.name} (${withDurations(protocol.describe(message))})`;
   return {
     recall: (_, before) => before,
     tell: (step, { who, notes }) => [

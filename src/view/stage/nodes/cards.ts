@@ -20,6 +20,7 @@ import { hasOwnRoles, mainRoleOf } from './roles.ts';
 import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
 import { namedText } from '#kit/named-text.ts';
 import { valueInk } from '#picture/inks.ts';
+import { withDurations } from '#util/format.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */
 const COLOURED_MAX = 9;
@@ -114,7 +115,7 @@ export interface NodeCard {
   readonly values?: string;
   /** The slot's value was learned although no quorum chose it. */
   readonly mistaken: boolean;
-  readonly incarnation: number;
+  readonly restarts: number;
   /** The exception that ended the node's thread, or empty. */
   readonly error: string;
   /** Describes the damaged disk that the node restarted with, or is empty. */
@@ -228,7 +229,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     proposalInk: '',
     heldInk: '',
     mistaken: !withholds && isMistaken(world.chosen.get(slot)),
-    incarnation: node.incarnation,
+    restarts: Math.max(0, node.incarnation - 1),
     error: node.error ?? '',
     diskText: shownText(diskTexts[node.disk][0], withholds),
     diskBrief: diskTexts[node.disk][1],
@@ -240,7 +241,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
         const unsafe = Boolean(fault.unsafe) && !withholds;
         return {
           badge: badgeOf(fault, settings),
-          text: `${fault.describe(settings)}${unsafe ? ': unsafe' : ''}`,
+          text: `${withDurations(fault.describe(settings))}${unsafe ? ': unsafe' : ''}`,
           unsafe,
         };
       }),
@@ -395,7 +396,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     region === undefined ? '' : `in ${region.name}`,
     card.memberStatus,
     card.leaving,
-    ...(card.incarnation > 1 ? [`started ${card.incarnation} times`] : []),
+    ...(card.restarts > 0 ? [`restarted ${card.restarts === 1 ? 'once' : `${card.restarts} times`}`] : []),
     card.diskText,
     ...(card.frozen ? ['frozen'] : []),
     ...(card.saving ? [SAVING] : []),

@@ -35,6 +35,8 @@ export interface ColumnContents {
   readonly values: readonly string[];
   /** The colour of the chosen value, within the heading. */
   readonly valueHue?: string | undefined;
+  /** Whether a server has learned a value although none is chosen, as when votes are not saved. */
+  readonly isOnlyLearned?: boolean | undefined;
   readonly cells: readonly (Cell | null)[];
 }
 
@@ -83,6 +85,8 @@ export function slotContents(source: CellSource, slot: number, isUnfolded = fals
     values,
     valueHue:
       values.length === 1 && faceIn(world).outcome === undefined ? valueHueOf(world, slot, values[0]!) : undefined,
+    isOnlyLearned:
+      values.length === 0 && faceIn(world).outcome === undefined && cells.some((cell) => cell?.state === 'learned'),
     cells,
   };
 }

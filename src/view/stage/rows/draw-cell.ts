@@ -88,7 +88,8 @@ export function drawHeading(column: Column, width: number, height: number, abrid
   const each = values.length > 1 ? (room - emsOf(' and ')) / 2 : room;
   const isWhole = emsOf(values.join(' and ')) <= room;
   const chosen = values.map((value) => (isWhole ? value : abridge(value, each) || '…')).join(' and ');
-  const text = verdict !== 'open' ? chosen : room >= emsOf('nothing yet') ? 'nothing yet' : '';
+  const remark = column.isOnlyLearned ? 'not chosen' : 'nothing yet';
+  const text = verdict !== 'open' ? chosen : room >= emsOf(remark) ? remark : '';
   const solid = column.valueHue === undefined || verdict !== 'chosen' ? null : solidOf(column.valueHue);
   const chip = { x: left, y: 2, width: Math.max(0, width - left - 2), height: height - 4, rx: 4, stroke: '--surface' };
   const look = { ...CENTRED, ...(values.length > 0 && BOLD), fill: solid?.text ?? ink };

@@ -315,8 +315,9 @@ function columnsOf(
       placed.push({ block, x });
       x += block.width;
     }
-    const { verdict, hue, valueHue, values, cells } = from === to ? at(from) : foldContents(source, from, to);
-    const column = { from, to, x, width: width + extra, verdict, hue, valueHue, values, cells };
+    const { verdict, hue, valueHue, values, isOnlyLearned, cells } =
+      from === to ? at(from) : foldContents(source, from, to);
+    const column = { from, to, x, width: width + extra, verdict, hue, valueHue, values, isOnlyLearned, cells };
     x += column.width;
     return column;
   });

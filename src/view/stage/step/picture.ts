@@ -160,7 +160,7 @@ function wordRects(card: NodeCard, { nodes, look }: StageLayout, standalone: boo
   const disc = discRect(look, place);
   const rects: Rect[] = [];
   if (hasCrown) rects.push(squareAround({ x: disc.left + 6, y: disc.top + 6 }, 11));
-  if (card.incarnation > 1) rects.push(squareAround({ x: disc.right - 6, y: disc.top + 2 }, 12));
+  if (card.restarts > 0) rects.push(squareAround({ x: disc.right - 6, y: disc.top + 2 }, 12));
   if (alias !== '') {
     const [left, top] = [at.x + 0.6 * look.radius - 6, at.y + 0.6 * look.radius - 3];
     rects.push({ left, top, right: left + widthOf(alias, 13, true) + 10, bottom: top + 20 });

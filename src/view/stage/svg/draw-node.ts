@@ -100,12 +100,12 @@ function drawBadges(card: NodeCard, { faults, alias, hasCrown }: Figure, radius:
       translated(0.6 * radius - 6 + badgeWidth(alias) / 2, 0.6 * radius + 12, badge(alias, ink, { stroke: ink })),
     );
   }
-  if (card.incarnation > 1)
+  if (card.restarts > 0)
     badges.push(
       translated(
-        radius + 7 - badgeWidth(`↻${card.incarnation}`) / 2,
+        radius + 7 - badgeWidth(`↻${card.restarts}`) / 2,
         -0.6 * radius - 11,
-        badge(`↻${card.incarnation}`, card.diskText ? '--warn' : '--text-2'),
+        badge(`↻${card.restarts}`, card.diskText ? '--warn' : '--text-2'),
       ),
     );
   if (hasCrown) {

@@ -86,6 +86,15 @@ it('a later election leaves the followers of an earlier one in the story', () =>
   expect(after.slice(0, before.length)).toEqual(before);
 });
 
+it.each([
+  [1.15, 'nothing yet'],
+  [2, 'not chosen'],
+])('with unsaved votes, the heading at %s s says “%s”', (seconds, text) => {
+  const { world } = moment('protocol: paxos, mutant: vote-not-saved, nodes: 3', [propose(1, 1)], seconds);
+  const [column] = rowsTable(world, { width: 2000, height: 200 }).columns;
+  expect(drawHeading(column!, 300, 20, (value) => value)).toContain(text);
+});
+
 it('aborts and commits differ in the rows and in the story', () => {
   const commands = [propose(1, 1), propose(2, 2), crash(3, 3), ...[3, 4, 5, 6].map((slot) => propose(3 * slot, slot))];
   const run = moment(TWO_PHASE, commands, 22);
