@@ -12,7 +12,7 @@ describe('the legend', () => {
   it('the legend counts the packets of each kind', SLOW, async () => {
     const on = await scene({ seed: 3 });
     await on.run.command({ type: 'client', settings: { enabled: false } });
-    show(StageLegend);
+    show(StageLegend, { stageWidth: 900 });
     one('.legend button').click();
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 4_000_000);
@@ -27,7 +27,7 @@ describe('the legend', () => {
     ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
   ])('the legend opens on request, with the packets and the vocabulary of %s', async (protocol, words) => {
     const { run } = await scene({ protocol });
-    show(StageLegend);
+    show(StageLegend, { stageWidth: 900 });
     expect(one('.legend').textContent.trim()).toBe('Legend');
     one('.legend button').click();
     await settled();
