@@ -168,7 +168,6 @@ export class RunReport {
     this.#judge.expectations.reportChecks = checked;
     this.#reportsPaxos = this.#program !== null && reportsPaxos(run);
     return this.#program?.outcome(run, warnings, checked, at);
-
   }
 
   requiringService(outcome: ProgramOutcome, at: number): ProgramOutcome {
@@ -336,7 +335,7 @@ export class RunReport {
     const { given } = this.#header;
     for (const line of given ? givenLines(this.#header) : []) this.#line(line);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
-    for (const line of program ? checkedLines(this.#world, program.checked, this.#reportsPaxos) : []) this.#line(line);
+    if (program) for (const line of checkedLines(this.#world, program.checked, this.#reportsPaxos)) this.#line(line);
     else if (kept.length === 0)
       this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
     else if (values.length < kept.length)
