@@ -97,6 +97,9 @@ export const ENGINE_REPORTED_TERMS = 10;
 /** From this engine version on, a program can label its messages as those of Paxos, and say that it decides values. */
 export const ENGINE_PAXOS_LABELS = 10;
 
+/** From this engine version on, a step can ask a user's program for an operation, and the reply returns by itself. */
+export const ENGINE_PROGRAM_STEPS = 10;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

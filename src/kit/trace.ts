@@ -416,6 +416,16 @@ export interface LogRules {
   readonly rules: { readonly overwrite: string; readonly uncounted: string };
 }
 
+/** `is asked to`, in a store that has no other steps of a log. */
+export interface RequestRules {
+  /** The key that `proposes` writes. */
+  readonly key: string;
+  /** @throws ProtocolError if the store cannot take the operation */
+  check(operation: unknown): void;
+  /** Returns the clients that can ask a server, in order of preference. */
+  clientsFor(view: HandView, server: NodeId): readonly NodeId[];
+}
+
 export interface HandKit<Config = unknown> {
   /** Prefixes of the timers that `times out` fires, in order of preference. */
   readonly timeouts: readonly string[];
@@ -435,6 +445,7 @@ export interface HandKit<Config = unknown> {
   /** @default only the general steps exist */
   readonly phases?: PhaseRules<Config>;
   readonly log?: LogRules;
+  readonly requests?: RequestRules;
 }
 
 /** Writes a value as a step does: bare if it is one plain word. */

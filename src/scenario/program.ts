@@ -5,6 +5,7 @@ import type { RunHeader } from '#engine/cluster/run.ts';
 import { COMMAND_LENGTH_MAX, PROGRAM, type ProgramConfig } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Plain } from './units.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
 
 /** The command that the user approved, and the mode detected when the program started. */
 export type StartedProgram = Pick<ProgramConfig, 'command' | 'mode' | 'instances'>;
@@ -45,7 +46,12 @@ export function firstNameOf({ config }: { readonly config: Plain }): 0 | 1 {
 }
 
 /** @throws Refusal for the first of a scenario's commands that the program's mode rules out. */
-export function checkProgramScript(header: RunHeader, commands: NonNullable<RunHeader['script']>): void {
+export function checkProgramScript(
+  header: RunHeader,
+  { commands, trace }: { readonly commands: NonNullable<RunHeader['script']>; readonly trace?: unknown },
+): void {
+  const whyNoSteps = trace === undefined ? null : whyUnavailable(header, 'step');
+  if (whyNoSteps !== null) throw new Refusal(`the scenario's trace cannot be played: ${whyNoSteps}`);
   for (const [index, { command }] of commands.entries()) {
     const why = whyRefused(header, command);
     if (why !== null) throw new Refusal(`command ${index + 1} of the scenario (${command.type}) cannot run: ${why}`);

@@ -198,7 +198,7 @@ function completeScenario(
 }
 
 function checkBesideTrace(scenario: z.output<typeof fieldsSchema>, context: z.RefinementCtx): void {
-  const other = (['program', 'compare', 'sweep', 'steps'] as const).find((field) => field in scenario);
+  const other = (['compare', 'sweep', 'steps'] as const).find((field) => field in scenario);
   if (other !== undefined)
     context.addIssue({ code: 'custom', path: ['trace'], message: `cannot be combined with "${other}": use two files` });
   if (scenario.commands.length > 0 && scenario.until === undefined) {

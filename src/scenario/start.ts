@@ -57,7 +57,7 @@ export function scenarioRun(
       ...scenario.commands,
     ],
   });
-  if (program) checkProgramScript(header, scenario.commands);
+  if (program) checkProgramScript(header, scenario);
   return {
     title: scenario.title,
     header: challenge === undefined ? header : { ...header, challenge: challengeOf(challenge, scenario.about, until!) },

@@ -66,7 +66,7 @@ export function toScenario(
   const kept = journalWithLeaderPlaceholders({ header, journal: played }).filter(
     ({ command }) => !isOfProgram(command, header),
   );
-  const trace = programOf(header) === null ? traceIn(kept) : null;
+  const trace = traceIn(kept);
   const journal = trace?.rest ?? kept;
   const textOf = tracePrinter(header);
   // Without `until`, a trace would stay By hand.

@@ -5,7 +5,7 @@ import { isBlank, readTrace, type StepScope } from '#engine/cluster/hand/read-st
 import type { ScriptedCommand, TimedCommand } from '#engine/cluster/script/scripted.ts';
 import { operationFor } from '#engine/cluster/hand/plan-step.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
-import { protocolNamed } from '#protocols/kits.ts';
+import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { sortOf, textOfOperation } from '#service/command.ts';
 import type { Operation } from '#service/operation.ts';
 import { isOperationText } from '#service/text.ts';
@@ -169,7 +169,7 @@ export function withProposedWrites(
   { protocol, script = [] }: RunHeader,
 ): readonly Expectation[] {
   const steps = script.flatMap(({ command }) => (command.type === 'step' ? [command.step] : []));
-  if (steps.length === 0 || protocolNamed(protocol).propose !== null) return list;
+  if (steps.length === 0 || kitNamed(protocol).hand?.requests || protocolNamed(protocol).propose !== null) return list;
   const named = <Part extends object>(part: Part): Part =>
     'value' in part && typeof part.value === 'string'
       ? { ...part, value: writeOf(part.value, steps) ?? part.value }

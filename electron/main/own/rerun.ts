@@ -1,22 +1,13 @@
 import { FINDING_TITLE } from '#contract/lab.ts';
-import { isHostWritten } from '#engine/cluster/commands/commands.ts';
+import type { Written } from '#engine/cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#engine/cluster/run.ts';
-import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
 import { programOf, type ProgramMode } from '#protocols/program/config.ts';
+import { rerunScript } from '#scenario/rerun-script.ts';
 
-export function rerunHeader(run: Run, mode: ProgramMode): RunHeader {
+export function rerunHeader(run: Run, mode: ProgramMode, written?: Written): RunHeader {
   const { header } = run;
-  const script = [...(header.script ?? [])];
-  let steppedAt = -1;
-  for (const { at, command, scripted } of journalWithLeaderPlaceholders(run)) {
-    if (command.type === 'output') steppedAt = at;
-    if (scripted !== undefined || isHostWritten(command)) continue;
-    // Packet numbers differ between wall-clock runs.
-    if (command.type === 'packet' && mode === 'wall-clock') continue;
-    // Within one microsecond, scripted commands run before node steps. So a command that originally followed a step is
-    // scheduled 1 µs later.
-    script.push({ at: at === steppedAt ? at + 1 : at, command });
-  }
+  // Packet numbers differ between wall-clock runs.
+  const script = rerunScript(run, written).filter(({ command }) => command.type !== 'packet' || mode === 'lock-step');
   return { ...header, config: { ...programOf(header), mode }, ...(script.length > 0 && { script }) };
 }
 

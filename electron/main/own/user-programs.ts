@@ -21,6 +21,8 @@ import type { Consents } from './consents.ts';
 import { rerunHeader, rerunTitle } from './rerun.ts';
 import type { ProgramHandlers } from '#app/requests.ts';
 import { isUnbuilt } from '#host/go-lab/executable.ts';
+import { endsByHand } from '#scenario/hand/lines.ts';
+import { asSentences } from '#view/model/moment-text.ts';
 
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
 
@@ -132,13 +134,32 @@ export class UserPrograms {
     const { mode } = await this.#probe(launch, namingOf(run.header));
     // The user may have opened another run meanwhile.
     if ((await service.info()).header !== run.header) throw new TaskCancelledError();
-    return service.begin({
+    const { written } = service.document.tree;
+    const info = await service.begin({
       ...{ title: rerunTitle(title), launch, expected: run.expected },
       ...(about !== undefined && { about }),
-      header: rerunHeader(run, mode),
+      header: rerunHeader(run, mode, written),
+      comments: written.comments,
       speed: playback.speed === 'max' ? 1 : playback.speed,
       extras: { notes: notes.map((note) => ({ ...note, seq: 0 })) },
     });
+    return endsByHand(run.journal) ? this.#replaySteps(info.header) : info;
+  }
+
+  /** Goes to the end of a rerun's steps. If they stop early, a violation may only seem to be gone, so that is said. */
+  async #replaySteps({ script = [] }: RunHeader): Promise<SessionInfo> {
+    const { service } = this.#parts;
+    const opening = script.findLast(({ command }) => command.type === 'by-hand' && command.on);
+    await service.advance(opening !== undefined && 'at' in opening ? opening.at + 1 : 1);
+    const info = await service.info();
+    const { end } = await service.snapshot();
+    const { world } = await service.seek({ run: info.run, seq: end.seq, before: 0, after: 0 });
+    const last = world.steps.at(-1);
+    if (last?.impossible) {
+      const title = `Step ${world.steps.length} is no longer possible`;
+      service.showProblem({ title, detail: `${asSentences(last.outcome)} The steps stop there.`, warning: true });
+    }
+    return info;
   }
 
   async #scenarioStart(scenario: ProgramScenario, given: AllowedLaunch | undefined): Promise<RunStart> {

@@ -10,6 +10,7 @@ import MenuButton from '../../components/MenuButton.vue';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
+import { kitNamed } from '#protocols/kits.ts';
 
 const { node } = defineProps<{ node: NodeId }>();
 
@@ -21,12 +22,16 @@ const problemId = useId();
 const typed = shallowRef('');
 const problem = shallowRef('');
 
+/** The usual key of a user's program, whose keys and values are numbers. */
+const programKey = computed(() => kitNamed(run.world!.protocol).hand?.requests?.key);
 /** Counts up, so that the entries can be told apart. */
 const nextPut = computed(() => {
   const puts = run.world!.steps.filter(({ step }) => step.type === 'operate' && step.operation.type === 'put');
-  return `put x = ${puts.length + 1}`;
+  return `put ${programKey.value ?? 'x'} = ${puts.length + 1}`;
 });
 const examples = computed(() => {
+  const key = programKey.value;
+  if (key !== undefined) return [nextPut.value, `get ${key}`, `cas ${key}: 1 -> 2`];
   const member = run.nodes.findLast((one) => one !== node);
   const canTransfer = member !== undefined && whyNotStep(run.world!, { type: 'transfer', node, member }) === null;
   return [
@@ -42,9 +47,15 @@ function fill(text: string): void {
   [typed.value, problem.value] = [text, ''];
 }
 
+/** For a program, `3` and `1 = 3` can only be meant as writes. */
+function spelledOut(text: string): string {
+  if (programKey.value === undefined || !/^-?\d+(\s*=.*)?$/.test(text)) return text;
+  return text.includes('=') ? `put ${text}` : `put ${programKey.value} = ${text}`;
+}
+
 async function submit(): Promise<void> {
   const text = typed.value;
-  const line = `${nameOf(node)} is asked to ${text.trim() || suggestion.value}`;
+  const line = `${nameOf(node)} is asked to ${spelledOut(text.trim()) || suggestion.value}`;
   // The grammar is large, and the window needs it nowhere else.
   const { readTrace } = await import('#engine/cluster/hand/read-step.ts');
   const { steps, problems, warnings } = readTrace([line], run.session!.header);

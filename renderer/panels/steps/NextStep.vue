@@ -14,6 +14,7 @@ import { useSelection } from '../../stores/selection.ts';
 import AskServer from './AskServer.vue';
 import { moveFocus } from '../../lib/embedded.ts';
 import { isTouch } from '../../lib/pointer.ts';
+import { hasRequestSteps } from '#view/model/acting-server.ts';
 
 const SUGGESTIONS = ['red', 'blue', 'green', 'amber', 'violet', 'white', 'black', 'pink'];
 const MESSAGE_STEPS = [
@@ -43,6 +44,7 @@ const node = computed(() => {
   if (acting.node !== null) return acting.node;
   return run.nodes.find(proposes) ?? run.nodes[0]!;
 });
+const takesRequests = computed(() => acting.hasLogs || hasRequestSteps(run.world!));
 const isUp = computed(() => run.world?.nodes.get(node.value)?.up === true);
 const taken = computed(() => byHand.steps.slice(0, byHand.count).map(({ step }) => step));
 /** The slot of a new rank: the selected one, that of the latest steps, or the one that is open. Without ranks, a slot is used once. */
@@ -69,7 +71,7 @@ const hasField = computed(() =>
 );
 const title = computed(() => {
   if (!hasField.value) return 'Next step at';
-  if (acting.hasLogs) return 'Ask a server';
+  if (takesRequests.value) return 'Ask a server';
   if (!byHand.hasPhases) return 'Next step at';
   return `New ${run.face.words.rank}${slot.value === 1 ? '' : ` in ${slotWord(run.face, run.protocol)} ${slot.value}`}`;
 });
@@ -156,7 +158,7 @@ async function submit(): Promise<void> {
       </div>
     </div>
     <div v-if="hasField" ref="valueRow" class="row" tabindex="-1">
-      <AskServer v-if="acting.hasLogs" ref="request" :node="node" />
+      <AskServer v-if="takesRequests" ref="request" :node="node" />
       <p v-else-if="!proposes(node)" class="role muted-text">
         {{ nameOf(node) }} is not a {{ run.face.words.proposer }}.
       </p>

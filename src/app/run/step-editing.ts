@@ -1,6 +1,6 @@
 /** Gives a branch's steps as text, and plays an edited text in their place. */
 import type { PlayedText, StepsText, TextRemark } from '#contract/steps.ts';
-import { CommandError, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { CommandError, lastGiven, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { withoutJoin } from '#engine/cluster/hand/join.ts';
 import { stepEntries } from '#engine/cluster/place.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
@@ -45,7 +45,7 @@ export function unlessLineEnded(
 ): Command {
   if (command.type !== 'step' || command.step.joins !== true) return command;
   const { lines } = handLinesOf(journal);
-  const last = journal.at(-1);
+  const last = lastGiven(journal);
   const count = lines.filter(({ entry }) => entry.command.type === 'step').length;
   const hasEnded =
     last?.command.type !== 'step' ||

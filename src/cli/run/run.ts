@@ -33,7 +33,7 @@ export async function run(given: ParsedRunOptions): Promise<number> {
   const launch = await consentedLaunch(options.program, read?.program, options.file);
   if (launch !== null) {
     guardOutputs(given, launch);
-    return runProgram(launch, read, seed, options);
+    return runProgram(launch, read && withUntil(read, options.until), seed, options);
   }
   const scenario = builtInRun(read && withUntil(read, options.until), seed, options);
   const mayFail = read !== null || scenario.header.mutant !== undefined;

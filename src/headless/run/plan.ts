@@ -75,6 +75,6 @@ export function programPlan(
       if (whyFixed !== null && (options.speed ?? 1) !== 1) throw new UsageError(`--speed: ${whyFixed}`);
       return { scenario, speed: whyFixed === null ? options.speed : 1 };
     },
-    unstarted: (): ScenarioRun => runOf(read && { ...read, commands: [] }, { mode: 'wall-clock' }),
+    unstarted: (): ScenarioRun => runOf(read && { ...read, commands: [], trace: undefined }, { mode: 'wall-clock' }),
   };
 }

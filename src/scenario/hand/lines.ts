@@ -1,5 +1,5 @@
 /** A journal as *lines*: its steps, with clicks joined, and the other commands between and after them. */
-import { isHostWritten, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { isHostWritten, lastGiven, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { joinedJournal } from '#engine/cluster/hand/join.ts';
 import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
 import type { Run } from '#engine/cluster/run.ts';
@@ -51,7 +51,7 @@ export function endsByHand(journal: readonly JournalEntry[]): boolean {
 /** Returns the script's last step if it may have ended the script. The journal does not mark one that failed midway. */
 export function endOfScript({ header, journal }: Run): JournalEntry | undefined {
   const last = journal.findLast(({ scripted, command }) => scripted !== undefined && command.type === 'step');
-  return last?.refused || (header.engine >= ENGINE_STEP_RULES && last === journal.at(-1)) ? last : undefined;
+  return last?.refused || (header.engine >= ENGINE_STEP_RULES && last === lastGiven(journal)) ? last : undefined;
 }
 
 /** Returns the steps that a scenario has after its impossible one. */

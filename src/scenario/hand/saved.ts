@@ -1,5 +1,5 @@
 /** Prepares what was done By hand for a scenario file. */
-import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { lastGiven, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { joinedJournal } from '#engine/cluster/hand/join.ts';
 import type { LineComment, Written } from '#engine/cluster/run-file/written.ts';
 import type { Run } from '#engine/cluster/run.ts';
@@ -18,12 +18,14 @@ export interface SavedLines {
 
 /** Without what was written around the steps, only the journal is saved. */
 export function savedLines(run: Run, { comments = [], unplayed }: Written = { unplayed: '' }): SavedLines {
-  const last = run.journal.at(-1);
+  const last = lastGiven(run.journal);
   // An impossible step is an answer, so it stays if the run ended there.
   const ending = last !== undefined && last === endOfScript(run) ? last : null;
   const skipped = (unplayed === undefined ? skippedSteps(run) : []).map((step) => ({ type: 'step' as const, step }));
   const after =
-    ending === null ? [] : skipped.map((command, at) => ({ at: ending.at, seq: ending.seq + 1 + at, command }));
+    ending === null
+      ? []
+      : skipped.map((command, at) => ({ at: ending.at, seq: run.journal.at(-1)!.seq + 1 + at, command }));
   const all: JournalEntry[] = [...joinedJournal(run.journal), ...after];
   const { lines } = handLinesOf(all);
   // As a step, a challenge's own command would be graded as the player's move.

@@ -1,7 +1,7 @@
 /** By hand, clicks in the logs act for one leader or candidate. This finds that server, and how the others answered it. */
 import { standingOf } from '#engine/cluster/hand/standings.ts';
 import type { World } from '#engine/cluster/world/world.ts';
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
+import { ENGINE_PROGRAM_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isLogStep, type VoteCast } from '#kit/log-steps.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
@@ -81,4 +81,9 @@ export function answersTo(world: World, node: NodeId): Map<NodeId, VoteCast> {
     }
   }
   return answers;
+}
+
+/** Whether a server can be asked for an operation By hand, although there are no other steps of a log. */
+export function hasRequestSteps({ byHand, engine, protocol }: World): boolean {
+  return byHand && engine >= ENGINE_PROGRAM_STEPS && kitNamed(protocol).hand?.requests !== undefined;
 }

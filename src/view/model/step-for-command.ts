@@ -9,7 +9,7 @@ import { isClient, type NodeId } from '#kit/protocol.ts';
 import type { TraceStep } from '#kit/trace.ts';
 import { clientIn } from '#service/hand/standing.ts';
 import type { LogRequest } from '#service/log-request.ts';
-import { actingServer, hasLogSteps } from './acting-server.ts';
+import { actingServer, hasLogSteps, hasRequestSteps } from './acting-server.ts';
 import { leaderOf } from './leader.ts';
 
 /** Returns the step of a trace that does what a command does; `null` if a trace cannot say it. */
@@ -41,7 +41,9 @@ export function stepForCommand(world: World, command: WindowArgument<'session:co
       return { type, nodes: [node], ...(disk === 'erased' && { erased: true }) };
     }
     case 'request':
-      return hasLogSteps(world) ? stepForRequest(world, node, command.request as LogRequest<unknown>) : null;
+      return hasLogSteps(world) || hasRequestSteps(world)
+        ? stepForRequest(world, node, command.request as LogRequest<unknown>)
+        : null;
     case 'fire':
       return { type: 'timeout', node, timer: command.timer };
     case 'propose': {

@@ -192,3 +192,8 @@ function networkSchema() {
     }
   });
 }
+
+/** Returns a journal's last entry, apart from what a program has printed since. */
+export function lastGiven(journal: readonly JournalEntry[]): JournalEntry | undefined {
+  return journal.findLast(({ command }) => command.type !== 'output');
+}

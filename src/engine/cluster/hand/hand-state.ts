@@ -9,6 +9,8 @@ export interface HandState {
   readonly answers: Answers;
   /** Whether the last step proved impossible after it had begun. */
   readonly isStuck: boolean;
+  /** Whether a step has asked a user's program, whose replies from then on reach the clients by themselves. */
+  readonly hasAsked?: boolean;
   readonly previous: TraceStep | null;
   /** Set by a step that partitions or cuts. Only a timeout reveals a cut, so its ends then learn of a break at the heal. */
   readonly hidesCuts?: true;

@@ -71,10 +71,13 @@ export function beginStep(cluster: Cluster, step: TraceStep): void {
   const hand = settled(cluster);
   const plan = planStep(protocol, handViewIn(cluster), step);
   if (isObstacle(plan)) throw new ImpossibleStep(protocol, plan, cluster.header.names);
-  const actions = step.type === 'propose' ? plan.map((action) => checked(cluster, action)) : [...plan];
-  if (kitNamed(protocol.name).hand?.log !== undefined) actions.push({ type: 'exchange', selection: 'answers' });
+  const { log, requests } = kitNamed(protocol.name).hand ?? {};
+  const isRequest = step.type === 'propose' || (step.type === 'operate' && requests !== undefined);
+  const hasAsked = hand.hasAsked === true || (isRequest && requests !== undefined);
+  const actions = isRequest ? plan.map((action) => checked(cluster, action)) : [...plan];
+  if (log !== undefined || hasAsked) actions.push({ type: 'exchange', selection: 'answers' });
   cluster.log.write(cluster.now, { type: 'handStep', step });
-  cluster.hand = { ...hand, previous: step, isStuck: false, turn: { actions, packets: router.packets } };
+  cluster.hand = { ...hand, hasAsked, previous: step, isStuck: false, turn: { actions, packets: router.packets } };
 }
 
 /** Records that a scenario's step is impossible. */

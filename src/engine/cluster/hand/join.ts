@@ -4,7 +4,7 @@ import { STEP_SLOT_DEFAULT, type TraceStep } from '#kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { serverIn } from '#service/hand/standing.ts';
 import { sameJson } from '#util/json.ts';
-import type { JournalEntry } from '../commands/commands.ts';
+import { lastGiven, type JournalEntry } from '../commands/commands.ts';
 import type { World } from '../world/world-types.ts';
 import { standingOf } from './standings.ts';
 import { handViewOf } from './world-view.ts';
@@ -75,10 +75,10 @@ export function joinedJournal(journal: readonly JournalEntry[]): JournalEntry[] 
       lines.push(entry);
       continue;
     }
-    const last = lines.at(-1);
+    const last = lastGiven(lines);
     const step = last?.command.type === 'step' && !last.refused ? joinedStep(last.command.step, command.step) : null;
     if (step === null) lines.push({ ...entry, command: { ...command, step: withoutJoin(command.step) } });
-    else lines[lines.length - 1] = { ...last!, command: { ...(last!.command as typeof command), step } };
+    else lines[lines.lastIndexOf(last!)] = { ...last!, command: { ...(last!.command as typeof command), step } };
   }
   return lines;
 }

@@ -44,6 +44,8 @@ const words = {
     return `${name(node)} ${lack}${set.length === 0 ? '' : `; it has only ${listText(set)}`}`;
   },
   'down-no-proposal': ({ node }: At, name) => `${name(node)} is down, so it cannot propose`,
+  'down-no-request': ({ node }: At, name) => `${name(node)} is down, so it cannot be asked`,
+  'bad-request': ({ why }: { why: string }) => why,
   'no-proposer': ({ node }: At, name, protocol) => `${name(node)} is not a ${faceOf(protocol).words.proposer}`,
   'is-client': ({ node }: At, name) => `${name(node)} is a client; name the server that it asks`,
   'no-client': (_: object, _name, { title }) => `a server of ${title} takes values from a client, and none is running`,

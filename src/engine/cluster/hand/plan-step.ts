@@ -1,5 +1,5 @@
 /** Turns a step into moves, or says why it is impossible. The engine and the window both ask this function. */
-import { ENGINE_LINK_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
+import { ENGINE_LINK_STEPS, ENGINE_PROGRAM_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
 import { isLogStep } from '#kit/log-steps.ts';
 import { isObstacle } from '#kit/obstacle.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
@@ -15,6 +15,7 @@ import { impossible } from './obstacles.ts';
 import { nodesIn, rankText } from './step-text.ts';
 import { planTalk } from './talk.ts';
 import { messageMeant, placeOf } from './waiting.ts';
+import { planRequest } from './request-step.ts';
 
 export const NOT_BY_HAND = 'steps are played By hand, and the run is not in that mode';
 
@@ -44,6 +45,9 @@ export function planStep(
   if (frozen !== undefined) return impossible('frozen', { node: frozen });
   const falseLeader = stage === 0 && progress === undefined ? falseLeaderIn(view, step) : undefined;
   if (falseLeader !== undefined) return impossible('false-leader', { node: falseLeader });
+  const { requests } = kitNamed(protocol.name).hand ?? {};
+  if (requests && view.engine >= ENGINE_PROGRAM_STEPS && (step.type === 'operate' || step.type === 'propose'))
+    return planRequest(requests, view, step);
   if (isLogStep(step)) return kitNamed(protocol.name).hand?.log?.plan(view, step, progress) ?? impossible('no-log', {});
   if (isPhaseStep(step))
     return kitNamed(protocol.name).hand?.phases?.plan(view, step, stage) ?? impossible('no-phases', {});

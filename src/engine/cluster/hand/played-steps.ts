@@ -218,10 +218,10 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
       const { node, session, sequence } = event;
       const asked = world.operations.get(operationKey({ client: node, session, sequence }));
       const from = open.reactions.at(-1)?.input?.from;
-      if (hand?.log === undefined || from === undefined) return open;
+      if ((hand?.log ?? hand?.requests) === undefined || from === undefined) return open;
       const what = asked === undefined ? 'request' : describeOperation(JSON.parse(asked.operation));
       const reply = `${nameOf(from)} answers ${nameOf(node)}’s ${what}: ${describeResult(JSON.parse(event.result))}.`;
-      const stale = asked && staleReadSentence(world, asked, event.result);
+      const stale = hand?.log && asked && staleReadSentence(world, asked, event.result);
       return withReply(stale ? `${reply} ${stale}` : reply);
     }
     case 'reply':

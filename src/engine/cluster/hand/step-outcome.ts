@@ -72,7 +72,7 @@ export function stepOutcome(
     ...heldUpSentences(world, step),
     ...(ofLog ?? []),
     ...(told ?? (isQuiet ? [] : sendSentences(world, open.reactions))),
-    ...(ofLog === undefined ? [...last, ...new Set(open.facts)] : []),
+    ...(ofLog === undefined ? [...last, ...new Set(open.facts), ...open.replies] : []),
     ...(isLong ? [] : wrong),
   ];
   const own = plainOutcome(world, step, open);

@@ -41,7 +41,7 @@ export function nextInExchange(
     return (peers.includes(from) && takesPart(to)) || (peers.includes(to) && takesPart(from));
   };
   const isSelected = (one: WaitingMessage): boolean => {
-    if (selection === 'answers') return isAwaitedReply(view, one) && !view.isFrozen(one.to);
+    if (selection === 'answers') return (rules === undefined || isAwaitedReply(view, one)) && !view.isFrozen(one.to);
     if ('among' in selection) return true;
     return view.actors.includes(one.to) && !view.isFrozen(one.to) && rules!.passes(view, selection, one);
   };

@@ -23,7 +23,7 @@ import { runClientTurn } from '../client/client-turn.ts';
 import type { Cluster } from '../cluster.ts';
 import { executeCommand } from '../commands/execute-command.ts';
 import { CommandError } from '../commands/command-error.ts';
-import { isHandCommand, isHostWritten, type Command, type JournalEntry } from '../commands/commands.ts';
+import { isHandCommand, isHostWritten, lastGiven, type Command, type JournalEntry } from '../commands/commands.ts';
 import type { DiskAtStart, EndPoint } from '../events/events.ts';
 import { EventLog } from '../events/event-log.ts';
 import { LogRoles } from '../members/log-roles.ts';
@@ -260,8 +260,9 @@ export class Scheduler implements Cluster {
 
   /** A script stops at an impossible step, until the user gives a command. */
   private get isAtImpossibleStep(): boolean {
-    const last = this.journal.at(-1);
-    return this.hand !== null && last?.command.type === 'step' && (last.refused === true || this.hand.isStuck);
+    if (this.hand === null) return false;
+    const last = lastGiven(this.journal);
+    return last?.command.type === 'step' && (last.refused === true || this.hand.isStuck);
   }
 
   /** Whether the run is By hand, and nothing more happens without a command. */

@@ -26,6 +26,8 @@ export interface Form {
   readonly examples: readonly string[];
   /** Proposers that are told when to begin each phase, or a replicated log. */
   readonly needs?: 'phases' | 'log';
+  /** Whether a store without the other steps of a log has it too. */
+  readonly isRequest?: true;
   /** Whether an error suggests the form for a line that resembles none. */
   readonly isUsual?: true;
   /** Each must match a whole line. */

@@ -80,7 +80,9 @@ const isAsked: Rule = either(
 const noOperation: Rule = (cursor) =>
   cursor.fail(
     `${cursor.isAtEnd ? 'the operation is missing' : `${cursor.quoted} is not an operation`}; there are ` +
-      'put x = 1, get x, cas, begin, write, commit, abort, add, remove and transfer',
+      (cursor.roster.requests
+        ? 'put 1 = 3, get 1 and cas 1: 3 -> 4'
+        : 'put x = 1, get x, cas, begin, write, commit, abort, add, remove and transfer'),
   );
 /** Only a text that begins with one of these verbs. `A commit 2` would be about an entry. */
 const operationWith = (verbs: string): Rule => [
@@ -185,6 +187,7 @@ export const LOG_FORMS: readonly Form[] = [
   },
   {
     syntax: 'NODE is asked to OPERATION',
+    isRequest: true,
     isUsual: true,
     meaning:
       'A client asks the node: `put KEY = VALUE`, `get KEY`, `cas KEY: OLD -> NEW`, `begin`, `write KEY = VALUE in #ID`, `commit #ID` or `abort #ID`',

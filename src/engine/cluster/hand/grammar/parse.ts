@@ -12,6 +12,7 @@ import { withoutLabel } from './labels.ts';
 import { Cursor, end, optional, type Found } from './rules.ts';
 import { isKeyword, LEAD_INS } from './vocabulary.ts';
 import { CLOSING, quoteInput, joinWords, withoutFullStop, wordsOf, type Word } from './words.ts';
+import { whyBadRequest } from '../request-step.ts';
 
 export const STEP_LENGTH_MAX = 2000;
 
@@ -71,6 +72,7 @@ function matchLine(line: string, roster: Roster): Trial | Trial[] {
 }
 
 function isAvailable(form: Form, roster: Roster): boolean {
+  if (form.isRequest && roster.requests !== undefined) return true;
   return form.needs === undefined || (form.needs === 'log' ? roster.log !== undefined : roster.hasPhases);
 }
 
@@ -107,7 +109,11 @@ function readingOf({ form, cursor: { found, roster, words } }: Trial): Reading {
   // Without undefined fields, a typed step equals the same step from a file or a click.
   const step = { ...form.step({ ...found, roster, refuse }), leaders: found.leaders };
   const fields = Object.entries(step).filter(([, value]) => value !== undefined);
-  return { step: Object.fromEntries(fields) as TraceStep, found };
+  const read = Object.fromEntries(fields) as TraceStep;
+  const why =
+    roster.requests && (read.type === 'operate' || read.type === 'propose') && whyBadRequest(roster.requests, read);
+  if (why) throw new StepError(why);
+  return { step: read, found };
 }
 
 function explain(trials: readonly Trial[], roster: Roster, seeksStray: boolean): string {

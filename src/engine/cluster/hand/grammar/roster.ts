@@ -1,6 +1,6 @@
 /** The nodes, roles and messages that the steps of one run can name. */
 import { actorNamed, isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { namer, type LogRules } from '#kit/trace.ts';
+import { namer, type LogRules, type RequestRules } from '#kit/trace.ts';
 import { faceOf, kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';
 import { foundersOf } from '../../deployment.ts';
@@ -25,6 +25,7 @@ export class Roster {
   readonly protocol: AnyProtocol;
   readonly hasPhases: boolean;
   readonly log: LogRules | undefined;
+  readonly requests: RequestRules | undefined;
   readonly name: (node: NodeId) => string;
   readonly actors: readonly NodeId[];
   readonly servers: readonly NodeId[];
@@ -42,6 +43,7 @@ export class Roster {
     this.protocol = protocolNamed(scope.protocol);
     this.hasPhases = kitNamed(scope.protocol).hand?.phases !== undefined;
     this.log = kitNamed(scope.protocol).hand?.log;
+    this.requests = kitNamed(scope.protocol).hand?.requests;
     this.name = namer(scope.names);
     this.actors = actorsOf(scope);
     this.servers = foundersOf(scope);
