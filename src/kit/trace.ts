@@ -218,7 +218,17 @@ export interface AnswerLog {
   readonly positions: SortedMap<number, readonly number[]>;
 }
 
+/** A label with which a user's program has said what it does, and the step that led to it. */
+export interface Said<Label = unknown> {
+  readonly node: NodeId;
+  readonly label: Label;
+  readonly step: TraceStep | null;
+}
+
 export interface Answers {
+  /** A program's labels since the run last entered By hand, and the messages that have arrived, oldest first. */
+  readonly said?: readonly Said[];
+  readonly arrived?: readonly WaitingMessage[];
   /** What each disk started with. */
   readonly given: { readonly [node: NodeId]: readonly VoterAnswer[] };
   /** Since the run last entered By hand, oldest first. */
@@ -426,6 +436,32 @@ export interface RequestRules {
   clientsFor(view: HandView, server: NodeId): readonly NodeId[];
 }
 
+/** What steps know of a user's program from the labels on its messages. */
+export interface LabelRules<Config> {
+  /** Whether a step names a message by one of its labels. */
+  isNamedBy(message: WaitingMessage, step: MessageStep): boolean;
+  /** Whether a node handles the step's kind of message to itself without sending it. */
+  isInternal(view: HandView<Config>, step: MessageStep): boolean;
+  /** Returns the program's own rank for one that an earlier step has named. */
+  rankMeant(view: HandView<Config>, named: StepRank | undefined, slot?: number): StepRank | undefined;
+  /** Returns `null` to let the engine list the messages sent. @param since the number of labels before the step */
+  outcome(
+    view: HandView<Config>,
+    step: TraceStep,
+    since: number,
+    reactions: readonly Reaction[],
+  ): readonly string[] | null;
+  /** Empty if the labels do not show them. */
+  voters(view: HandView<Config>, slot: number): VoterState[];
+  /** For a program that decides values. It begins its phases by itself, so these steps only move and check. */
+  readonly phases?: {
+    plan(view: HandView<Config>, step: PhaseStep, stage: number, progress?: object): StepPlan;
+    whyNoProposal(view: HandView<Config>, node: NodeId, slot: number): Obstacle | null;
+    /** The nodes that `all` means as voters. @default all servers */
+    voters(config: Config): readonly NodeId[] | undefined;
+  };
+}
+
 export interface HandKit<Config = unknown> {
   /** Prefixes of the timers that `times out` fires, in order of preference. */
   readonly timeouts: readonly string[];
@@ -445,6 +481,7 @@ export interface HandKit<Config = unknown> {
   /** @default only the general steps exist */
   readonly phases?: PhaseRules<Config>;
   readonly log?: LogRules;
+  readonly labels?: LabelRules<Config>;
   readonly requests?: RequestRules;
 }
 

@@ -1,5 +1,6 @@
 /** The scenario field that lists the nodes that vote: the short form of the setting `roles`. */
 import { ProtocolError, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 
 export const VOTERS_FIELD = 'acceptors';
 
@@ -14,6 +15,7 @@ export function configWithVoters(
   voters: readonly NodeId[] | undefined,
 ): { readonly [field: string]: unknown } {
   if (voters === undefined) return config;
+  if (settingTable.names.includes(VOTERS_FIELD)) return { ...config, ...programVoters(nodes, voters) };
   if (!settingTable.names.includes('roles'))
     throw new ProtocolError(VOTERS_FIELD, `is only for Paxos: every server of ${title} has every role`);
   if ('roles' in config)
@@ -21,4 +23,16 @@ export function configWithVoters(
   // If every node accepts, no other is left to propose.
   if (nodes.every((node) => voters.includes(node))) return config;
   return { ...config, roles: nodes.map((node) => (voters.includes(node) ? ['acceptor'] : ['proposer', 'learner'])) };
+}
+
+/**
+ * Every server of a program is an acceptor. A trace for separate proposers still plays if a majority of its acceptors
+ * and the proposer itself are just a majority of all.
+ */
+function programVoters(nodes: readonly NodeId[], voters: readonly NodeId[]) {
+  const listed = nodes.filter((node) => voters.includes(node));
+  if (listed.length === nodes.length) return {};
+  if (majorityOf(listed.length) + 1 === majorityOf(nodes.length)) return { [VOTERS_FIELD]: listed };
+  const problem = `does not fit a program, which counts a majority of all ${nodes.length} servers`;
+  throw new ProtocolError(VOTERS_FIELD, `${problem}: leave it out, or have exactly two other nodes`);
 }

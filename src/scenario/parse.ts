@@ -45,6 +45,7 @@ import { dropEmptyGroups, joinDecimalCommas, keepTexts, quoteSourceInError, with
 import { respell } from './respell.ts';
 import { systemNamed, systems } from '#protocols/systems.ts';
 import { withNames } from '#util/names.ts';
+import { PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 
 /** Longest scenario file, in UTF-16 code units. */
 export const SCENARIO_LENGTH_MAX = 1_000_000;
@@ -69,6 +70,8 @@ export interface ReadScenario extends Scenario {
   /** Those of its steps By hand, if there are any. */
   readonly comments?: readonly LineComment[];
   readonly lesson?: readonly LessonStep[];
+  /** With a program: the file as it reads for the workload that `protocol` does not name, or its problems there. */
+  readonly otherWorkload?: Scenario | string;
 }
 
 export interface ScenarioSource {
@@ -100,13 +103,32 @@ export function parseScenario(
 ): ReadScenario {
   return readScenarioSource(text, name, (written) => {
     if (!isComparison(written.given))
-      return scenarioIn({ ...written, until }, withProgram(withFields(written.given, replaced), program));
+      return forEachWorkload({ ...written, until }, withProgram(withFields(written.given, replaced), program));
     throw failure(
       name,
       lineOf(written.document, ['compare'], null, written.lines),
       `the file compares several protocols: synod compare ${name}`,
     );
   });
+}
+
+/** Only the running program tells its workload, so its scenario is read for both. One of them must fit. */
+function forEachWorkload(written: ScenarioSource, fields: object): ReadScenario {
+  if (!('program' in fields) || ((fields as Plain).protocol ?? PROGRAM) !== PROGRAM) return scenarioIn(written, fields);
+  const read = (protocol: string): ReadScenario | ScenarioError => {
+    try {
+      return scenarioIn(written, { ...fields, protocol });
+    } catch (error) {
+      if (error instanceof ScenarioError) return error;
+      throw error;
+    }
+  };
+  const [store, deciding] = [read(PROGRAM), read(PAXOS_PROGRAM)];
+  if (!(store instanceof ScenarioError))
+    return { ...store, otherWorkload: deciding instanceof ScenarioError ? deciding.message : deciding };
+  if (!(deciding instanceof ScenarioError)) return { ...deciding, otherWorkload: store.message };
+  const lead = store.problems.length - deciding.problems.length;
+  throw lead > 0 || (lead === 0 && /\b(?:propose|prepare)s?\b/.test(written.text)) ? deciding : store;
 }
 
 /** A list stays as it is, so that the schema reports it. */

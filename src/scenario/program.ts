@@ -2,10 +2,11 @@
 import * as z from 'zod';
 import { whyRefused } from '#engine/cluster/program.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
-import { COMMAND_LENGTH_MAX, PROGRAM, type ProgramConfig } from '#protocols/program/config.ts';
+import { COMMAND_LENGTH_MAX, isProgram, type ProgramConfig } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Plain } from './units.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
+import { VOTERS_FIELD } from '#protocols/roles.ts';
 
 /** The command that the user approved, and the mode detected when the program started. */
 export type StartedProgram = Pick<ProgramConfig, 'command' | 'mode' | 'instances'>;
@@ -17,16 +18,19 @@ const BUILT_IN_ONLY = ['like', 'mutant', 'given', 'steps', 'challenge', 'sweep']
 /** Adds an issue for each field that conflicts with `program`. Returns true if there is none. */
 export function checkProgramFields(scenario: Plain & { readonly config: Plain }, context: z.RefinementCtx): boolean {
   const problems = [
-    ...(scenario.protocol === PROGRAM
+    ...(isProgram(String(scenario.protocol))
       ? []
       : [{ path: ['protocol'], message: 'cannot be combined with "program": remove one of them' }]),
     ...BUILT_IN_ONLY.filter((field) => scenario[field] !== undefined).map((field) => ({
       path: [field],
       message: 'works only with a built-in protocol, not with a program',
     })),
-    ...['command', 'mode']
+    ...['command', 'mode', 'instances']
       .filter((field) => field in scenario.config)
       .map((field) => ({ path: ['config', field], message: 'follows from "program": remove it' })),
+    ...(VOTERS_FIELD in scenario && !('trace' in scenario)
+      ? [{ path: [VOTERS_FIELD], message: 'works only with a trace, because every server of a program has every role' }]
+      : []),
   ];
   for (const problem of problems) context.addIssue({ code: 'custom', ...problem });
   return problems.length === 0;

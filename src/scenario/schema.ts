@@ -124,7 +124,7 @@ function completeScenario(
   }
   const protocol = withIssueOnError(context, '', () => protocolOf(scenario)) ?? protocolNamed(scenario.protocol);
   const nodes = nodesOf(scenario.nodes);
-  const usualClients = program ? programClients(scenario.nodes) : protocol.clients;
+  const usualClients = program && protocol.clients > 0 ? programClients(scenario.nodes) : protocol.clients;
   const clients = withIssueOnError(context, '', () => checkClients(protocol, scenario.clients ?? usualClients)) ?? 0;
   const deployment = withIssueOnError(context, '', () => readDeployment(scenario, protocol, nodes, clients));
   if (deployment === null) return z.NEVER;

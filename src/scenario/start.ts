@@ -11,6 +11,7 @@ import { Refusal } from '#util/refusal.ts';
 import { runNotes } from './notes.ts';
 import { scriptOf, TRACE_SEED_DEFAULT } from './trace.ts';
 import { checkProgramScript, type StartedProgram } from './program.ts';
+import { forWorkload } from './workload.ts';
 
 export interface ScenarioRun {
   readonly title: string;
@@ -29,10 +30,11 @@ export interface ScenarioRun {
  * @throws Refusal without that program, or if its mode rules out a command.
  */
 export function scenarioRun(
-  scenario: Scenario & Partial<Pick<ScenarioRun, 'remarks' | 'comments'>>,
+  read: Scenario & Partial<Pick<ScenarioRun, 'remarks' | 'comments'>>,
   seed: number,
   program?: StartedProgram,
 ): ScenarioRun {
+  const scenario = program ? forWorkload(read, program) : read;
   if (scenario.program !== undefined && program === undefined)
     throw new Refusal(
       `“${scenario.title}” runs a program, and only built-in protocols can be compared, swept or graded. Use synod run or synod app`,
@@ -46,7 +48,7 @@ export function scenarioRun(
     seed:
       scenario.seed ??
       (challenge !== undefined ? CHALLENGE_SEED_DEFAULT : trace !== undefined ? TRACE_SEED_DEFAULT : seed),
-    config: program ? { ...config, command: program.command, mode: program.mode } : config,
+    config,
     given: scenario.given,
     network,
     client,

@@ -158,14 +158,20 @@ function headOf(header: RunHeader): ScenarioFields {
   const { like, timers, transport } = presetChoiceOf(header);
   const protocol = protocolOf(header);
   const program = programOf(header);
-  const fixed = program ? { command: program.command, mode: program.mode } : {};
+  const fixed = program
+    ? {
+        command: program.command,
+        mode: program.mode,
+        ...(program.instances !== undefined && { instances: program.instances }),
+      }
+    : {};
   const usualNetwork = program ? programNetwork : defaultNetwork();
   return {
     ...(program ? { program: program.command } : like === undefined ? { protocol: protocol.name } : { like }),
     mutant,
     nodes: nodes.length,
     names: header.names,
-    clients: unless(clients, program ? programClients(nodes.length) : protocol.clients),
+    clients: unless(clients, program && protocol.clients > 0 ? programClients(nodes.length) : protocol.clients),
     transport: like === undefined ? transport : unless(transport ?? 'packets', 'tcp'),
     timers,
     ...writtenDeployment(header),

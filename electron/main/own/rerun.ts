@@ -1,14 +1,23 @@
 import { FINDING_TITLE } from '#contract/lab.ts';
 import type { Written } from '#engine/cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#engine/cluster/run.ts';
-import { programOf, type ProgramMode } from '#protocols/program/config.ts';
+import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { rerunScript } from '#scenario/rerun-script.ts';
+import { CommandError } from '#engine/cluster/commands/command-error.ts';
 
-export function rerunHeader(run: Run, mode: ProgramMode, written?: Written): RunHeader {
+/** @throws CommandError if the program has changed its workload, so that the run's requests no longer fit it */
+export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written): RunHeader {
   const { header } = run;
+  const program = programOf(header)!;
+  if ((program.instances === undefined) !== (traits.instances === undefined)) {
+    const now = traits.instances === undefined ? 'is now a key-value store' : 'now decides values';
+    throw new CommandError(`${program.command} ${now}, so this run does not fit it. Start it from “New run…”`);
+  }
   // Packet numbers differ between wall-clock runs.
-  const script = rerunScript(run, written).filter(({ command }) => command.type !== 'packet' || mode === 'lock-step');
-  return { ...header, config: { ...programOf(header), mode }, ...(script.length > 0 && { script }) };
+  const script = rerunScript(run, written).filter(
+    ({ command }) => command.type !== 'packet' || traits.mode === 'lock-step',
+  );
+  return { ...header, config: { ...program, ...traits }, ...(script.length > 0 && { script }) };
 }
 
 /** A finding's title names its violation, which the edited program may no longer have. */

@@ -131,14 +131,14 @@ export class UserPrograms {
     const { run, launch: known } = await service.recording();
     const { title, about, playback, notes } = await service.info();
     const launch = known ?? (await this.#locate(run.header));
-    const { mode } = await this.#probe(launch, namingOf(run.header));
+    const traits = await this.#probe(launch, namingOf(run.header));
     // The user may have opened another run meanwhile.
     if ((await service.info()).header !== run.header) throw new TaskCancelledError();
     const { written } = service.document.tree;
     const info = await service.begin({
       ...{ title: rerunTitle(title), launch, expected: run.expected },
       ...(about !== undefined && { about }),
-      header: rerunHeader(run, mode, written),
+      header: rerunHeader(run, traits, written),
       comments: written.comments,
       speed: playback.speed === 'max' ? 1 : playback.speed,
       extras: { notes: notes.map((note) => ({ ...note, seq: 0 })) },

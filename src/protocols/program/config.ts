@@ -1,7 +1,7 @@
 import { DURATION, type Declarations } from '#kit/config/declaration.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { integerField, oneOfField } from '#kit/fields.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { NODES_MAX, ProtocolError, type NodeId } from '#kit/protocol.ts';
 import { checkText } from '#service/check.ts';
 import { loadSettings } from '#service/client/config.ts';
 
@@ -75,10 +75,23 @@ export const decidingSettings = defineSettings({
     help: 'The number of instances in which the program can be asked to propose; 0 if it proposes by itself.',
     sample,
   },
+  acceptors: {
+    type: 'custom',
+    check(field, given) {
+      if (given === undefined) return undefined;
+      if (!Array.isArray(given)) throw new ProtocolError(field, 'must be a list of node numbers');
+      return given.map((node) => integerField(field, node, 1, NODES_MAX, ''));
+    },
+    help: 'The acceptors of a trace that was written for separate proposers.',
+    sample,
+  },
 });
 
 /** A store has no `instances`, and a program that decides values has no settings of clients. */
-export type ProgramConfig = ConfigOf<typeof programSettings> & { readonly instances?: number };
+export type ProgramConfig = ConfigOf<typeof programSettings> & {
+  readonly instances?: number;
+  readonly acceptors?: readonly NodeId[];
+};
 
 /** What a program's answer to `init` says about it. */
 export type ProgramTraits = Pick<ProgramConfig, 'mode' | 'instances'>;

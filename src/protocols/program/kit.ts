@@ -4,8 +4,19 @@ import { program } from './machine.ts';
 import { programNarrator } from './narrator.ts';
 import { paxosProgramFace } from './paxos/face.ts';
 import { paxosProgram } from './paxos/machine.ts';
-import { storeHand } from './hand/hand.ts';
+import { decidingHand, storeHand } from './hand/hand.ts';
 
-export const programKit: Kit = { machine: program, face: programFace, narrator: programNarrator, hand: storeHand, mutants: [] };
+export const programKit: Kit = {
+  machine: program,
+  face: programFace,
+  narrator: programNarrator,
+  hand: storeHand,
+  mutants: [],
+};
 
-export const paxosProgramKit: Kit = { ...programKit, machine: paxosProgram, face: paxosProgramFace };
+export const paxosProgramKit: Kit = {
+  ...programKit,
+  machine: paxosProgram,
+  face: paxosProgramFace,
+  hand: decidingHand,
+};

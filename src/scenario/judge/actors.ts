@@ -2,7 +2,7 @@
 import type { Pattern } from '#engine/cluster/script/patterns.ts';
 import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
+import { isProgram } from '#protocols/program/config.ts';
 import { plural } from '#util/plural.ts';
 
 interface Actors {
@@ -28,7 +28,7 @@ export function whyNobodyCan(pattern: Pattern, count: number, actors: Actors): s
   const isPledge = pattern.type === 'promises' || pattern.type === 'votes' || pattern.type === 'accepts';
   if (isPledge && count > servers) return `there are only ${servers} nodes`;
   // A program may send anything.
-  if (pattern.type !== 'message' || protocol.name === PROGRAM) return null;
+  if (pattern.type !== 'message' || isProgram(protocol.name)) return null;
   const { name, ofClients } = protocol.messages[pattern.kind]!;
   const client = [pattern.from, pattern.to].find((end) => end !== null && isClient(end));
   return client == null || ofClients ? null : `${nameOf(client)} is a client, and only servers exchange ${name}`;

@@ -1,6 +1,6 @@
 /** What the voters have answered By hand, against which a stated outcome is checked. The scheduler and the world fold it alike. */
 import type { AnyProtocol, NodeId, Saved } from '#kit/protocol.ts';
-import type { VoterAnswer, Answers, WaitingMessage } from '#kit/trace.ts';
+import type { VoterAnswer, Answers, TraceStep, WaitingMessage } from '#kit/trace.ts';
 import { NO_SAVED_VOTES, withSavedVote, type SavedVotes } from '#kit/votes/saved-votes.ts';
 import { kitNamed } from '#protocols/kits.ts';
 
@@ -45,6 +45,13 @@ export function withSave(protocol: AnyProtocol, answers: Answers, node: NodeId, 
 
 /** Takes note of a message that has reached `message.to`, or that `message.from` has sent. */
 export function withMessage(protocol: AnyProtocol, answers: Answers, message: WaitingMessage, hasArrived: boolean) {
-  const seen = kitNamed(protocol.name).hand?.phases?.answered(answers.seen, message, hasArrived);
+  const { phases, labels } = kitNamed(protocol.name).hand ?? {};
+  if (labels?.phases && hasArrived) return { ...answers, arrived: [...(answers.arrived ?? []), message] };
+  const seen = phases?.answered(answers.seen, message, hasArrived);
   return seen === undefined ? answers : { ...answers, seen };
+}
+
+/** Takes note of a program's label, which is JSON. */
+export function withLabel(answers: Answers, node: NodeId, label: string, step: TraceStep | null): Answers {
+  return { ...answers, said: [...(answers.said ?? []), { node, label: JSON.parse(label), step }] };
 }

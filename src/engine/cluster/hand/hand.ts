@@ -15,7 +15,7 @@ import { CommandError } from '../commands/command-error.ts';
 import { logHolding } from '../commands/network-commands.ts';
 import { givenRecords } from '../given.ts';
 import { setByHand } from '../scheduler/node-state.ts';
-import { NO_ANSWERS, withGiven, withMessage, withSave } from './answers.ts';
+import { NO_ANSWERS, withGiven, withLabel, withMessage, withSave } from './answers.ts';
 import { handViewIn, heldPackets } from './cluster-view.ts';
 import type { HandState } from './hand-state.ts';
 import { act, applyHandAction } from './moves.ts';
@@ -125,6 +125,11 @@ export function deliverBreaksNow({ router, now, hand }: Cluster): void {
     if (packet.loss === null) packet.due = now;
     traffic.move(packet, packet.loss && { cause: packet.loss.cause, at: now });
   }
+}
+
+export function noteLabel(cluster: Cluster, node: NodeId, label: string): void {
+  const { answers, previous, turn } = cluster.hand!;
+  cluster.hand = { ...cluster.hand!, answers: withLabel(answers, node, label, turn && previous) };
 }
 
 export function noteSave(cluster: Cluster, node: NodeId, records: readonly Saved[]): void {

@@ -45,12 +45,16 @@ export function planStep(
   if (frozen !== undefined) return impossible('frozen', { node: frozen });
   const falseLeader = stage === 0 && progress === undefined ? falseLeaderIn(view, step) : undefined;
   if (falseLeader !== undefined) return impossible('false-leader', { node: falseLeader });
-  const { requests } = kitNamed(protocol.name).hand ?? {};
+  const { requests, phases, labels } = kitNamed(protocol.name).hand ?? {};
   if (requests && view.engine >= ENGINE_PROGRAM_STEPS && (step.type === 'operate' || step.type === 'propose'))
     return planRequest(requests, view, step);
   if (isLogStep(step)) return kitNamed(protocol.name).hand?.log?.plan(view, step, progress) ?? impossible('no-log', {});
   if (isPhaseStep(step))
-    return kitNamed(protocol.name).hand?.phases?.plan(view, step, stage) ?? impossible('no-phases', {});
+    return (
+      phases?.plan(view, step, stage) ??
+      labels?.phases?.plan(view, step, stage, progress) ??
+      impossible('no-phases', {})
+    );
   switch (step.type) {
     case 'crash': {
       const down = step.nodes.find((node) => !view.isUp(node));
@@ -65,7 +69,10 @@ export function planStep(
     case 'timeout':
       return planTimeout(protocol, view, step.node, step.timer);
     case 'propose':
-      return planProposal(protocol, view, step);
+      return (
+        labels?.phases?.whyNoProposal(view, step.node, step.slot ?? STEP_SLOT_DEFAULT) ??
+        planProposal(protocol, view, step)
+      );
     case 'partition':
     case 'cut-off':
     case 'heal':
@@ -150,6 +157,8 @@ function planMessages(protocol: AnyProtocol, view: HandView, step: MessageStep, 
       const found = messageMeant(protocol, view, step, from, to);
       // A server of a replicated log sends itself nothing, so naming it is harmless.
       if (found === undefined && from === to && isCurrent && kitNamed(protocol.name).hand?.log) continue;
+      // Nor need a program that is its own voter.
+      if (found === undefined && from === to && kitNamed(protocol.name).hand?.labels?.isInternal(view, step)) continue;
       if (found === undefined) {
         const sending = isCurrent && stage === 0 && kitNamed(protocol.name).hand?.phases?.planSending(view, step, from);
         if (sending) return isObstacle(sending) ? sending : [...sending, { type: 'continue', step, stage: 1 }];

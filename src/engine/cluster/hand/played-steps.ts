@@ -10,7 +10,7 @@ import { DEPARTURES_ENTRY, type Departure } from '#kit/mutants/departure.ts';
 import type { RunEvent } from '../events/events.ts';
 import { errorText } from '../events/fault-text.ts';
 import { operationKey, type OpenStep, type PlayedStep, type World } from '../world/world-types.ts';
-import { onlyGiven, withGiven, withMessage, withSave } from './answers.ts';
+import { onlyGiven, withGiven, withLabel, withMessage, withSave } from './answers.ts';
 import { canJoin, joinedStep, withoutJoin } from './join.ts';
 import { logOutcome } from './log-outcome/log-outcome.ts';
 import { staleReadSentence } from './log-outcome/stale-read.ts';
@@ -53,6 +53,9 @@ export function followSteps(world: World, event: RunEvent): void {
     }
     case 'handDone':
       return close(world, event.seq + 1);
+    case 'label':
+      world.answers = withLabel(world.answers, event.node, event.label, world.openStep && world.steps.at(-1)!.step);
+      break;
     case 'save':
       world.answers = withSave(protocol, world.answers, event.node, event.records);
       break;
@@ -100,6 +103,7 @@ function begin(world: World, step: TraceStep, seq: number): void {
     servers: world.steps.at(-1)!.servers,
     standings: world.standings,
     groups: world.groups,
+    labelCount: world.answers.said?.length ?? 0,
   };
 }
 
@@ -117,10 +121,14 @@ function add(world: World, step: TraceStep, rest: Pick<PlayedStep, 'seq' | 'end'
 
 /** A step that names no slot is in that of the message which it has moved or caused. */
 function slotAfter(world: World, { step, slot }: PlayedStep, { reactions, lost }: OpenStep): number {
-  const sent = step.type === 'timeout' ? reactions.flatMap((one) => one.sent) : [];
+  const isOpaque = kitNamed(world.protocol).hand?.labels !== undefined;
+  const sent =
+    step.type === 'timeout' || (isOpaque && step.type === 'operate') ? reactions.flatMap((one) => one.sent) : [];
   const moved = [...reactions.flatMap(({ input }) => input ?? []), ...lost.map(({ message }) => message)];
   const own =
-    'message' in step ? (moved.findLast(({ label }) => label === step.message) ?? stillWaiting(world, step)) : sent[0];
+    'message' in step
+      ? (moved.findLast(({ label }) => isOpaque || label === step.message) ?? stillWaiting(world, step))
+      : sent.find(({ from }) => !isOpaque || !isClient(from));
   const place = own && placeOf(protocolNamed(world.protocol), own);
   return (place?.rank && place.slot) ?? slot;
 }
@@ -142,7 +150,9 @@ function close(world: World, end: number): void {
   // An election that is lost gives each voter's reason.
   const sentences =
     stuck !== undefined && !isLogStep(last.step)
-      ? []
+      ? kitNamed(world.protocol).hand?.labels
+        ? openStep.facts
+        : []
       : stepOutcome(world, last.step, slot, openStep, mistake, log?.sentences);
   world.steps = steps.with(steps.length - 1, {
     ...last,
@@ -185,7 +195,8 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
     case 'deliver': {
       const input = event.type === 'deliver' ? messageIn(event.packet) : null;
       const slot = input && placeOf(machine, input).slot;
-      const promised = slot ? voterStates(world, slot).find(({ node }) => node === event.node)?.promised : null;
+      const promised =
+        slot && hand?.phases ? voterStates(world, slot).find(({ node }) => node === event.node)?.promised : null;
       const standing = standingOf(world.standings, event.node).held;
       open.reactions.push({ node: event.node, input, promised, sent: [], standing });
       return event.type === 'timer' ? { ...open, fired: event.name } : open;

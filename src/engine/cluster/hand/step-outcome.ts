@@ -55,10 +55,15 @@ export function stepOutcome(
   mistake: Mistake | undefined,
   ofLog?: readonly string[],
 ): string[] {
-  const phases = kitNamed(world.protocol).hand?.phases;
-  const told = phases?.outcome(handViewOf(world), step, slot, withoutMiscounted(world, open));
+  const { phases, labels } = kitNamed(world.protocol).hand ?? {};
+  const told =
+    phases?.outcome(handViewOf(world), step, slot, withoutMiscounted(world, open)) ??
+    labels?.outcome(handViewOf(world), step, open.labelCount, open.reactions);
   // What a restarted voter holds is in the table; the query that it sends would only distract.
-  const isQuiet = (phases !== undefined && step.type === 'restart') || step.type === 'talk' || isLogStep(step);
+  const isQuiet =
+    (phases !== undefined && step.type === 'restart') ||
+    step.type === 'talk' ||
+    (isLogStep(step) && ofLog !== undefined);
   const choices = ofLog === undefined ? choiceSentences(world, open) : [];
   // A talk can have much to tell, so its news comes first.
   const [first, last] = step.type === 'talk' ? [choices, []] : [[], choices];
@@ -194,13 +199,18 @@ function lossSentences(world: World, step: TraceStep, { lost }: OpenStep): strin
   }
   // A step about a log names the servers that it does not reach, and sends again what was lost.
   const told = isLogStep(step) ? lost.filter(({ message }) => isClient(message.from) || isClient(message.to)) : lost;
-  const sentences = told.map(({ message: { from, to, label }, cause }) => {
-    if (cause === 'cut' && world.cuts.has(directionKey(from, to)))
-      return `The link from ${nameOf(from)} to ${nameOf(to)} is cut, so the ${label} is lost.`;
-    if (cause === 'cut' && reaches(world, from, to))
-      return `The ${label} left while ${nameOf(to)} was cut off, so it is lost.`;
-    return LOSSES[cause] === '' ? `The ${label} is lost.` : `${nameOf(to)} ${LOSSES[cause]}, so the ${label} is lost.`;
-  });
+  // A program passes through lower ballots on its way to the one that a step names, and the step drops their messages.
+  const sentences = told
+    .filter(({ cause }) => step.type !== 'prepare' || cause !== 'dropped')
+    .map(({ message: { from, to, label }, cause }) => {
+      if (cause === 'cut' && world.cuts.has(directionKey(from, to)))
+        return `The link from ${nameOf(from)} to ${nameOf(to)} is cut, so the ${label} is lost.`;
+      if (cause === 'cut' && reaches(world, from, to))
+        return `The ${label} left while ${nameOf(to)} was cut off, so it is lost.`;
+      return LOSSES[cause] === ''
+        ? `The ${label} is lost.`
+        : `${nameOf(to)} ${LOSSES[cause]}, so the ${label} is lost.`;
+    });
   return [...new Set(sentences)];
 }
 
@@ -229,7 +239,7 @@ function choiceSentences(world: World, open: OpenStep): string[] {
   return newlyChosen(world, open).flatMap(({ chosen, before }) =>
     chosenValues(chosen).flatMap((value, at) => {
       if (before.includes(value)) return [];
-      const isOnly = hand?.phases !== undefined && chosen.slot === STEP_SLOT_DEFAULT;
+      const isOnly = (hand?.phases ?? hand?.labels?.phases) !== undefined && chosen.slot === STEP_SLOT_DEFAULT;
       const place = isOnly ? '' : ` in ${slotWord(face, machine)} ${chosen.slot}`;
       return [
         `Now ${stepValueText(face.readableValue?.(value) ?? value)} is ${face.words.chosen}${place}${at === 0 ? '' : ' too'}.`,

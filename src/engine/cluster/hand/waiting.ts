@@ -52,8 +52,8 @@ export function slotOfMessage(protocol: AnyProtocol, waiting: WaitingMessage): n
 }
 
 /** Returns a filter that keeps at least the messages that a step names. */
-export function filterOf({ message, rank, slot }: MessageStep): MessageFilter {
-  return { label: message, round: rank?.round, slot };
+export function filterOf({ name }: AnyProtocol, { message, rank, slot }: MessageStep): MessageFilter {
+  return kitNamed(name).hand?.labels ? {} : { label: message, round: rank?.round, slot };
 }
 
 /** Returns the message that a step means on one link. */
@@ -64,11 +64,18 @@ export function messageMeant(
   from: NodeId | null,
   to: NodeId | null,
 ) {
-  let left = step.nth ?? 1;
-  return view.waiting(from, to, filterOf(step)).find((one) => isNamedBy(protocol, one, step) && --left === 0);
+  const find = (named: MessageStep) => {
+    let left = named.nth ?? 1;
+    return view
+      .waiting(from, to, filterOf(protocol, named))
+      .find((one) => isNamedBy(protocol, one, named) && --left === 0);
+  };
+  const rank = kitNamed(protocol.name).hand?.labels?.rankMeant(view, step.rank, step.slot);
+  return find(step) ?? (rank && find({ ...step, rank }));
 }
 
 export function isNamedBy(protocol: AnyProtocol, waiting: WaitingMessage, step: MessageStep): boolean {
+  if (kitNamed(protocol.name).hand?.labels?.isNamedBy(waiting, step)) return true;
   return waiting.label === step.message && hasRankAndSlot(protocol, waiting, step);
 }
 

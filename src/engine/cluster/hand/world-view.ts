@@ -37,7 +37,7 @@ export function stepForPacket(world: World, packet: PacketWorld, type: MessageSt
   const { from, to } = packet;
   const plain: MessageStep = { type, message: own.label, ...(rank && { rank }), from: [from], to: [to] };
   const alike = handViewOf(world)
-    .waiting(from, to, filterOf(plain))
+    .waiting(from, to, filterOf(protocol, plain))
     .filter((one) => isNamedBy(protocol, one, plain));
   const nth = alike.findIndex((one) => one.packet === packet.packet) + 1;
   return nth > 1 ? { ...plain, nth } : plain;
@@ -95,6 +95,7 @@ export function handViewOf(world: World): OutcomeView {
 export function voterStates(world: World, slot: number): VoterState[] {
   const { machine, hand } = kitNamed(world.protocol);
   const { votes } = machine;
+  if (hand?.labels !== undefined) return hand.labels.voters(handViewOf(world), slot);
   if (votes === undefined || hand?.phases === undefined) return [];
   return votes.voters(world.config, world.founders).map((node) => {
     const { up, storage } = world.nodes.get(node)!;

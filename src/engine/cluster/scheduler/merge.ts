@@ -26,7 +26,7 @@ import {
 import { checksumOf, readChecksum } from './checksum.ts';
 import type { CrashPoint } from '../events/events.ts';
 import { readRecords } from '../events/packed-events.ts';
-import { noteMessage, noteSave } from '../hand/hand.ts';
+import { noteLabel, noteMessage, noteSave } from '../hand/hand.ts';
 import { withEntry } from '../hand/standings.ts';
 import { affectsRoles } from '../members/log-roles.ts';
 import type { NodeState } from './node-state.ts';
@@ -222,6 +222,7 @@ function mergeEffect(cluster: Cluster, cursor: Cursor, effect: number): void {
       const type = recorded.get(effect);
       if (type === undefined) throw new RangeError(`no effect has the number ${effect}`);
       if (type === 'chosen' || type === 'decided') cluster.slotNext = Math.max(cluster.slotNext, peekSlot(reader) + 1);
+      if (type === 'label' && cluster.hand !== null) noteLabel(cluster, node, peekText(reader));
       if (affectsRoles(type)) cluster.roles.take(node, readRecorded(reader, { type }));
       else for (const field of fieldsOf(type)) field.skip(reader);
       log.effect(type, at, node, reader.bytes, start, reader.at);

@@ -240,6 +240,8 @@ export interface OpenStep {
   readonly violations: readonly Pick<Violation, 'check' | 'text'>[];
   /** The slots and values that were chosen before the step. */
   readonly chosen: ReadonlyMap<number, ChosenWorld>;
+  /** The number of a program's labels before the step. */
+  readonly labelCount: number;
   /** The logs, reports and partition before the step. */
   readonly servers: readonly ServerLog[];
   readonly standings: Standings;

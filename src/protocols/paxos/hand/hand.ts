@@ -10,6 +10,7 @@ import { miscounted, outcome } from './outcome.ts';
 import { plan, planSending } from './plan.ts';
 import { retell } from './retell.ts';
 import { answered } from './answer-log.ts';
+import { messageAliases } from '../../paxos-family/message-aliases.ts';
 
 export const paxosHand: HandKit<PaxosConfig> = {
   timeouts: [RETRY],
@@ -17,17 +18,7 @@ export const paxosHand: HandKit<PaxosConfig> = {
     rank: 'ballot' in message ? message.ballot : undefined,
     slot: message.instance,
   }),
-  aliases: {
-    vote: 'accepted',
-    'accept-request': 'accept',
-    'prepare-ok': 'promise',
-    promised: 'promise',
-    'accept-ok': 'accepted',
-    rejected: 'nack',
-    refusal: 'nack',
-    reject: 'nack',
-    rejection: 'nack',
-  },
+  aliases: messageAliases,
   gistOf(message: PaxosMessage) {
     if ('value' in message) return stepValueText(message.value);
     if (message.type === 'nack') return `promised ${formatBallot(message.promised)}`;

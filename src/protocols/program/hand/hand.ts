@@ -1,5 +1,69 @@
-/** By hand, for a user's program. */
-import type { HandKit } from '#kit/trace.ts';
+/** By hand, for a user's program. A step can name a message by its type, or by its label. */
+import { isClient } from '#kit/protocol.ts';
+import { namesRank, STEP_ROUND_MAX, type HandKit, type LabelRules } from '#kit/trace.ts';
+import { matchName } from '#util/spelling.ts';
+import { messageAliases } from '../../paxos-family/message-aliases.ts';
+import type { ProgramConfig } from '../config.ts';
+import type { ProgramMessage } from '../messages.ts';
+import { ballotText } from '../paxos/ballot.ts';
+import { labelKinds, type BallotLabel } from '../paxos/label.ts';
+import { obstacles } from './obstacles.ts';
+import { outcome } from './outcome.ts';
+import { planPhase } from './phases.ts';
+import { RETRY_TIMERS, whyNoProposal } from './prepare.ts';
 import { storeRequests } from './requests.ts';
+import { allSaid, labelsOn, rankMeant, voterState } from './said.ts';
+import { shownValue, shownVote } from './words.ts';
 
-export const storeHand: HandKit = { timeouts: [''], placeOf: () => ({}), requests: storeRequests };
+/** A promise may travel with a vote, which then names the message. */
+function mainLabel({ labels = [] }: ProgramMessage): BallotLabel | undefined {
+  return labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
+}
+
+function kindNamed(typed: string): string | undefined {
+  const name = matchName(typed.replace(/s$/i, ''), [...labelKinds, ...Object.keys(messageAliases)]);
+  return name && (messageAliases[name] ?? name);
+}
+
+const labels: LabelRules<ProgramConfig> = {
+  isNamedBy: (waiting, { message, rank, slot }) =>
+    labelsOn(waiting).some(
+      (one) => one.is === kindNamed(message) && namesRank(rank, one.rank) && (slot ?? one.slot) === one.slot,
+    ),
+  isInternal: (view, { message }) =>
+    kindNamed(message) !== undefined && allSaid(view).some(({ label }) => 'how' in label && label.how === 'own'),
+  rankMeant,
+  outcome,
+  voters(view, slot) {
+    const isKnown =
+      view.answers.isComplete && allSaid(view).some(({ label }) => label.slot === slot && label.is !== 'learned');
+    const nodes = view.config.acceptors ?? view.actors.filter((node) => !isClient(node));
+    return isKnown ? nodes.map((node) => voterState(view, slot, node)) : [];
+  },
+};
+
+const shared = {
+  placeOf(message: ProgramMessage) {
+    const label = mainLabel(message);
+    // A step cannot spell a round that was taken from a clock, nor an instance that is a key.
+    return {
+      rank: label && label.rank.round <= STEP_ROUND_MAX ? label.rank : undefined,
+      slot: label?.slot || undefined,
+    };
+  },
+  gistOf(message: ProgramMessage) {
+    const { value, vote, promised } = mainLabel(message) ?? {};
+    if (value !== undefined) return shownValue(value);
+    return vote ? shownVote(vote) : promised && `promised ${ballotText(promised)}`;
+  },
+};
+
+export const storeHand: HandKit<ProgramConfig> = { ...shared, timeouts: [''], labels, requests: storeRequests };
+
+export const decidingHand: HandKit<ProgramConfig> = {
+  ...shared,
+  timeouts: RETRY_TIMERS,
+  aliases: messageAliases,
+  obstacles,
+  labels: { ...labels, phases: { plan: planPhase, whyNoProposal, voters: ({ acceptors }) => acceptors } },
+};

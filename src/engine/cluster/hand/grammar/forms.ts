@@ -199,7 +199,8 @@ function reply(message: keyof typeof REPLIES, verbs: string, parts: Rule): Pick<
   };
 }
 
-const isNoReply: Rule = ({ roster, found }) => !(roster.hasPhases && Object.hasOwn(REPLIES, found.message!));
+const isNoReply: Rule = ({ roster, found }) =>
+  !(roster.hasPhases && Object.hasOwn(REPLIES, roster.kind(found.message!) ?? ''));
 
 /** A line is the first form that matches all of it. */
 export const FORMS: readonly Form[] = [
@@ -285,7 +286,7 @@ export const FORMS: readonly Form[] = [
           (cursor) => !cursor.roster.log || cursor.word().key !== 'prepares',
           anyMessage,
           isNoReply,
-          ({ roster, found }) => !roster.hasPhases || !REQUESTS.includes(found.message!),
+          ({ roster, found }) => !roster.hasPhases || !REQUESTS.includes(roster.kind(found.message!) ?? ''),
         ],
         envelope,
       ),

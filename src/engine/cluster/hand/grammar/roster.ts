@@ -41,18 +41,22 @@ export class Roster {
   constructor(scope: StepScope) {
     this.scope = scope;
     this.protocol = protocolNamed(scope.protocol);
-    this.hasPhases = kitNamed(scope.protocol).hand?.phases !== undefined;
-    this.log = kitNamed(scope.protocol).hand?.log;
-    this.requests = kitNamed(scope.protocol).hand?.requests;
+    const { phases, labels, log, requests } = kitNamed(scope.protocol).hand ?? {};
+    this.hasPhases = (phases ?? labels?.phases) !== undefined;
+    this.log = log;
+    this.requests = requests;
     this.name = namer(scope.names);
     this.actors = actorsOf(scope);
     this.servers = foundersOf(scope);
-    this.voters = (this.hasPhases && this.protocol.votes?.voters(scope.config, this.servers)) || this.servers;
+    this.voters =
+      labels?.phases?.voters(scope.config) ||
+      (phases && this.protocol.votes?.voters(scope.config, this.servers)) ||
+      this.servers;
     this.proposers = this.protocol.proposers(scope.config, scope.nodes);
     this.kinds = this.protocol.messages.map(({ name }) => name);
     const { words, roles, rolesAt } = faceOf(this.protocol);
     const holdersOf = (role: string) => scope.nodes.filter((node) => rolesAt(scope.config, node - 1).includes(role));
-    this.learners = words.learner === undefined ? scope.nodes : holdersOf(words.learner);
+    this.learners = words.learner === undefined || labels ? scope.nodes : holdersOf(words.learner);
     for (const name of ['node', 'server', 'replica', words.voter, words.proposer, words.learner ?? 'node']) {
       const holders = name in roles || name === words.proposer ? holdersOf(name) : scope.nodes;
       const isGeneral = holders.length === scope.nodes.length;

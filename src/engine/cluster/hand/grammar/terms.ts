@@ -222,7 +222,8 @@ export function kind(...only: string[]): Rule {
     if (cursor.isAtEnd) return cursor.fail(isExpected ? 'the message is missing' : undefined);
     const [{ text }, next] = [cursor.word(), cursor.word(1)];
     // A user's program names its own messages.
-    if (roster.protocol.labelOf !== undefined) return text !== '' && cursor.take(1, { message: text, hasVerb: true });
+    if (roster.protocol.labelOf !== undefined && !(roster.hasPhases && only.length > 0))
+      return text !== '' && cursor.take(1, { message: text, hasVerb: true });
     const isCompound = /^\p{L}{2}/u.test(next.key) && next.before.trim() === '';
     const joined = isCompound ? roster.kind(`${text} ${next.text}`) : undefined;
     // In `accept ed`, the second word is a value.
