@@ -110,6 +110,7 @@ export const nodeActions: readonly Action[] = [
       if (isClient(node.node) && context.run.protocol.propose !== null) return `${nameOf(node.node)} is a client.`;
       if (!node.up) return `${nameOf(node.node)} has crashed.`;
       if (context.run.protocol.propose === null) return null;
+      if (context.run.lastSlot === 0) return 'The program proposes by itself, and takes no requests.';
       const { proposer } = context.run.face.words;
       return node.view === null || node.view.roles.includes(proposer)
         ? null

@@ -46,7 +46,7 @@ export const windowActions: readonly Action[] = [
     icon: CircleHelp,
     chords: ['Y'],
     blocked: ({ run }) =>
-      run.program !== null
+      run.hidesVotes
         ? 'Synod does not know the rules of your program. Choose an event in the diagram to see what led to it.'
         : run.world === null || (latestSlot(run.world) === 0 && run.world.terms.length === 0 && !isStuck(run.world))
           ? 'Nothing has been requested yet.'

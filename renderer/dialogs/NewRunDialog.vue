@@ -47,7 +47,7 @@ const bridge = useBridge();
 
 const DEFAULT_NODE_COUNT = 5;
 const current = run.session && systemOf(run.session.header);
-const running = run.program === null || hostHas('programs') ? run.protocol : protocols[0]!;
+const running = run.program === null ? run.protocol : hostHas('programs') ? protocolNamed(PROGRAM) : protocols[0]!;
 const cluster = shallowRef(defaultClusterChoice(props.protocol ?? current?.name ?? running.name));
 const name = computed(() => cluster.value.protocol);
 const showsSettings = ref(false);
@@ -77,7 +77,10 @@ const deployment = shallowRef(DEFAULT_DEPLOYMENT);
 /** `null` until the user overrides the protocol's default. */
 const wantedClients = ref<number | null>(null);
 const clients = computed({
-  get: () => wantedClients.value ?? (isProgram.value ? programClients(nodes.value) : chosen.value.clients),
+  get: () =>
+    isProgram.value
+      ? (wantedClients.value ?? programClients(nodes.value))
+      : wantedClients.value || chosen.value.clients,
   set: (next) => (wantedClients.value = next),
 });
 const hasClients = computed(() => chosen.value.clients > 0);
@@ -170,6 +173,8 @@ function startProgram(): Promise<boolean> {
       clients: clients.value,
       seed: seedNumber.value!,
       firstName: countsFromZero.value ? 0 : 1,
+      paused: paused.value,
+      oneDecision: !busyClient.value,
     }),
   );
 }
@@ -244,8 +249,24 @@ function startProtocol(): Promise<boolean> {
         :min="NODES_MIN"
         :max="NODES_MAX"
       />
-      <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
-      <div v-if="!isProgram" class="switches">
+      <CountField v-if="hasClients" v-model="clients" label="Clients" :min="isProgram ? 0 : 1" :max="CLIENTS_MAX" />
+      <p v-if="isProgram" class="small-print">
+        Clients use a key-value store. A program that decides values gets none.
+      </p>
+      <div v-if="isProgram" class="switches">
+        <UiSwitch
+          :model-value="!busyClient"
+          label="One decision"
+          meaning="For a program that decides values: it is asked only for the values that you propose."
+          @update:model-value="(on) => (busyClient = !on)"
+        />
+        <UiSwitch
+          v-model="paused"
+          label="Start paused"
+          meaning="A lock-step program waits at 0 until you press play."
+        />
+      </div>
+      <div v-else class="switches">
         <UiSwitch
           v-if="hasClients"
           v-model="busyClient"

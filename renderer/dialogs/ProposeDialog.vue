@@ -34,10 +34,14 @@ const slotName = computed(() => slotWord(run.protocol));
 const slot = computed(() => (slotText.value.trim() === '' ? own.slotFor(proposer.value) : Number(slotText.value)));
 const problem = computed(() => {
   if (slot.value === undefined) return null;
-  if (!Number.isInteger(slot.value) || slot.value < 1 || slot.value > SLOT_MAX)
-    return `Enter the ${slotName.value} as a whole number from 1 to ${SLOT_MAX.toLocaleString('en')}.`;
+  const last = Math.min(SLOT_MAX, run.lastSlot);
+  if (!Number.isInteger(slot.value) || slot.value < 1 || slot.value > last)
+    return `Enter the ${slotName.value} as a whole number from 1 to ${last.toLocaleString('en')}.`;
   const busy = own.whyBusy(proposer.value, slot.value);
-  return busy && `${busy} Pick another ${run.face.words.proposer} to compete with it, or another ${slotName.value}.`;
+  return (
+    busy &&
+    `${busy} Pick another ${run.face.words.proposer} to compete with it${last > 1 ? `, or another ${slotName.value}` : ''}.`
+  );
 });
 
 useDocumentDialog(
@@ -76,7 +80,7 @@ async function propose(): Promise<void> {
       <DialogLine :label="capital(run.face.words.proposer)">
         <UiSelect v-model="selectedProposer" :label="capital(run.face.words.proposer)" :choices="proposers" />
       </DialogLine>
-      <DialogLine v-if="own.picksSlot" :label="capital(slotName)" for="propose-slot">
+      <DialogLine v-if="own.picksSlot && run.lastSlot > 1" :label="capital(slotName)" for="propose-slot">
         <input
           id="propose-slot"
           v-model="slotText"

@@ -232,7 +232,7 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
       ui.columnOpen = true;
     },
   };
-  const details = [...(run.program === null || ui.runFeatures.log ? [column] : []), legend, messages];
+  const details = [...(!run.hidesVotes || ui.runFeatures.log ? [column] : []), legend, messages];
   return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: ui.showFrame }, ...below, ...beside, ...details];
 }
 

@@ -137,20 +137,16 @@ const detail = computed(() => {
   return sentences.join(' ');
 });
 const asks = computed(
-  () => !run.withholds && (run.program !== null || (!ui.presenting && (props.slotNumber > 0 || run.protocol.leaders))),
+  () => !run.withholds && (run.hidesVotes || (!ui.presenting && (props.slotNumber > 0 || run.protocol.leaders))),
 );
 </script>
 
 <template>
   <div v-if="asks" class="questions" @pointerdown.stop>
-    <ProgramVerdict v-if="run.program !== null" />
+    <ProgramVerdict v-if="run.hidesVotes" />
     <button v-else type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)">Why?</button>
   </div>
-  <div
-    ref="box"
-    class="headline"
-    :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.program !== null }"
-  >
+  <div ref="box" class="headline" :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.hidesVotes }">
     <p ref="title" class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
     <p class="why" :class="{ long: !fits(detail) }"><NodeText :text="detail" /></p>
   </div>

@@ -184,7 +184,7 @@ export const useLinearizability = defineStore('linearizability', () => {
     if (run.program === null || run.playing) return;
     const hasExited = [...world.nodes.values()].some(({ error }) => error !== null);
     if (hasExited || world.violations.length > 0 || timeline.incident !== null)
-      ui.showBelow(run.hasLogs && !hasExited ? 'rows' : 'stderr');
+      ui.showBelow((run.hasLogs || !run.hidesVotes) && !hasExited ? 'rows' : 'stderr');
     // The headline already names the wrong reply.
     alarmed ||= timeline.incident?.kind === 'wrong-reply';
   }

@@ -4,7 +4,14 @@ import { computed, shallowRef, watch } from 'vue';
 import type { UserRequest } from '#engine/cluster/world/world.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { isScripted, ownValueOf, rivalsOfLatest, type OwnValue } from '#view/model/own-value.ts';
-import { freshSlot, hasRivals, pendingRequests, proposalSlot, defaultSlot } from '#view/model/proposal-slot.ts';
+import {
+  freshSlot,
+  hasFreshSlot,
+  hasRivals,
+  pendingRequests,
+  proposalSlot,
+  defaultSlot,
+} from '#view/model/proposal-slot.ts';
 import { slotWord } from '#view/model/words.ts';
 import { pickProposalSender } from './proposal.ts';
 import { useLesson } from './lesson.ts';
@@ -35,7 +42,11 @@ export const useOwnValue = defineStore('own-value', () => {
   /** The slot of every proposal while the built-in client is off; otherwise `null`. */
   const targetSlot = computed(() => (picksSlot.value ? (askedSlot.value ?? defaultSlot(run.world!)) : null));
   const canAskForNext = computed(
-    () => targetSlot.value !== null && askedSlot.value === null && run.world!.userRequests.length > 0,
+    () =>
+      targetSlot.value !== null &&
+      askedSlot.value === null &&
+      run.world!.userRequests.length > 0 &&
+      hasFreshSlot(run.world!, targetSlot.value),
   );
 
   function askForNext(): void {

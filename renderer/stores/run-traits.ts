@@ -6,6 +6,9 @@ import type { AnyProtocol } from '#kit/protocol.ts';
 import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { asSentences } from '#view/model/moment-text.ts';
+import { lastSlotOf } from '#view/model/proposal-slot.ts';
+import { hidesVotes } from '#kit/face/face.ts';
+import { faceOf } from '#protocols/kits.ts';
 
 export function runTraits(
   session: Ref<SessionInfo | null>,
@@ -37,6 +40,10 @@ export function runTraits(
     /** The user's program; `null` for a built-in protocol. */
     program,
     isWallClock,
+    /** The highest slot in which a value can be proposed; 0 for a program that takes no requests. */
+    lastSlot: computed(() => (session.value === null ? Infinity : lastSlotOf(session.value.header))),
+    /** Whether the run has no votes from which *Why?* could explain a decision. */
+    hidesVotes: computed(() => hidesVotes(faceOf(protocol.value))),
     /** Whether a wall-clock program's processes are running. They cannot be paused. */
     isRecording: computed(() => isWallClock.value && session.value!.readOnly === ''),
     hasLeaders: computed(() => (program.value === null ? protocol.value.leaders : reportedLeader.value)),

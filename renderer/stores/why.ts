@@ -114,8 +114,8 @@ export const useWhy = defineStore('why', () => {
   });
 
   function ask(next: WhyQuestion): void {
-    // Decisions and elections are explained from votes, which a program does not report.
-    if (run.program !== null && next.type !== 'lost') return;
+    // Decisions and elections are explained from votes, which only a program that decides values shows.
+    if (run.hidesVotes && next.type !== 'lost') return;
     if (run.withholds && next.type !== 'lost') return run.refuse('', ANSWER_FIRST);
     question.value = next;
   }

@@ -29,7 +29,11 @@ export const programRequests = {
     seed: seedSchema,
     /** Whether the program's first node is called n0 or n1. */
     firstName: z.literal([0, 1]).default(1),
-    /** The network settings; by default, latencies are in the millisecond range. */
+    /** Ignored for a wall-clock program. */
+    paused: z.boolean().optional(),
+    /** Turns the built-in client off, for a program that decides values. */
+    oneDecision: z.boolean().optional(),
+    /** By default, latencies are in the millisecond range, unless the program is asked to propose values. */
     network: z.record(z.string(), z.record(z.string(), z.unknown())).optional(),
   }),
   /** Ends the processes of a wall-clock run. The recording stays open, read-only. */

@@ -95,6 +95,8 @@ export type Effect<Message> =
 
 /** A kind's index in `Protocol.messages` is its number on the wire. */
 export interface MessageKind {
+  /** The name of a broader kind. A scenario's condition on that kind covers this one too. */
+  readonly within?: string;
   readonly name: string;
   /** One or two characters drawn inside the packet. */
   readonly letter: string;
@@ -246,6 +248,15 @@ export interface VoteReader<Config> {
   /** Returns the initial voters among the founding servers, ascending. */
   voters(config: Config, nodes: readonly NodeId[]): readonly NodeId[];
   quorums(config: Config): QuorumSystem;
+  /** Present for a user's program, whose own records cannot be read. Its labels stand in for them. */
+  readonly labels?: {
+    /** Returns the record of the promise or vote that a label announces; `null` for any other label. */
+    recordOf(event: { readonly label: string }): Saved | null;
+    /** Returns what a node is bound by after two records of one slot. */
+    merge(earlier: Saved | undefined, later: Saved): Saved;
+    /** Returns the view of a node that is down. */
+    viewOf(records: readonly Saved[]): NodeView;
+  };
   /**
    * Present if a vote for an entry also counts for all earlier entries in the voter's log. Otherwise each slot is
    * decided independently, and the `members` effect defines its voters.

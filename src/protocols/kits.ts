@@ -25,6 +25,9 @@ export const kits: readonly Kit[] = [
   twophaseKit,
 ];
 
+/** A user's program is not among `kits`, because it cannot run without a command. */
+export const allKits: readonly Kit[] = [...kits, programKit, paxosProgramKit];
+
 export const protocols: readonly AnyProtocol[] = kits.map(({ machine }) => machine);
 
 /** Resolves a title or alias such as `Multi-Paxos`, `RAFT` or `2pc` to the protocol's name. */
@@ -36,11 +39,8 @@ export function matchProtocol(given: string): string | undefined {
 
 /** @throws ProtocolError listing the known protocols */
 export function kitNamed(name: string): Kit {
-  const found = kits.find(({ machine }) => machine.name === name);
+  const found = allKits.find(({ machine }) => machine.name === name);
   if (found) return found;
-  // A user's program is not listed: it cannot run without a command.
-  if (name === programKit.machine.name) return programKit;
-  if (name === paxosProgramKit.machine.name) return paxosProgramKit;
   const names = protocols.map((protocol) => protocol.name).join(', ');
   throw new ProtocolError('protocol', `there is none called ${JSON.stringify(name)}; there are: ${names}`);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from './fixtures.ts';
 import { cutWithKnife } from './gestures.ts';
 import type { Person } from './person.ts';
-import { copyRaft, expectProgram, RELAY, startProgram, writeProgram } from './programs.ts';
+import { copyRaft, expectProgram, RELAY, startPaxos, startProgram, writeProgram } from './programs.ts';
 
 const PASSED = /^Linearizable · [1-9][\d,]* of [\d,]+ answered$/;
 const APART = [
@@ -47,6 +47,33 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
   await expect(stderrOf(person)).toContainText('edited');
   await app.advance(draggedAt / 1000 + 0.1);
   await app.expectIslands(APART);
+});
+
+test('a Paxos of one’s own shows its ballots across a partition, and the step that breaks a rule @slow', async ({
+  person,
+  folder,
+}) => {
+  const { app, page } = person;
+  const headline = page.locator('.headline');
+  await startPaxos(app, folder, (source) => source.replace("process.argv.includes('--bug')", 'true'));
+  await person.propose(1, 'red');
+  await app.advance(0.2);
+  await expect(headline).toContainText('Phase 1: n1 prepares ballot 1.1.');
+  await person.dragOffIsland(5);
+  await app.advance(3);
+  await expect(headline).toContainText('Red is chosen. n5 is cut off.');
+  await expect(person.rows).toContainText('n1 proposes red: chosen');
+  await page.getByRole('button', { name: 'Why?' }).click();
+  const why = page.getByRole('region', { name: 'Why' });
+  await expect(why).toContainText('reported no earlier vote');
+  await expect(why).not.toContainText('still change');
+  await why.getByRole('button', { name: 'Back' }).click();
+
+  await person.dragOntoIsland(5, 1);
+  await person.propose(5, 'blue');
+  await app.advanceUntil(page.getByLabel('A rule is broken', { exact: true }), 0.5);
+  await expect(headline).toContainText('n5 proposed a value that its promises do not allow.');
+  await expect(person.rows).toContainText('n5 ignores red in 1.1, proposes blue');
 });
 
 test('a wall-clock program takes a drag and a crash, and its recording opens without the program @slow', async ({

@@ -1,5 +1,5 @@
-import { cpSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { expect } from '@playwright/test';
 import type { SynodApp } from './app.ts';
 
@@ -41,7 +41,7 @@ export function copyRaft(folder: string): string {
 }
 
 /** Goes through *New run…*, agrees to the command, and presses *Start*. The number of servers stays. */
-export async function startProgram(app: SynodApp, file: string): Promise<void> {
+export async function startProgram(app: SynodApp, file: string, switches: readonly string[] = []): Promise<void> {
   await app.chooseFile(file);
   await app.inMain(({ dialog }) => {
     dialog.showMessageBox = async () => ({ response: 1, checkboxChecked: false });
@@ -52,7 +52,19 @@ export async function startProgram(app: SynodApp, file: string): Promise<void> {
   await dialog.getByRole('button', { name: 'Choose a file…' }).click();
   await expect(dialog.getByRole('radio', { name: basename(resolve(file, '..')) })).toBeChecked();
   await dialog.getByRole('textbox', { name: 'Seed' }).fill('1');
+  for (const name of switches) await dialog.getByRole('switch', { name }).click();
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
+}
+
+/** Starts the example Paxos with five nodes, paused, and without the built-in client. */
+export async function startPaxos(app: SynodApp, folder: string, edit = (source: string) => source): Promise<void> {
+  const file = join(dirname(copyRaft(folder)), 'decree.mjs');
+  writeFileSync(file, edit(readFileSync(file, 'utf8')));
+  await app.begin({ seed: 1 });
+  await startProgram(app, file, ['One decision', 'Start paused']);
+  await expect(app.page.getByRole('heading', { level: 1 })).toContainText('decree.mjs');
+  await expect(app.page.getByRole('dialog')).toHaveCount(0);
+  await app.advance(0.1);
 }
 
 export async function expectProgram({ page }: SynodApp, file: string): Promise<void> {

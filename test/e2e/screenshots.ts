@@ -8,7 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { gifOf } from './gif.ts';
 import { clickLogs, openFigure8Start } from './logs-by-hand.ts';
 import type { Person } from './person.ts';
-import { copyRaft, expectProgram, startProgram } from './programs.ts';
+import { copyRaft, expectProgram, startPaxos, startProgram } from './programs.ts';
 
 const docs = resolve(import.meta.dirname, '../../docs');
 const PAXOS = { seed: 7, client: {} };
@@ -285,6 +285,19 @@ test('picture: the leader of the example Raft program is dragged away', async ({
   await person.dragOffIsland(await leaderOf(person));
   await app.advance(1.2);
   await take(person, 'own-nodes');
+});
+
+test('picture: the example Paxos program adopts a reported vote', async ({ person, folder }) => {
+  const { app } = person;
+  await startPaxos(app, folder);
+  await person.dragOffIsland(5);
+  await person.propose(1, 'red');
+  await app.advance(3);
+  await person.dragOntoIsland(5, 1);
+  await person.dragOffIsland(1);
+  await person.propose(5, 'blue');
+  await app.advance(1.5);
+  await take(person, 'own-paxos');
 });
 
 test('picture: a test finds the bug of the example Raft program', async ({ person, folder }) => {

@@ -18,6 +18,7 @@ import type { ProgramScenario, RunStart } from '#app/run/run-start.ts';
 import { TaskCancelledError } from '#app/tasks.ts';
 import { commandFor } from './command-for.ts';
 import type { Consents } from './consents.ts';
+import { paceOf } from './pace.ts';
 import { rerunHeader, rerunTitle } from './rerun.ts';
 import type { ProgramHandlers } from '#app/requests.ts';
 import { isUnbuilt } from '#host/go-lab/executable.ts';
@@ -103,16 +104,19 @@ export class UserPrograms {
 
   async start(
     launch: AllowedLaunch,
-    { network, clients, ...choices }: Omit<WindowOutput<'program:start'>, 'id'>,
+    { network, clients, paused, oneDecision, ...choices }: Omit<WindowOutput<'program:start'>, 'id'>,
   ): Promise<SessionInfo> {
+    const traits = await this.#probe(launch, choices);
+    const pace = paceOf(traits, { clients, paused, oneDecision });
     const header = programHeader({
       ...choices,
+      ...pace.header,
       ...(clients !== undefined && { clients }),
       ...(network && { network: completeNetwork(network) }),
       command: launch.command,
-      ...(await this.#probe(launch, choices)),
+      ...traits,
     });
-    return this.#parts.service.begin({ title: '', header, launch });
+    return this.#parts.service.begin({ title: '', header, launch, ...pace.playback });
   }
 
   async stop(): Promise<SessionInfo> {

@@ -38,6 +38,11 @@ const allowed = computed(() => {
   const failed = checks.states.filter(({ known }) => known.length > 0).map(({ name }) => name);
   return [...checkedIn(run.world.nodes.values()), ...failed, ...(run.world.chosenCount > 0 ? ['Agreement'] : [])];
 });
+const sort = computed(() => {
+  if (!run.hidesVotes) return 'decides';
+  const sent = run.protocol.messages.filter((_, kind) => run.world?.counters.byKind[kind]);
+  return sent.some(({ within }) => within !== undefined) ? 'paxos' : 'store';
+});
 const states = computed(() => checks.states.filter(({ name }) => allowed.value?.includes(name) ?? true));
 const total = computed(() => states.value.length);
 const unchecked = computed(() => (run.world === null || total.value > 0 ? null : whyUnchecked(run.world)));
@@ -64,7 +69,8 @@ const aside = computed(() => {
     return `At this moment. Later in this run ${later.value === 1 ? `one${more} is` : `${later.value}${more} are`} violated.`;
   }
   if (checks.violated > 0) return 'A violated check stays violated for the rest of the run.';
-  return run.program === null ? 'Checked after every step of every node.' : 'Checked on what the program reports.';
+  if (run.program === null) return 'Checked after every step of every node.';
+  return `Checked on what the program ${run.hidesVotes ? '' : 'labels and '}reports.`;
 });
 
 function toggle({ name }: CheckState): void {
@@ -82,6 +88,11 @@ watchPostEffect(() => {
   <section ref="panel" class="panel inset-focus" aria-label="Checks" tabindex="0">
     <div v-if="!run.withholds && run.program !== null && run.clients.length > 0" class="figure"><ProgramVerdict /></div>
     <WithheldNote v-if="run.withholds" />
+    <UiEmpty
+      v-else-if="unchecked !== null && !run.hidesVotes"
+      title="Nothing is checked yet"
+      text="The checks need messages that are labelled as promises, proposals and votes, or a value that a node has learned."
+    />
     <UiEmpty
       v-else-if="unchecked !== null"
       title="Agreement is not checked"
@@ -109,7 +120,7 @@ watchPostEffect(() => {
           />
         </ul>
       </section>
-      <p v-for="text in allowed === null ? [] : uncheckedReports(allowed)" :key="text" class="note">{{ text }}</p>
+      <p v-for="text in allowed === null ? [] : uncheckedReports(allowed, sort)" :key="text" class="note">{{ text }}</p>
       <p v-if="checks.known.length >= VIOLATIONS_KEPT_MAX" class="note">
         The first {{ VIOLATIONS_KEPT_MAX }} violations are kept; there may be more.
       </p>

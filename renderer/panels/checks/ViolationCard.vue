@@ -68,6 +68,7 @@ watch(
     isOpen.value = false;
     disaster.value = null;
     if (next === null || run.session === null || isHarm(run.session.proven, next.check)) return;
+    if (run.whyNot('futures') !== null) return;
     const found = await why.lookForDisaster(next);
     if (next === violation.value) disaster.value = found;
   },

@@ -54,7 +54,9 @@ async function submit(): Promise<void> {
   if (busy !== null)
     return run.refuse(
       'Propose the value',
-      `${busy} Wait for it, or name another ${slotName.value} with “Propose a value…” in its menu.`,
+      run.lastSlot === 1
+        ? `${busy} Wait for it.`
+        : `${busy} Wait for it, or name another ${slotName.value} with “Propose a value…” in its menu.`,
     );
   const operation = isWrite.value ? parseWriteText(value, usualKey.value) : null;
   if (typeof operation === 'string') return run.refuse(`${verb.value} the value`, operation);

@@ -24,7 +24,7 @@ function hasRoomFor(control: string): boolean {
 }
 
 const hasField = computed(
-  () => hasRoomFor('propose') && run.allows(run.protocol.propose === null ? 'request' : 'propose'),
+  () => hasRoomFor('propose') && run.lastSlot > 0 && run.allows(run.protocol.propose === null ? 'request' : 'propose'),
 );
 const sliders = computed(() =>
   run.allows('network') && !ui.settingsOpen ? ['loss', 'latency'].filter(hasRoomFor) : [],

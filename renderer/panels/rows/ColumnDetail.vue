@@ -72,7 +72,7 @@ const leader = computed(() => {
   >
     <template #actions>
       <button
-        v-if="slot > 0 && run.program === null && !run.withholds"
+        v-if="slot > 0 && !run.hidesVotes && !run.withholds"
         type="button"
         class="button"
         :aria-label="`Why is ${name} ${chosen === null ? 'not ' : ''}${run.face.words.chosen}?`"

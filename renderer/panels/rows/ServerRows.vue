@@ -56,7 +56,7 @@ const hasLegend = ref(false);
 const aside = computed(() => {
   if (ui.isPresentation || run.world === null) return null;
   if (hasLegend.value) return 'legend';
-  return ui.columnOpen && (run.program === null || ui.runFeatures.log) ? 'column' : null;
+  return ui.columnOpen && (!run.hidesVotes || ui.runFeatures.log) ? 'column' : null;
 });
 const isReplaced = computed(() => aside.value !== null && size.value.width > 0 && size.value.width < BOTH_WIDTH_MIN);
 watch([() => ui.columnOpen, () => selection.slot], () => (hasLegend.value = false));

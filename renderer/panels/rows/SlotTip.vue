@@ -44,7 +44,7 @@ const what = computed(() => {
     </p>
     <p v-if="row !== undefined" class="here">
       <NodeDot :node="row.node" :hollow="!row.up" small />{{ stateText(face, state)
-      }}{{ row.up ? '' : ' (on its disk)' }}
+      }}{{ row.up ? '' : face.isOpaque ? ' (before its crash)' : ' (on its disk)' }}
     </p>
     <p v-for="{ label, rank, value } in entries" :key="label" class="entry">
       <span class="none">{{ label }}</span><RankTag :rank="rank" inside /><span class="value">{{ value }}</span>

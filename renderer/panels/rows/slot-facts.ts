@@ -161,7 +161,7 @@ export function slotFactsText(
 
 export function rowText(row: TableRow, furthest: number, slotName: string): string {
   const { node, up, leading, memberStatus, snapshot, applied, highest } = row;
-  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : ', down; on its disk'}`;
+  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : faceIn(world).isOpaque ? ', down' : ', down; on its disk'}`;
   if (row.isUnreported) return `${nameOf(node)}${up ? '' : ', down'}: no log reported`;
   if (memberStatus === null) return `${who}: highest known ${slotName} is ${highest}`;
   const state = memberStatus === 'member' ? '' : `${memberStatus}, without a vote; `;

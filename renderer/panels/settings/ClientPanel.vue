@@ -38,7 +38,11 @@ function toggle(node: NodeId): void {
     <RunFieldset move="client">
       <UiSwitch
         :label="CLIENT_SWITCH"
-        :meaning="`A client proposes a new word, at each ${run.face.words.proposer} in turn.`"
+        :meaning="
+          run.lastSlot === 1
+            ? 'A client proposes a word until one is chosen.'
+            : `A client proposes a new word, at each ${run.face.words.proposer} in turn.`
+        "
         :model-value="settings.enabled"
         @update:model-value="(enabled) => (settings = { ...settings, enabled })"
       />

@@ -48,7 +48,7 @@ onUnmounted(() => (stage.scope = 'network'));
       </p>
       <NetworkPanel />
       <LoadPanel v-if="hasLoad" />
-      <ClientPanel v-else />
+      <ClientPanel v-else-if="run.lastSlot > 0" />
       <ProtocolPanel />
     </template>
   </div>

@@ -24,7 +24,7 @@ const haveVoted = phrase(
 /** Says what decided a slot. */
 export function decisionStatement(world: World, chosen: ChosenWorld): Statement {
   const face = faceIn(world);
-  if (!isDecided(chosen)) return onlyBelieved({ slot: chosen.slot, value: chosen.value });
+  if (!isDecided(chosen)) return onlyBelieved({ slot: chosen.slot, value: chosen.value }, face);
   if (chosen.rank === null) return face.whyDecided?.(clusterOf(world), chosen) ?? say``;
   const grounds = groundsOf(chosen, carrierOf(world, chosen));
   const isDirect = grounds.carrier === null && !grounds.isTakeover;

@@ -61,7 +61,7 @@ const since = computed(() => {
 
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
 const crown = computed(() =>
-  run.program !== null && !run.hasLeaders
+  run.hidesVotes && !run.hasLeaders
     ? undefined
     : (run.face.words.crown ?? (run.hasLeaders ? 'The node leads, or believes it does.' : undefined)),
 );

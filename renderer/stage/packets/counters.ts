@@ -1,5 +1,7 @@
 import type { Term, World } from '#engine/cluster/world/world.ts';
 import type { AnyProtocol, MessageKind } from '#kit/protocol.ts';
+import { hidesVotes } from '#kit/face/face.ts';
+import { faceIn } from '#view/model/cluster.ts';
 
 /** Packet categories: agreement, client traffic, and the rest (learning and heartbeats). */
 export const purposes = ['agreement', 'clients', 'rest'] as const;
@@ -39,6 +41,8 @@ export function purposeOf({ family, ofClients }: MessageKind): Purpose {
 }
 
 export function packetCountsOf(world: World, { messages }: Pick<AnyProtocol, 'messages'>): PacketCounts {
+  // The kinds of a user's store cover both Raft and Paxos.
+  const omitsUnsent = hidesVotes(faceIn(world));
   const base = world.termBase;
   const recentlyChosen = world.chosenCount - (base?.chosen ?? 0);
   const count = (total: number, before: number): Count => {
@@ -55,7 +59,7 @@ export function packetCountsOf(world: World, { messages }: Pick<AnyProtocol, 'me
     chosen: world.chosenCount,
     recentlyChosen,
     purposes: purposes.flatMap((purpose) => {
-      const kinds = all.filter(({ kind }) => purposeOf(kind) === purpose);
+      const kinds = all.filter(({ kind, total }) => purposeOf(kind) === purpose && (total > 0 || !omitsUnsent));
       if (kinds.length === 0) return [];
       const total = sum(kinds, (one) => one.total);
       return [{ purpose, kinds, ...count(total, total - sum(kinds, (one) => one.recent)) }];

@@ -43,9 +43,14 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
   function read({ kind, body, from }: PacketWorld) {
     if (protocol.messages[kind]?.ofClients && !face.isOpaque) return { label: '', slot: 0, report: [] };
     const message = face.pill && protocol.decode(kind, new Reader(body));
-    const label = face.pill?.(message as never) ?? shortened(packetLabel(protocol, { kind, body }), TYPE_MAX);
+    const label = face.pill?.(message as never) || shortened(packetLabel(protocol, { kind, body }), TYPE_MAX);
     const phase = face.phases?.read(message) ?? null;
-    const slot = phase === null ? 0 : ((message as Record<string, number>)[protocol.slotName] ?? 0);
+    const slot =
+      phase === null
+        ? 0
+        : ((message as Record<string, number>)[protocol.slotName] ??
+          face.phases!.labels?.inMessage(message)[0]?.slot ??
+          0);
     return { label, slot, report: phase?.type === 'promise' ? reportLabels(face, label, from, phase, noun) : [] };
   }
   const known = (packet: PacketWorld) =>

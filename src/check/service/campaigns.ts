@@ -30,9 +30,9 @@ export class CampaignWatch {
   readonly #promiseKind: number;
   readonly #candidates: Map<NodeId, Candidate>;
   /** By `bidKey`. */
-  readonly #bids: Map<number, { readonly since: number; readonly voters: readonly NodeId[] }>;
+  readonly #bids: Map<string, { readonly since: number; readonly voters: readonly NodeId[] }>;
   /** The promises in flight, by packet. */
-  readonly #promises: Map<number, { readonly bid: number; readonly voter: NodeId }>;
+  readonly #promises: Map<number, { readonly bid: string; readonly voter: NodeId }>;
 
   constructor(protocol: AnyProtocol, add: AddRecord, from?: CampaignWatch) {
     this.#protocol = protocol;
@@ -50,6 +50,8 @@ export class CampaignWatch {
     switch (event.type) {
       case 'send':
         return this.#onSend(event);
+      case 'label':
+        return this.#onLabel(event);
       case 'duplicate':
         if (this.#promises.has(event.of)) this.#promises.set(event.packet, this.#promises.get(event.of)!);
         return;
@@ -71,14 +73,25 @@ export class CampaignWatch {
     const message = this.#protocol.decode(kind, new Reader(body));
     if (kind === this.#promiseKind) {
       const promise = this.#face.phases?.read(message);
-      if (promise) this.#promises.set(packet, { bid: bidKey(to, promise.rank.round), voter: node });
+      if (promise?.type === 'promise') this.#promises.set(packet, { bid: this.#bidKey(to, promise), voter: node });
       return;
     }
     const candidacy = this.#face.elections!.request(message, node);
-    if (candidacy !== null) this.#onCandidacy(node, candidacy, seq, at);
+    if (candidacy !== null && this.#face.phases?.labels === undefined) this.#onCandidacy(node, candidacy, seq, at);
   }
 
-  #onCandidacy(node: NodeId, { stage, rank }: Candidacy, seq: number, at: number): void {
+  #onLabel(event: Extract<RunEvent, { type: 'label' }>): void {
+    const { node, seq } = event;
+    const said = this.#face.phases?.labels?.inEvent(event);
+    if (!said) return;
+    const key = this.#bidKey(node, said);
+    if (said.type === 'promise' && said.how === 'own') this.#count(node, key, node);
+    if (said.type !== 'request' || said.phase !== 1 || this.#bids.has(key)) return;
+    this.#add({ type: 'campaign', node });
+    this.#open(key, seq);
+  }
+
+  #onCandidacy(node: NodeId, { stage, rank, slot }: Candidacy, seq: number, at: number): void {
     const { latest, open } = this.#candidates.get(node) ?? FRESH;
     const mark = stage === 'pre-vote' ? at : rank.round;
     if (mark <= (latest[stage] ?? -1)) return;
@@ -87,8 +100,16 @@ export class CampaignWatch {
     // The vote that confirms a nominee belongs to the same campaign.
     if (stage === 'vote' && open === 'nomination') return;
     this.#add({ type: 'campaign', node });
-    if (this.#promiseKind < 0) return;
-    this.#bids.set(bidKey(node, rank.round), { since: seq, voters: [] });
+    if (this.#promiseKind >= 0) this.#open(this.#bidKey(node, { rank, slot }), seq);
+  }
+
+  /** A user's program may count its rounds anew in each slot. */
+  #bidKey(node: NodeId, { rank, slot }: Pick<Candidacy, 'rank' | 'slot'>): string {
+    return `${node} ${rank.round} ${this.#face.isOpaque ? slot : 0}`;
+  }
+
+  #open(key: string, since: number): void {
+    this.#bids.set(key, { since, voters: [] });
     if (this.#bids.size > BIDS_MAX) this.#bids.delete(this.#bids.keys().next().value!);
   }
 
@@ -96,9 +117,13 @@ export class CampaignWatch {
     const promise = this.#promises.get(packet);
     if (promise === undefined) return;
     this.#promises.delete(packet);
-    const bid = this.#bids.get(promise.bid);
-    if (bid === undefined || bid.voters.includes(promise.voter)) return;
-    this.#bids.set(promise.bid, { since: bid.since, voters: [...bid.voters, promise.voter] });
+    this.#count(node, promise.bid, promise.voter);
+  }
+
+  #count(node: NodeId, key: string, voter: NodeId): void {
+    const bid = this.#bids.get(key);
+    if (bid === undefined || bid.voters.includes(voter)) return;
+    this.#bids.set(key, { since: bid.since, voters: [...bid.voters, voter] });
     this.#add({ type: 'promised', node, since: bid.since, count: bid.voters.length + 1 });
   }
 
@@ -110,8 +135,4 @@ export class CampaignWatch {
     this.#candidates.set(node, { latest: { ...latest, vote: round }, open: null });
     this.#add({ type: 'elected', node });
   }
-}
-
-function bidKey(node: NodeId, round: number): number {
-  return round * 32 + node;
 }

@@ -1,6 +1,6 @@
 /** Tells a period in a few sentences, for *Story* and the terminal. A sentence about nodes stays within one island. */
 import { breachSentences } from '#engine/cluster/violations/telling.ts';
-import { slotWord } from '#kit/face/face.ts';
+import { hidesVotes, slotWord } from '#kit/face/face.ts';
 import { listText, nodeList } from '#kit/face/listing.ts';
 import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
@@ -184,10 +184,11 @@ class IslandStory {
 
   #decisions(): string {
     const { chosen, aborts, answered, quorum } = this.#row;
-    const { words, outcome, isOpaque } = faceOf(this.#protocol);
+    const { words, outcome } = faceOf(this.#protocol);
     const where = this.#isSplit ? ` on the side of ${nodeList(this.#row.nodes)}` : '';
     // A program need not report its log, but its clients' answers are known.
-    if (isOpaque) return answered === 0 ? '' : `${plural(answered, 'request')} ${was(answered)} answered${where}.`;
+    if (hidesVotes(faceOf(this.#protocol)))
+      return answered === 0 ? '' : `${plural(answered, 'request')} ${was(answered)} answered${where}.`;
     const aborted = aborts === 0 ? '' : `${plural(aborts, 'transaction')} ${was(aborts)} aborted`;
     if (chosen.count === 0) return aborted && `${aborted}${where}.`;
     const what = valuesText(chosen, outcome ? 'transaction' : this.#protocol.leaders ? 'command' : 'value');

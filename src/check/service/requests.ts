@@ -47,7 +47,8 @@ export class RequestWatch {
       case 'reply':
         return this.#onReply(event);
       case 'decided':
-        return this.#onOutcome(event);
+        // A program answers its requests itself.
+        return faceOf(this.#protocol).isOpaque ? undefined : this.#onOutcome(event);
       case 'crash':
         for (const [key, { node }] of this.#waiting) if (node === event.node) this.#end(key, { type: 'abandoned' });
     }

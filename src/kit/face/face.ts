@@ -232,7 +232,7 @@ export interface Breach {
 }
 
 export interface Face {
-  /** Set if the protocol's rules are unknown, so that no sentence may argue from quorums or votes. */
+  /** Set if the protocol's rules are unknown, so that no sentence may predict a step, or speak of what is on a disk. */
   readonly isOpaque?: true;
   readonly words: Words;
   readonly roles: { readonly [role: string]: RoleWords };
@@ -312,7 +312,7 @@ export interface Face {
    * neutral colour.
    */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
-  /** Returns a packet's label on the stage, such as `prepare 3.1`. @default the name of its kind */
+  /** Returns a packet's label on the stage, such as `prepare 3.1`. If absent or empty, the name of its kind. */
   pill?(message: never): string;
   /** Returns the rows of a node's card for one slot. `slot` is undefined if the node has no state for it. */
   slotRows?(roles: readonly string[], slot: SlotView | undefined): readonly [LabelledValue, LabelledValue?];
@@ -365,6 +365,11 @@ export function explainMatches(
 /** Returns a value in plain words: for a log's entry, without its session and sequence number. */
 export function readable({ readableValue }: Pick<Face, 'readableValue'>, value: string): string {
   return readableValue?.(value) ?? value;
+}
+
+/** Whether not even the votes of a user's program can be seen, so that no sentence may argue from them. */
+export function hidesVotes({ isOpaque, phases }: Face): boolean {
+  return isOpaque === true && phases === undefined;
 }
 
 export function learns({ words }: Face, roles: readonly string[]): boolean {

@@ -31,7 +31,10 @@ export type PhaseMessage =
   | PhasePromise
   /** `cast` is absent if the message does not repeat the value. */
   | { readonly type: 'vote'; readonly rank: Rank; readonly cast?: SlotValue }
-  | { readonly type: 'refusal'; readonly rank: Rank; readonly rival: Rank };
+  | { readonly type: 'refusal'; readonly rank: Rank; readonly rival?: Rank | undefined };
+
+/** A label of a user's program. `own`: the node dealt with itself. `saved`: it dates from before a crash. */
+export type LabelledPhase = PhaseMessage & { readonly slot: number; readonly how: 'sent' | 'own' | 'saved' };
 
 export interface PhaseReader<Message = unknown> {
   /** The names of the requests of phase 1 and phase 2. */
@@ -40,10 +43,23 @@ export interface PhaseReader<Message = unknown> {
   readonly isShared: boolean;
   /** Reads a message of the families `phase1`, `phase2` and `refuse`; `null` if it belongs to neither phase. */
   read(message: Message): PhaseMessage | null;
+  /** Present for a user's program. A message can have several labels, and a label needs no message. */
+  readonly labels?: {
+    inMessage(message: Message): readonly LabelledPhase[];
+    inEvent(event: { readonly label: string }): LabelledPhase | null;
+  };
   /** Returns the value that a request asks a node to propose, if any. By hand, it names the node's round too. */
   wanted?(
     request: unknown,
   ): { readonly slot: number; readonly value: string; readonly round?: number | undefined } | null;
+}
+
+/** Returns the promises in a message. That of a user's program can travel with a vote. */
+export function promisesIn(phases: PhaseReader | undefined, message: unknown): PhasePromise[] {
+  const all: readonly (PhaseMessage | null | undefined)[] = phases?.labels?.inMessage(message) ?? [
+    phases?.read(message),
+  ];
+  return all.flatMap((one) => (one?.type === 'promise' ? one : []));
 }
 
 /** Returns the one value that a message asks a vote for, votes for or reports; otherwise `null`. */

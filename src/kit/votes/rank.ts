@@ -2,9 +2,11 @@
 import { keyWithActor, nameOrNumber, type NodeId } from '../actors.ts';
 
 export interface Rank {
-  /** The round number, from 1. Only `NO_RANK` has round 0. */
+  /** The round number, from 1. Only `NO_RANK` and a rank with a `text` can have round 0. */
   readonly round: number;
   readonly node: NodeId;
+  /** How a user's program writes the rank, if not as a round and a node. Only for display. */
+  readonly text?: string;
 }
 
 /** Lower than every rank that a node can use. */
@@ -25,10 +27,10 @@ export function rankKey({ round, node }: Rank): number {
 }
 
 export function isRank(rank: Rank): boolean {
-  return rank.round > 0;
+  return rank.round > 0 || rank.text !== undefined;
 }
 
 /** Formats round 3 of node 1 as `3.1`, or with its name as `3.P1`, and no rank as `–`. */
 export function formatRank(rank: Rank | null): string {
-  return rank === null || rank.round === 0 ? '–' : `${rank.round}.${nameOrNumber(rank.node)}`;
+  return rank === null || !isRank(rank) ? '–' : (rank.text ?? `${rank.round}.${nameOrNumber(rank.node)}`);
 }

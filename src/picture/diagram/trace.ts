@@ -18,6 +18,7 @@ import type { SlotValue } from '#kit/face/phases.ts';
 import { carriedValues } from '../inks.ts';
 import { ownersOf } from '../owners.ts';
 import { DiagramAxis } from './axis.ts';
+import type { PhasePromise, PhaseReader } from '#kit/face/phases.ts';
 
 export interface Flight {
   readonly packet: number;
@@ -132,6 +133,9 @@ export class DiagramLog {
   private next = Infinity;
   private readonly ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId;
   private readonly carriedIn: ReturnType<typeof carriedValues>;
+  /** The promises that the nodes of a user's program made to themselves, without a packet. */
+  readonly ownPromises: (PhasePromise & { readonly seq: number; readonly step: DiagramStep | null })[] = [];
+  private readonly labels: PhaseReader['labels'];
   private readonly reader: VoteReader<unknown> | null;
   private readonly outputTimer: string | undefined;
   private readonly flying = new Map<number, Flight>();
@@ -146,6 +150,7 @@ export class DiagramLog {
 
   constructor(protocol: AnyProtocol, face: Face) {
     this.outputTimer = protocol.outputTimer;
+    this.labels = face.phases?.labels;
     this.ownerOf = ownersOf(protocol, face);
     this.carriedIn = carriedValues(protocol, face);
     this.labelOf = ({ kind, body }) => face.pill?.(protocol.decode(kind, new Reader(body)) as never) ?? '';
@@ -225,6 +230,8 @@ export class DiagramLog {
         if (saved !== null) return this.save(event, saved);
         this.savedIn.set(event.records, this.steps.get(event.node));
         return;
+      case 'label':
+        return this.label(event);
       case 'syncing':
         if (!this.disksKnown.has(event.node)) this.saves.slow.set(event.node, [slowDisk.name]);
         return;
@@ -386,6 +393,26 @@ export class DiagramLog {
     return flight;
   }
 
+  private label(event: Extract<RunEvent, { type: 'label' }>): void {
+    const { node, seq } = event;
+    const said = this.labels?.inEvent(event);
+    if (said?.type === 'promise' && said.how === 'own' && said.rank.node === node) {
+      this.ownPromises.push({ ...said, seq, step: this.steps.get(node) ?? null });
+      if (this.ownPromises.length > 2 * KEPT_MAX) this.ownPromises.splice(0, KEPT_MAX);
+    }
+    if (said?.type !== 'vote') return;
+    const { slot, value } = said.cast!;
+    if (this.isNewVote(`${node} ${slot} ${value}`, said.rank)) this.sign('voted', event, node, value, slot, said.rank);
+  }
+
+  private isNewVote(key: string, rank: Rank): boolean {
+    const before = this.votes.get(key);
+    if (before !== undefined && sameRank(before, rank)) return false;
+    if (this.votes.size > KEPT_MAX) this.votes.clear();
+    this.votes.set(key, rank);
+    return true;
+  }
+
   private save(event: Extract<RunEvent, { type: 'given' | 'save' | 'synced' }>, records: readonly Saved[]): void {
     const { reader } = this;
     let voted = false;
@@ -393,12 +420,7 @@ export class DiagramLog {
       const slot = reader!.slotOf(record);
       // A record without a value was deleted.
       const vote = slot === 0 || record.value === null ? null : reader!.voteOf(record);
-      if (vote === null) continue;
-      const key = `${event.node} ${slot}`;
-      const before = this.votes.get(key);
-      if (before !== undefined && sameRank(before, vote.rank)) continue;
-      if (this.votes.size > KEPT_MAX) this.votes.clear();
-      this.votes.set(key, vote.rank);
+      if (vote === null || !this.isNewVote(`${event.node} ${slot}`, vote.rank)) continue;
       this.sign('voted', event, event.node, reader!.valueOf(vote.command), slot, vote.rank);
       voted = true;
     }

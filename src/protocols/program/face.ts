@@ -20,6 +20,7 @@ import { readableEntry } from './lin-kv.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
 import { labelBreaches } from './paxos/unchecked.ts';
+import { paxosPill } from './paxos/pill.ts';
 
 const rankOf: Face['rank'] = ({ round, node }) => ({
   text: String(round),
@@ -142,8 +143,10 @@ export const programFace: Face = {
   owner(message, from, to) {
     const kind = messageKinds[(message as ProgramMessage).kind]!;
     if ('ofClients' in kind || isClient(to)) return null;
-    return kind.name.endsWith('reply') ? to : from;
+    const proposer = (message as ProgramMessage).labels?.[0]?.rank.node;
+    return proposer ?? (('within' in kind ? kind.within : kind.name).endsWith('reply') ? to : from);
   },
+  pill: (message: ProgramMessage) => paxosPill(message, messageKinds[message.kind]!.name),
   logRows: (replica) => [
     termOf(replica),
     replica.highest > 0 ? progressFact('committed', replica) : fact('', null, (replica as ReportedReplica).role),

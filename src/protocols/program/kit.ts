@@ -5,6 +5,7 @@ import { programNarrator } from './narrator.ts';
 import { paxosProgramFace } from './paxos/face.ts';
 import { paxosProgram } from './paxos/machine.ts';
 import { decidingHand, storeHand } from './hand/hand.ts';
+import { paxosProgramNarrator } from './paxos/narrator.ts';
 
 export const programKit: Kit = {
   machine: program,
@@ -19,4 +20,5 @@ export const paxosProgramKit: Kit = {
   machine: paxosProgram,
   face: paxosProgramFace,
   hand: decidingHand,
+  narrator: paxosProgramNarrator,
 };

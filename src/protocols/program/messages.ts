@@ -23,11 +23,11 @@ const ofClients = { family: 'other', ofClients: true } as const;
 
 // prettier-ignore
 const paxosKinds = [
-  { name: 'prepare', letter: 'P', shape: 'circle', family: 'phase1', meaning: 'Phase 1a: a proposer asks an acceptor to promise its ballot.' },
-  { name: 'promise', letter: 'p', shape: 'diamond', family: 'phase1', meaning: 'Phase 1b: the acceptor promises to refuse lower ballots, and reports its last vote.' },
-  { name: 'accept', letter: 'A', shape: 'square', family: 'phase2', meaning: 'Phase 2a: a proposer asks an acceptor to vote for a value.' },
-  { name: 'accepted', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'Phase 2b: the acceptor has voted for the value in this ballot.' },
-  { name: 'nack', letter: '×', shape: 'cross', family: 'refuse', meaning: 'The acceptor refuses a ballot.' },
+  { name: 'prepare', within: 'election', letter: 'P', shape: 'circle', family: 'phase1', meaning: 'Phase 1a: a proposer asks an acceptor to promise its ballot.' },
+  { name: 'promise', within: 'election-reply', letter: 'p', shape: 'diamond', family: 'phase1', meaning: 'Phase 1b: the acceptor promises to refuse lower ballots, and reports its last vote.' },
+  { name: 'accept', within: 'replication', letter: 'A', shape: 'square', family: 'phase2', meaning: 'Phase 2a: a proposer asks an acceptor to vote for a value.' },
+  { name: 'accepted', within: 'replication-reply', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'Phase 2b: the acceptor has voted for the value in this ballot.' },
+  { name: 'nack', within: 'message-reply', letter: '×', shape: 'cross', family: 'refuse', meaning: 'The acceptor refuses a ballot.' },
 ] as const satisfies readonly MessageKind[];
 
 export const decidingKinds: readonly MessageKind[] = [
@@ -72,6 +72,16 @@ export function kindFor(type: string, hasReplyId: boolean): number {
 export function paxosKindFor(kinds: readonly MessageKind[], is: string): number {
   const wanted = paxosKinds.some(({ name }) => name === is) ? is : 'message';
   return kinds.findIndex(({ name }) => name === wanted);
+}
+
+/** Narrows the kind of an unlabelled message of a store that reports Paxos, if its type uses a word of Paxos. */
+export function guessedPaxosKind({ kind, type }: Pick<ProgramMessage, 'kind' | 'type'>): number {
+  const { name } = messageKinds[kind]!;
+  // An announcement only sounds like a reply.
+  if (/^(decided|learned)$/i.test(type)) return paxosKindFor(messageKinds, 'message');
+  const telling = name === 'message-reply' ? /^nack$/i : /^(?!.*(nack|reject|refus|fail)).*(prepare|promise|accept)/i;
+  const narrower = telling.test(type) && paxosKinds.find(({ within }) => within === name);
+  return narrower ? paxosKindFor(messageKinds, narrower.name) : kind;
 }
 
 function isOperation(type: string): type is 'read' | 'write' | 'cas' {

@@ -1,9 +1,18 @@
-/** The log of a user's program, from its messages, saves and reports. Synod does not know what they mean. */
+/** The log of a user's program, from its messages, saves and reports. Only labels say what they mean. */
 import { listText } from '#kit/face/listing.ts';
-import { alike, effectsOf, slotsText, type Narrator, type NodeStep, type Wording } from '#kit/face/narrator.ts';
+import {
+  alike,
+  effectsOf,
+  hasFired,
+  slotsText,
+  type Narrator,
+  type NodeStep,
+  type Wording,
+} from '#kit/face/narrator.ts';
 import { excerpt } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import { OUTPUT_TIMER, OWN_TIMER } from './server-state.ts';
+import { labelClauses, labelTopic, settledTopics } from './paxos/narration.ts';
 
 const FIELDS_SHOWN_MAX = 4;
 const KEYS_SHOWN_MAX = 3;
@@ -28,27 +37,35 @@ function messageText(message: ProgramMessage): string {
 
 /** Heartbeats, and the replies to them. A reply that makes the program decide something still gets a line. */
 function isGossip(message: ProgramMessage): boolean {
+  if (message.labels) return false;
   if (/heartbeat|^p[io]ng/i.test(message.type)) return true;
   const { name } = messageKinds[message.kind]!;
   if (name === 'replication-reply') return /append|^msgapp/i.test(message.type) && !/:\s*false\b/.test(message.body);
   return name === 'replication' && /"entries":\s*(\[\s*\]|null)/i.test(message.body);
 }
 
-function tell(step: NodeStep<ProgramMessage>, { who, notes }: Wording): string[] {
+const unlabelledText = (message: ProgramMessage): string => (message.labels ? '' : messageText(message));
+
+/** @param instance for a program that decides values: the instance under which the line is listed, or 0 */
+export function programClauses(step: NodeStep<ProgramMessage>, wording: Wording, instance?: number): string[] {
+  const { who, notes } = wording;
+  const { heard, said } = labelClauses(step, wording, instance ?? 0);
   const { input } = step;
   const isOwnTimer = input.type === 'timer' && input.name !== OUTPUT_TIMER && !input.name.startsWith(OWN_TIMER);
   const keys = step.saved.map(({ key }) => excerpt(key, VALUE_SHOWN_MAX));
-  const slots = effectsOf(step, 'decided').map(({ slot }) => slot);
+  const slots = instance === undefined ? effectsOf(step, 'decided').map(({ slot }) => slot) : [];
   return [
     isOwnTimer ? `its timer ${JSON.stringify(input.name)} fires` : '',
-    ...alike(step.heard, messageText, (text, from) => `gets ${text} from ${who(from)}`),
+    ...alike(step.heard, unlabelledText, (text, from) => `gets ${text} from ${who(from)}`),
+    ...heard,
     ...notes,
     keys.length === 0 ? '' : `saves ${keys.length > KEYS_SHOWN_MAX ? `${keys.length} records` : listText(keys)}`,
     ...effectsOf(step, 'lead').map(
       ({ on, rank }) => `reports that it ${on ? 'leads' : 'no longer leads'} term ${rank.round}`,
     ),
     slots.length === 0 ? '' : `reports ${slotsText(slots, ['entry', 'entries'])} as committed`,
-    ...alike(step.sent, messageText, (text, to) => `sends ${text} to ${who(to)}`),
+    ...said,
+    ...alike(step.sent, unlabelledText, (text, to) => `sends ${text} to ${who(to)}`),
   ];
 }
 
@@ -58,8 +75,9 @@ export const programNarrator: Narrator<ProgramMessage> = {
     if (led !== undefined) return { role: led.on ? 'leader' : 'server' };
     return { role: step.input.type === 'start' ? 'server' : before.role || 'server' };
   },
-  tell,
+  tell: programClauses,
   isGossip,
-  topicOf: (message) => (isGossip(message) ? null : `${UNANSWERED}${message.src} ${message.body}`),
-  settles: ({ input }) => (input.type === 'timer' && input.name === OUTPUT_TIMER ? [UNANSWERED] : []),
+  topicOf: (message) =>
+    isGossip(message) ? null : (labelTopic(message) ?? `${UNANSWERED}${message.src} ${message.body}`),
+  settles: (step) => (hasFired(step, OUTPUT_TIMER) ? [UNANSWERED] : settledTopics(step)),
 };

@@ -1,14 +1,22 @@
-import { ENGINE_REPORT_CHECKS } from '#kit/engine.ts';
+import { ENGINE_REPORT_CHECKS, ENGINE_PAXOS_LABELS } from '#kit/engine.ts';
 import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { reportedProtocols } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, type JsonFields } from './json-text.ts';
-import { decidingKinds, kindFor, looksForwarded, messageKinds, paxosKindFor, type ProgramMessage } from './messages.ts';
+import {
+  decidingKinds,
+  guessedPaxosKind,
+  kindFor,
+  looksForwarded,
+  messageKinds,
+  paxosKindFor,
+  type ProgramMessage,
+} from './messages.ts';
 import { actorAt, INIT_CLIENT, serverName, SYNOD, type Setup } from './names.ts';
 import type { Mistake } from './port.ts';
 import { createReport, reportProblem, applyReport } from './report.ts';
 import { OWN_TIMER } from './server-state.ts';
 import { serviceNames } from './services.ts';
-import { labelEffect, type BallotLabel } from './paxos/label.ts';
+import { labelEffect, mainLabel, type BallotLabel } from './paxos/label.ts';
 import { closeProposal } from './paxos/proposals.ts';
 import { LabelError, readLabels, readLearned, readsLabels } from './paxos/read-labels.ts';
 import type { PuppetTurn } from './turn.ts';
@@ -85,14 +93,16 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
   const type = (typeof fields.type === 'string' && excerpt(fields.type, 40)) || 'message';
   const labels = labelsOn(turn, message, json, to);
   if (decides || labels.length > 0) {
-    // A promise may travel with a vote. Paxos tolerates duplicates, so these messages are not spared them.
-    const main = labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
+    // Paxos tolerates duplicates, so these messages are not spared them.
+    const main = mainLabel(labels);
     const kind = paxosKindFor(decides ? decidingKinds : messageKinds, main?.is ?? type);
     out.push({ type: 'send', to, message: { kind, type, src, dest, body, isOnce: false, ...(main && { labels }) } });
     return;
   }
   const sent = { kind: kindFor(type, Boolean(fields.in_reply_to)), type, src, dest, body, isOnce: false };
   sent.isOnce = !isClient(to) && (passesOn(turn.cause, type) || looksForwarded(sent));
+  if (setup.engine >= ENGINE_PAXOS_LABELS && turn.port.shared.facts.protocol === 'paxos')
+    sent.kind = guessedPaxosKind(sent);
   out.push({ type: 'send', to, message: sent });
 }
 

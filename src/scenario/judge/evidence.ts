@@ -17,6 +17,7 @@ import { nodesNamedIn, type Expectation } from '../expectations.ts';
 import { whyNobodyCan } from './actors.ts';
 import { NOTHING_ANSWERED } from '#check/linearizability/answered.ts';
 import { FIXED_RESULT, proposalIn, whyUnproposed, whyUnwritten } from './values.ts';
+import { labelledBy } from '#engine/cluster/world/votes.ts';
 
 const SUGGESTIONS_MAX = 100;
 
@@ -103,6 +104,7 @@ export class Evidence {
     if (event.type === 'invoke') this.#takeOperation(event);
     else if (event.type === 'request') this.#takeRequest(event);
     else if (event.type === 'given' || event.type === 'save') this.#takeVotes(event.records);
+    else if (event.type === 'label') this.#takeVotes(labelledBy(this.#protocol.votes, event) ?? []);
     else if (event.type === 'decided') this.#propose(event.value);
   }
 

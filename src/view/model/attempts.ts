@@ -33,7 +33,8 @@ export type AttemptCell =
   | { readonly state: 'lost'; readonly cause: LossCause }
   /** `isRepeat`: the acceptor had promised this very ballot. */
   | { readonly state: 'ignored'; readonly isRepeat: boolean }
-  | { readonly state: 'refused'; readonly rival: Rank; readonly isSilent: boolean }
+  /** A user's program need not name the `rival`. */
+  | { readonly state: 'refused'; readonly rival: Rank | null; readonly isSilent: boolean }
   | ({ readonly state: 'voted'; readonly value: string } & Grant)
   | ({
       readonly state: 'promised';
@@ -157,7 +158,7 @@ function cellOf(world: World, place: CellPlace, exchange: Exchange): AttemptCell
       isForgotten,
     };
   }
-  if (outcome === 'refused') return { state: 'refused', rival: rival!, isSilent: false };
+  if (outcome === 'refused') return { state: 'refused', rival, isSilent: false };
   if (outcome === null) return exchange.flying > 0 ? { state: 'flying' } : { state: 'lost', cause: exchange.loss! };
   const step = world.attempts!.handling.get(voter)?.place;
   const isStep = step?.id === attempt.id && step.phase === phase && (step.slot === slot || step.slot === SHARED);

@@ -1,6 +1,7 @@
 import { chosenValues, isDecided, knownTo, votersFor } from '#engine/cluster/world/credits.ts';
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
 import { joined, phrase, say, type ClaimFields, type Statement } from '#kit/face/claim.ts';
+import type { Face } from '#kit/face/face.ts';
 import { shortList } from '#kit/face/phrases.ts';
 import { isClient, nameOf } from '#kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -33,7 +34,8 @@ export const knowIt = phrase(
 
 export const onlyBelieved = phrase(
   'believed',
-  () => 'A node learned it, but the disks show no quorum that decides it.',
+  (_, { isOpaque }: Face) =>
+    `A node learned it, but the ${isOpaque ? 'labels' : 'disks'} show no quorum that decides it.`,
 );
 
 const knownBy = phrase('knowers', ({ nodes }) => `known to ${nodes.map(nameOf).join(', ')}`);
@@ -48,7 +50,7 @@ export function chosenStatement(world: World, chosen: ChosenWorld): Statement {
   const face = faceIn(world);
   const { slot, value } = chosen;
   if (!isDecided(chosen))
-    return say`"${readable(face, value)}" is not ${face.words.chosen}. ${onlyBelieved({ slot, value })}`;
+    return say`"${readable(face, value)}" is not ${face.words.chosen}. ${onlyBelieved({ slot, value }, face)}`;
   const knowers = knowersOf(world, chosen);
   const fact = say`${chosenValue({ slot, value }, (one) => readable(face, one))} is ${face.words.chosen}`;
   return knowers.nodes.length > 0 ? say`${fact}, ${knownBy(knowers)}.` : say`${fact}. ${knowIt(knowers)}`;

@@ -8,7 +8,7 @@ import { defaultNetwork } from '#engine/network/settings.ts';
 import { connected } from '#engine/network/topology.ts';
 import type { FaceCluster, Face, ShownRank, FaceServer } from '#kit/face/face.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+import { isRank, type Rank } from '#kit/votes/rank.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { isFrozen } from './freeze.ts';
 import { termOf } from './leader.ts';
@@ -20,7 +20,7 @@ export function faceIn({ protocol }: Pick<World, 'protocol'>): Face {
 
 /** Returns a rank's display form, or null for no rank or round 0. */
 export function rankOf(face: Face, rank: Rank | null): ShownRank | null {
-  return rank === null || rank.round === 0 ? null : face.rank(rank);
+  return rank === null || !isRank(rank) ? null : face.rank(rank);
 }
 
 export function clusterOf(world: World): FaceCluster {
@@ -33,7 +33,8 @@ export function clusterOf(world: World): FaceCluster {
     isSameIsland: (a, b) => connected(world.groups, a, b),
     reaches: (from, to, lossless = false) => isLinkOpen(lossless ? { ...world, ...noLoss } : world, from, to),
     arriving: (from, to, slot) => arrivalsAbout(world, from, to, slot).map((one) => one.message),
-    chance: (bid) => (world.votes === null ? null : chanceOf(world, bid)),
+    // A user's program may break its promise, or repeat a request.
+    chance: (bid) => (world.votes === null || faceIn(world).isOpaque ? null : chanceOf(world, bid)),
   };
 }
 

@@ -110,7 +110,7 @@ export function proposalEnding(world: World, own: UserRequest): Ending {
     fate: 'open',
     slot,
     predicate: say`${isOpenIn({ slot }, face, '')}: ${forgot({ node, since: seq })}`,
-    reason: face.reported && say`It waits for another proposal in ${place}.`,
+    reason: face.isOpaque ? undefined : face.reported && say`It waits for another proposal in ${place}.`,
     isOver: true,
   };
 }

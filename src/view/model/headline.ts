@@ -1,19 +1,20 @@
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
 import { joined, phrase, say, type Claim, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
+import { hidesVotes, type Face } from '#kit/face/face.ts';
 import { haveStatus, leads, sharesText, shortList, wantedValue } from '#kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
+import { hasteHint, unlabelledLine } from './deciding-line.ts';
 import { carrierOf } from './entries.ts';
 import { canStill, finishingOn } from './finishing.ts';
 import { groundsOf, quorumVoted, type Grounds } from './grounds.ts';
 import { islandLacks, islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { slotSuffix } from './phases.ts';
-import { programLine } from './program-line.ts';
+import { failureLine, programLine } from './program-line.ts';
 import { isSlotRecent, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
 import {
@@ -86,7 +87,10 @@ function draftOf(
   const chosen = world.chosen.get(slot);
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
   if (chosen?.conflict) return conflictLine(world, chosen, chosen.conflict.value);
-  if (face.isOpaque && !(picked && chosen !== undefined)) return programLine(world, slot);
+  if (face.isOpaque && !(picked && chosen !== undefined)) {
+    const line = hidesVotes(face) ? programLine(world, slot) : failureLine(world);
+    if (line !== null) return line;
+  }
   if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen, rivals);
   const own = ownLine(world, face, slot);
   const stuck = own?.urgent ? null : stuckLine(world, face);
@@ -97,8 +101,13 @@ function draftOf(
   const disks = say`${haveStatus({ nodes: saving, status: 'saving' }, shortList)}.`;
   // A node's view lags one step while the node waits for its disk.
   if (!isLog && saving.some((node) => own === null || own.what.text.startsWith(`${nameOf(node)} `)))
-    return { what: disks, why: say`A step counts only when it is saved. Until then, a crash would undo it.` };
-  if (own === null) return orphanLine(world, slot);
+    return {
+      what: disks,
+      why: face.isOpaque ? say`` : say`A step counts only when it is saved. Until then, a crash would undo it.`,
+    };
+  if (own === null) return face.isOpaque ? unlabelledLine(world) : orphanLine(world, slot);
+  const haste = hasteHint(world, slot);
+  if (haste !== null) return { what: haste, why: own.why };
   const leader = own.what.claims.find((claim) => claim.type === 'leader');
   const obstacle = leader && leaderObstacle(world);
   if (leader && obstacle) return { what: say`${leads(leader, face)} but ${obstacle.brief}.`, why: obstacle.why };
@@ -175,7 +184,7 @@ const isChosen = phrase('chosen', ({ slot, value }, protocol: AnyProtocol, rival
   const face = faceOf(protocol);
   const { value: subject, fate } = fateOf(face, readable(face, value));
   if (isMembershipChange({ protocol: protocol.name }, value)) return `A change of members is ${fate}`;
-  const clause = face.isOpaque ? subject : commandClause(face, value);
+  const clause = hidesVotes(face) ? subject : commandClause(face, value);
   return clause === null
     ? `${nameOfValue(subject, rivals)} is ${fate}`
     : `${capital(slotWord(protocol))} ${slot} is ${fate}: ${abridged(clause, VALUE_MAX)}`;
@@ -202,7 +211,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
   if (!isDecided(chosen))
     return {
       what: say`${nameOfValue(readable(face, value), rivals)} is not ${face.words.chosen}.`,
-      why: onlyBelieved({ slot, value }),
+      why: onlyBelieved({ slot, value }, face),
     };
   const protocol = protocolNamed(world.protocol);
   const line = {
@@ -218,6 +227,9 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
   return { ...line, value, why: say`${votes}: ${whyEnough(world, grounds)}.`, ...forcedLine(world, face, chosen) };
 }
 
+/** Whether the protocol's proof applies. A user's program may yet break a rule. */
+const isTrusted = (world: World): boolean => world.breach === null && !faceIn(world).isOpaque;
+
 const voteOf = phrase('voted', ({ nodes }) => `the vote of ${shortList(nodes)}`);
 const stays = phrase('final', (_, { words }: Face) => ` So what is ${words.chosen} stays.`);
 
@@ -232,7 +244,7 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
     const vote = voteOf({ slot, nodes: [proposal.bound.node], value, rank: null });
     return {
       what: say`${nameOf(node)} must ask for it too.`,
-      why: say`It wanted ${wanted}, but is bound by ${vote}.${world.breach === null ? stays({ slot }, face) : ''}`,
+      why: say`It wanted ${wanted}, but is bound by ${vote}.${isTrusted(world) ? stays({ slot }, face) : ''}`,
     };
   }
   return null;
@@ -252,7 +264,7 @@ const isFinal = phrase(
 /** Explains why the quorum suffices (`3 of 5 are enough`) and, if the run uses majorities, why the decision is final. */
 function whyEnough(world: World, grounds: Grounds): Statement {
   const { slot, shares, nodes } = grounds;
-  const isByMajority = world.breach === null && quorumsOf(world).type === 'majority' && shares.length === 1;
+  const isByMajority = isTrusted(world) && quorumsOf(world).type === 'majority' && shares.length === 1;
   if (!isByMajority || nodes.length === shares[0]!.members.length) return say`${shareIs(grounds)} enough`;
   const final = isFinal({ slot }, protocolNamed(world.protocol));
   const { entries, words } = faceIn(world);

@@ -13,6 +13,7 @@ import { capital } from '#util/format.ts';
 import { faceIn } from './cluster.ts';
 import { proposalEnding, VALUE_MAX, type Ending } from './endings.ts';
 import { abridged, isPlainWord, slotWord } from './words.ts';
+import { hasFreshSlot } from './proposal-slot.ts';
 
 export interface OwnValue extends Pick<Ending, 'fate' | 'slot'> {
   /** The `seq` of the request event. */
@@ -62,7 +63,8 @@ export function ownValueOf(world: World, own: UserRequest): OwnValue {
     sentence: `${isPlainWord(name) ? capital(name) : name} ${predicate.text}`,
     reason: reason.text,
     hasRival,
-    canRepeat: isOver && !isRepeated(world, own),
+    canRepeat:
+      isOver && !isRepeated(world, own) && (fate === 'open' || own.slot === null || hasFreshSlot(world, own.slot)),
     claims: [...predicate.claims, ...reason.claims],
   };
 }

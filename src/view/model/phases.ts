@@ -12,6 +12,8 @@ import { AttemptList } from './attempt-list.ts';
 import type { AttemptFacts } from './attempts.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
+import { hasteHint, unlabelledLine } from './deciding-line.ts';
+import { failureLine } from './program-line.ts';
 import { leaderOf } from './leader.ts';
 import { isSlotRecent, latestDecision, latestSlot, slotInFocus } from './slots.ts';
 import { abridged, isBrief, slotWord, withoutClient } from './words.ts';
@@ -118,10 +120,13 @@ export function phaseProgress(world: World, isPhaseTooShort = false): Statement 
   const face = faceIn(world);
   if (face.phases === undefined) return say``;
   const slot = face.phases.isShared ? 0 : slotInFocus(world, null);
+  const haste = hasteHint(world, slot);
+  if (haste !== null) return haste;
   const [phase] = isPhaseTooShort ? [] : phaseSentences(world, slot);
   if (phase !== undefined) return phase;
   if (face.phases.isShared) return leaderProgress(world)[0] ?? say``;
   const chosen = isPhaseTooShort ? latestDecision(world) : world.chosen.get(slot);
+  if (chosen === undefined && face.isOpaque) return failureLine(world)?.why ?? unlabelledLine(world)?.what ?? say``;
   if (!chosen?.rank || chosen.isGiven || !isDecided(chosen)) return say``;
   // Phase 2 succeeds within one latency. Its sentence is completed rather than removed, so that it can be read.
   const decision = { slot: chosen.slot, value: chosen.value };

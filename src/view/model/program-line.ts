@@ -1,7 +1,8 @@
 /** The headline for a user's program, from its own reports and the state of its processes, network and clients. */
 import type { World } from '#engine/cluster/world/world.ts';
 import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { FaceHeadline } from '#kit/face/face.ts';
+import { isClient, nameOf } from '#kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';
@@ -13,12 +14,17 @@ const CAUSE_MAX = 120;
 const hasFailed = phrase('status', ({ nodes }) => `${nameOf(nodes[0]!)} has failed.`);
 const islandHas = phrase('island', ({ status }, which: string) => `${which} has ${status.count} running.`);
 
-export function programLine(world: World, slot: number): { readonly what: Statement; readonly why: Statement } {
+/** Tells of a process that has ended by itself; `null` if none has. */
+export function failureLine(world: World): FaceHeadline | null {
   const failed = [...world.nodes.values()].find(({ error }) => error !== null);
-  if (failed !== undefined) {
-    const cause = shortened(failed.error!.split('\n')[0]!.replace(/\.$/, ''), CAUSE_MAX);
-    return { what: hasFailed({ nodes: [failed.node], status: 'down' }), why: say`${capital(cause)}.` };
-  }
+  if (failed === undefined) return null;
+  const cause = shortened(failed.error!.split('\n')[0]!.replace(/\.$/, ''), CAUSE_MAX);
+  return { what: hasFailed({ nodes: [failed.node], status: 'down' }), why: say`${capital(cause)}.` };
+}
+
+export function programLine(world: World, slot: number): FaceHeadline {
+  const failure = failureLine(world);
+  if (failure !== null) return failure;
   const { what, why } = faceIn(world).now(clusterOf(world), slot)!;
   const parts = [islandLine(world), why.text === '' ? repliesLine(world) : why];
   return {
@@ -39,7 +45,8 @@ function islandLine(world: World): Statement | null {
   return islandHas(islands.sort((a, b) => b.status.strength - a.status.strength)[0]!, 'The largest island');
 }
 
-function repliesLine({ counters: { invoked, returned } }: World): string {
+function repliesLine({ counters: { invoked, returned }, nodes }: World): string | null {
+  if (![...nodes.keys()].some(isClient)) return null;
   if (invoked === 0) return 'No client has sent a request yet.';
   return `Clients know the outcome of ${returned} of ${invoked} ${invoked === 1 ? 'request' : 'requests'}.`;
 }

@@ -19,6 +19,11 @@ export function hasRivals(world: World): boolean {
   return protocolNamed(world.protocol).propose !== null && faceIn(world).reported !== undefined;
 }
 
+/** Returns the highest slot in which a value can be proposed; 0 for a program that takes no requests. */
+export function lastSlotOf({ protocol, config }: Pick<World, 'protocol' | 'config'>): number {
+  return protocolNamed(protocol).lastSlot?.(config) ?? Infinity;
+}
+
 /** Returns the proposals that their nodes have not answered. A node takes one value per slot. */
 export function pendingRequests(world: World): PendingRequest[] {
   return [...world.requests.values()].flatMap(({ node, client, body }) => {
@@ -44,7 +49,7 @@ export function proposalSlot(world: World, node: NodeId): number {
     world.chosen.get(slot)?.knownTo.has(node) === true || Boolean(slotOf(state, slot)?.chosen);
   let slot = state.view?.firstUnknown ?? 1;
   while (knows(slot) || busy.some((one) => one.slot === slot)) slot++;
-  return slot;
+  return Math.min(slot, lastSlotOf(world));
 }
 
 /** Returns the first slot after `slot` and after every decision in which the built-in client is not proposing. */
@@ -53,6 +58,12 @@ export function freshSlot(world: World, slot: number): number {
   let next = Math.max(slot, ...world.chosen.keys()) + 1;
   while (taken.some((one) => one.slot === next)) next++;
   return next;
+}
+
+/** Whether `freshSlot` exists. A user's program may know only one slot. */
+export function hasFreshSlot(world: World, slot: number): boolean {
+  const last = lastSlotOf(world);
+  return last === Infinity || freshSlot(world, slot) <= last;
 }
 
 /** Returns the slot of the user's latest value that is still undecided. */

@@ -3,7 +3,7 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#engine/network/bridges.ts';
 import { connected, directionOf } from '#engine/network/topology.ts';
 import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
-import type { Face, IslandStatus } from '#kit/face/face.ts';
+import { hidesVotes, type Face, type IslandStatus } from '#kit/face/face.ts';
 import { nodeList } from '#kit/face/listing.ts';
 import { haveStatus, leads, numberText, shortList } from '#kit/face/phrases.ts';
 import { isClient, nameOf, nodeCalled, type NodeId } from '#kit/protocol.ts';
@@ -16,9 +16,10 @@ import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
 import { linkWordings } from './link-changes.ts';
 import { althoughWanted, leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
-import { programLine } from './program-line.ts';
+import { failureLine, programLine } from './program-line.ts';
 import { latestDecision, slotInFocus } from './slots.ts';
 import { slotWord } from './words.ts';
+import { lastSlotOf } from './proposal-slot.ts';
 
 /** The most characters in a headline. Its type is sized so that they fit on one line. */
 export const HEADLINE_MAX = 70;
@@ -145,7 +146,7 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
   // Why the proposers never finish matters more than the latest decision.
   if (untold.length > 0) beginnings.push({ opening: null, phase: null });
   const blocked = blockedOf(world);
-  const stuckText = opening?.claims[0]?.type === 'chosen' ? noMore(face.stuck) : face.stuck;
+  const stuckText = opening?.claims[0]?.type === 'chosen' && !face.isOpaque ? noMore(face.stuck) : face.stuck;
   const stuck = lastChance(
     world,
     islands.map(({ status }) => status),
@@ -179,7 +180,7 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
 
   const wordings = [shortList, counted].map((list) => {
     const faults = [
-      able.length === 0 && !face.isOpaque && blocked.length === 0 ? stuck : null,
+      able.length === 0 && !hidesVotes(face) && blocked.length === 0 ? stuck : null,
       main === undefined && islands.length > 1 ? isSplit({ count: islands.length }) : null,
       outsiders(list),
       down.length > 0 && opening?.claims.some((one) => one.type === 'status' && one.status === 'down') !== true
@@ -237,7 +238,7 @@ function lastingBeginningsOf(world: World, opening: Statement | null, canDecide:
   const last = faceIn(world).phases?.isShared === false && staysOnDecision ? latestDecision(world) : undefined;
   if (last === undefined) return [plain];
   // The client will begin a second slot, and the sentence must not change then.
-  const isFirstOfMany = world.client.enabled && slotSuffix(world, last.slot) === '';
+  const isFirstOfMany = world.client.enabled && lastSlotOf(world) > 1 && slotSuffix(world, last.slot) === '';
   const place = isFirstOfMany ? ` in ${slotWord(protocolNamed(world.protocol))} ${last.slot}` : '';
   const decisions = [althoughWanted(world, last) ?? '', ''].flatMap(
     (wantedClause) => briefDecision(world, last, say`${place}${wantedClause}`) ?? [],
@@ -258,7 +259,9 @@ function mainIsland(islands: readonly Island[], able: readonly Island[], face: F
 /** The first sentence, unless it names the leader of a built-in protocol. */
 function openingOf(world: World): Statement | null {
   const face = faceIn(world);
-  if (face.isOpaque) return programLine(world, 0).what;
+  if (hidesVotes(face)) return programLine(world, 0).what;
+  const failure = face.isOpaque && failureLine(world);
+  if (failure) return failure.what;
   const isLog = face.logRows !== undefined;
   const slot = isLog ? 0 : slotInFocus(world, null);
   const chosen = world.chosen.get(slot);

@@ -17,8 +17,8 @@ const isChosen = phrase(
 );
 const isBelieved = phrase(
   'believed',
-  ({ slot, value }, { words }: Face, name: ValueFormatter) =>
-    `believed in ${slot}: "${name(value)}", but not ${words.chosen}: the disks show no quorum that decides it`,
+  ({ slot, value }, { words, isOpaque }: Face, name: ValueFormatter) =>
+    `believed in ${slot}: "${name(value)}", but not ${words.chosen}: the ${isOpaque ? 'labels' : 'disks'} show no quorum that decides it`,
 );
 const rankOf = phrase('quorum', ({ rank }, face: Face) => `, ${face.words.rank} ${face.rank(rank).text}`);
 const decidedIn = phrase(

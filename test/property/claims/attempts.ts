@@ -25,7 +25,7 @@ const byArrival = (some) => some.filter(({ arrived }) => arrived !== undefined).
 function reportIn({ message }, slot: number) {
   const item = message.items?.find((one) => one.slot === slot);
   if (item !== undefined) return { rank: item.ballot, value: textOf(item.command) };
-  return message.acceptedBallot?.round > 0 ? { rank: message.acceptedBallot, value: message.acceptedValue } : null;
+  return message.acceptedBallot?.node > 0 ? { rank: message.acceptedBallot, value: message.acceptedValue } : null;
 }
 
 export function checkAttempts(scene: AuditScene, slots: readonly number[]): void {

@@ -94,7 +94,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
   return { checked: [...scene.checked], refuted: [...scene.refuted.values()] };
 }
 
-function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
+export function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
   const { lead, rest, why, claims } = headlineOf(scene.world, slot, picked);
   checkStatement(scene, 'headline', { text: `${lead} ${rest} ${why}`, claims });
   const phase = scene.protocol.leaders ? null : scene.face.phaseNow?.(clusterOf(scene.world), slot);
@@ -103,7 +103,7 @@ function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
       scene.equal('headline: one subject', claim.node ?? claim.rank.node, phase.rank.node, rest);
 }
 
-function checkSituation(scene: AuditScene): void {
+export function checkSituation(scene: AuditScene): void {
   checkStatement(scene, 'situation', phaseProgress(scene.world));
   for (const isMoving of [false, true]) {
     const situation = situationOf(scene.world, scene.header.mutant !== undefined, isMoving);

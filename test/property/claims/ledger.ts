@@ -160,6 +160,11 @@ export class Ledger {
           if (server.sync.us === 0) this.#sync(server, event.seq);
         } else if (event.records.length === 0) server.sync = { ...server.sync, background: false };
         break;
+      case 'label': {
+        const record = readerOf(this.#header.protocol)?.labels?.recordOf(event);
+        if (record) this.#sync({ ...server, unsynced: [[record]] }, event.seq);
+        break;
+      }
       case 'syncing':
         server.sync = { us: this.#slow.get(event.node) ?? 0, background: event.background };
         break;

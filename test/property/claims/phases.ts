@@ -33,7 +33,7 @@ export function wasForced(claim: ClaimFields['forced'], scene: AuditScene): bool
       if (arrived > until || !sameRank(message.ballot, rank) || !isAbout(message, slot)) return [];
       const item = message.items?.find((one) => one.slot === slot);
       if (item !== undefined) return { node: voter, rank: item.ballot, value: valueIn(item) };
-      return message.acceptedBallot?.round > 0
+      return message.acceptedBallot?.node > 0
         ? { node: voter, rank: message.acceptedBallot, value: message.acceptedValue }
         : [];
     }),
@@ -87,7 +87,7 @@ export function werePrepared(
   scene: AuditScene,
 ) {
   const all = [...scene.ledger.packets.values()]
-    .filter(({ kind }) => scene.protocol.messages[kind]!.name === 'prepare')
+    .filter(({ type, kind }) => type === 'send' && scene.protocol.messages[kind]!.name === 'prepare')
     .map((packet) => ({ seq: packet.seq, ...scene.decode(packet) }))
     .filter((message) => isAbout(message, slot));
   const firsts = all.filter((one, i) => all.findIndex(({ ballot }) => sameRank(ballot, one.ballot)) === i);
@@ -110,7 +110,7 @@ export function reportsInFlight(scene: AuditScene) {
   const { reportOf } = pillLabels(scene.protocol, scene.face, () => 1);
   return [...scene.world.packets.values()].flatMap((packet) => {
     const { type, items, acceptedBallot } = scene.decode(packet);
-    const hasVote = type === 'promise' && (items?.length > 0 || acceptedBallot?.round > 0);
+    const hasVote = type === 'promise' && (items?.length > 0 || acceptedBallot?.node > 0);
     const wordings = reportOf(packet);
     scene.equal('packet: labelled', wordings.length > 0, hasVote, packet.packet);
     return wordings.slice(0, 1);

@@ -11,6 +11,7 @@ import { directionKey } from '#engine/network/topology.ts';
 import { DiagramLog } from '#picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import type { Face } from '#kit/face/face.ts';
+import type { Programs } from '#kit/programs.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { LOG_START } from '../../support/events.ts';
@@ -29,11 +30,11 @@ export class AuditScene {
   readonly #decoded = new WeakMap<object, Record<string, unknown>>();
   #mark = LOG_START;
 
-  constructor(header: RunHeader) {
+  constructor(header: RunHeader, programs?: Programs) {
     this.header = header;
     this.protocol = protocolNamed(header.protocol);
     this.face = faceOf(this.protocol);
-    this.cluster = new InlineCluster(header);
+    this.cluster = new InlineCluster(header, { programs });
     this.world = createWorld(header);
     this.trace = new DiagramLog(this.protocol, this.face);
     this.ledger = new Ledger(header, this.protocol.membership);

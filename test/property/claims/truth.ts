@@ -73,7 +73,7 @@ export function reportsOf(scene: AuditScene, node: NodeId, ballot: string, slot:
   return scene.messages(node, 'promise').flatMap(({ message }) => {
     if (text(message.ballot) !== ballot || (message.instance ?? slot) !== slot) return [];
     const items = (message.items ?? [{ slot, ballot: message.acceptedBallot }]) as { slot: number; ballot: Rank }[];
-    const item = items.find((one) => one.slot === slot && one.ballot.round > 0);
+    const item = items.find((one) => one.slot === slot && one.ballot.node > 0);
     return item === undefined ? null : text(item.ballot);
   });
 }
@@ -139,8 +139,13 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
           ),
     );
   },
-  decider: ({ slot, node }, { ledger }) =>
-    (ledger.events[ledger.decision(slot)!.seq] as { node: NodeId }).node === node,
+  decider({ slot, node }, { ledger, world }) {
+    // A value that was learned too early stays the subject, even if another is chosen before it.
+    const own = ledger.decided.find(
+      ({ entry }) => entry.slot === slot && entry.value === world.chosen.get(slot)?.value,
+    );
+    return (ledger.events[(own ?? ledger.decision(slot)!).seq] as { node: NodeId }).node === node;
+  },
   voted: ({ slot, nodes, value, rank }, scene) =>
     isBroken(scene) ||
     nodes.every((node) =>

@@ -20,6 +20,7 @@ import { NOT_BY_HAND, planStep } from './plan-step.ts';
 import { standingOf } from './standings.ts';
 import { decoded, filterOf, isNamedBy, placeOf } from './waiting.ts';
 import { messagesIn } from './world-messages.ts';
+import { isProgram } from '#protocols/program/config.ts';
 
 /** Returns the rule that makes a step impossible now, as the engine would; `null` if it can be played. */
 export function whyNotStep(world: World, step: TraceStep): string | null {
@@ -83,7 +84,7 @@ export function handViewOf(world: World): OutcomeView {
       return chosen?.knownTo.has(node) && !chosen.mistaken?.includes(node) ? chosen.value : null;
     },
     isMistaken: (slot, value) => world.chosen.has(slot) && !chosenValues(world.chosen.get(slot)!).includes(value),
-    chance: (bid) => (world.votes === null ? null : chanceOf(world, bid)),
+    chance: (bid) => (world.votes === null || isProgram(world.protocol) ? null : chanceOf(world, bid)),
     votedIn(slot, rank) {
       const voters = world.votes === null ? 0 : votersIn(world.votes, slot, rank);
       return actors.filter((node) => (voters & (1 << node)) !== 0);

@@ -93,7 +93,8 @@ export class Observer extends FactTracker {
         return (
           event.type === ({ sent: 'send', delivered: 'deliver', lost: 'lost' } as const)[pattern.happens] &&
           meaning.packet !== null &&
-          meaning.packet.kind === pattern.kind &&
+          (meaning.packet.kind === pattern.kind ||
+            this.protocol.messages[meaning.packet.kind]?.within === this.protocol.messages[pattern.kind]!.name) &&
           (pattern.from ?? meaning.packet.from) === meaning.packet.from &&
           (pattern.to ?? meaning.packet.to) === meaning.packet.to
         );

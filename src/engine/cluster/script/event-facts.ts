@@ -9,7 +9,14 @@ import { foundersOf } from '../deployment.ts';
 import type { RunEvent } from '../events/events.ts';
 import { createNodeDisk, durableRecordsOf, restartNodeDisk, writeNodeDisk } from '../world/node-disk.ts';
 import { savedBy } from '../scheduler/saves.ts';
-import { countGivenVotes, countVotes, readerOf, reconfigureVotes, type VoteCounts } from '../world/votes.ts';
+import {
+  countGivenVotes,
+  countVotes,
+  labelledBy,
+  readerOf,
+  reconfigureVotes,
+  type VoteCounts,
+} from '../world/votes.ts';
 import { forgetPledges, takePledges, type Pledge } from './pledges.ts';
 import { emptyState, copyOf, type ObservedRun, type ObservedPacket, type ObserverState } from './observer-state.ts';
 
@@ -142,7 +149,8 @@ export class FactTracker {
         break;
       case 'chosen':
       case 'decided':
-        if (state.votes !== null) {
+        // A program that labels no votes is taken at its word.
+        if (state.votes !== null && (event.type === 'chosen' || this.reader!.labels === undefined)) {
           if (this.isExact || state.votes.log !== null) meaning.conflict = this.conflicts(event);
           break;
         }
@@ -189,9 +197,9 @@ export class FactTracker {
       event.type === 'violation' &&
       event.check === 'Agreement' &&
       (!this.isExact || (this.state.taken.get(event.slot)?.length ?? 0) < 2);
-    const records = savedBy(this.state.saves, event);
+    const records = this.reader!.labels ? labelledBy(this.reader, event) : savedBy(this.state.saves, event);
     if (records === null || !('node' in event)) return;
-    if (this.isExact) this.writeDisk(event.node!, records, event.type === 'given');
+    if (this.isExact && event.type !== 'label') this.writeDisk(event.node!, records, event.type === 'given');
     const pledges = takePledges(this.state.pledged, this.reader!, event.node!, records, this.isExact);
     if (event.type !== 'given') this.facts.pledges = pledges;
     const count = event.type === 'given' ? countGivenVotes : countVotes;

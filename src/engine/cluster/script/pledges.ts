@@ -48,7 +48,7 @@ export function takePledges(
     const vote = slot === 0 ? null : reader.voteOf(record);
     if (vote === null) continue;
     const accepted = { type: 'accepts', slot, rank: vote.rank, command: vote.command } as const;
-    if (rank === null) news.push(accepted);
+    if (rank === null && reader.labels === undefined) news.push(accepted);
     else addIfNew(accepted, slot);
   }
   return news;

@@ -108,6 +108,12 @@ export interface ExchangePlace extends AttemptKey {
 export interface TrackedPacket<Message = PhaseRequest | PhasePromise> {
   readonly place: ExchangePlace;
   readonly message: Message;
+  /** The other requests and promises in the same packet of a user's program. */
+  readonly riders?: readonly TrackedPacket[];
+}
+
+export function partsOf(packet: TrackedPacket): TrackedPacket[] {
+  return [packet, ...(packet.riders ?? [])];
 }
 
 export interface AttemptLog {

@@ -2,7 +2,7 @@
 import type { PhasePromise, PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
 import { keyWithActor, type NodeId, type Saved } from '#kit/protocol.ts';
 import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
-import { faceOf, protocols } from '#protocols/kits.ts';
+import { allKits } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
 import { BELIEFS_ENTRY, type Belief } from '#kit/mutants/belief.ts';
 import { itemAt, type SharedList } from '#util/shared-list.ts';
@@ -16,6 +16,7 @@ import {
   exchangeAt,
   findAttempt,
   latestAttempt,
+  partsOf,
   SHARED,
   type Attempt,
   type AttemptLog,
@@ -29,8 +30,8 @@ import type { World } from './world-types.ts';
 
 type EventOfType<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type }>;
 
-const tracked = new Map(protocols.filter((one) => faceOf(one).phases !== undefined).map((one) => [one.name, one]));
-const phasesOf = ({ protocol }: World): PhaseReader => faceOf(tracked.get(protocol)!).phases!;
+const tracked = new Map(allKits.filter(({ face }) => face.phases !== undefined).map((kit) => [kit.machine.name, kit]));
+const phasesOf = ({ protocol }: World): PhaseReader => tracked.get(protocol)!.face.phases!;
 const GRANTED = { outcome: 'granted', rival: null } as const;
 
 export function createAttemptLog(protocol: string): AttemptLog | null {
@@ -49,10 +50,13 @@ export function trackAttempts(world: World, log: AttemptLog, event: RunEvent): v
     const packet = log.packets.get(event.packet);
     if (packet === undefined) return;
     log.packets.delete(event.packet);
-    const { place, message } = packet;
-    if (event.type === 'lost') lost(log, packet, event.cause);
-    else if (message.type === 'request') arrived(world, log, { place, message });
-    else heard(log, { place, message }, event.seq);
+    // The first part goes last, so that it is the one being handled, with its riders.
+    for (const part of partsOf(packet).reverse()) {
+      const { place, message } = part;
+      if (event.type === 'lost') lost(log, part, event.cause);
+      else if (message.type === 'request') arrived(world, log, { ...part, message });
+      else heard(log, { place, message }, event.seq);
+    }
   } else if (event.type === 'crash') crashed(world, log, event);
   else if (event.type === 'request' && world.byHand) requested(world, log, event);
   else if (event.type === 'start' && event.disk !== 'new') restarted(world, log, event);
@@ -60,7 +64,8 @@ export function trackAttempts(world: World, log: AttemptLog, event: RunEvent): v
 }
 
 function sent(world: World, log: AttemptLog, { node, to, kind, body, packet, seq }: EventOfType<'send'>): void {
-  const protocol = tracked.get(world.protocol)!;
+  if (phasesOf(world).labels !== undefined) return;
+  const protocol = tracked.get(world.protocol)!.machine;
   const { family } = protocol.messages[kind]!;
   if (family !== 'phase1' && family !== 'phase2' && family !== 'refuse') return;
   const message = phasesOf(world).read(protocol.decode(kind, new Reader(body)));
@@ -71,7 +76,7 @@ function sent(world: World, log: AttemptLog, { node, to, kind, body, packet, seq
   const { place } = request;
   if (message.type === 'refusal') {
     changeExchange(log, place, ({ outcome }) =>
-      outcome === 'granted' ? {} : { outcome: 'refused', rival: message.rival },
+      outcome === 'granted' ? {} : { outcome: 'refused', rival: message.rival! },
     );
   } else if (message.type === 'vote' && request.message.phase === 2) {
     const { value } = request.message;
@@ -87,11 +92,12 @@ function sent(world: World, log: AttemptLog, { node, to, kind, body, packet, seq
   }
 }
 
-function depart(log: AttemptLog, packet: number, tracked: TrackedPacket): void {
+export function depart(log: AttemptLog, packet: number, tracked: TrackedPacket): void {
   log.packets.set(packet, tracked);
-  changeExchange(log, tracked.place, ({ flying, repliesFlying }) =>
-    tracked.message.type === 'request' ? { flying: flying + 1 } : { repliesFlying: repliesFlying + 1 },
-  );
+  for (const { place, message } of partsOf(tracked))
+    changeExchange(log, place, ({ flying, repliesFlying }) =>
+      message.type === 'request' ? { flying: flying + 1 } : { repliesFlying: repliesFlying + 1 },
+    );
 }
 
 function lost(log: AttemptLog, { place, message }: TrackedPacket, cause: LossCause): void {
@@ -131,7 +137,7 @@ function heard(log: AttemptLog, { place, message }: TrackedPacket<PhasePromise>,
 }
 
 /** Returns a promise's reports after a page: those that the proposer has heard already, and the page's. */
-function withPage(
+export function withPage(
   before: Exchange,
   { votes, slot, edge, next }: PhasePromise,
   heardAt: number | null,
@@ -141,7 +147,13 @@ function withPage(
 }
 
 /** Returns the place of a request that its proposer makes now, and begins the attempt or its phase 2 if need be. */
-function placeOf(world: World, log: AttemptLog, request: PhaseRequest, voter: NodeId, seq: number): ExchangePlace {
+export function placeOf(
+  world: World,
+  log: AttemptLog,
+  request: PhaseRequest,
+  voter: NodeId,
+  seq: number,
+): ExchangePlace {
   const { phase, rank, slot } = request;
   const { isShared } = phasesOf(world);
   const incarnation = world.nodes.get(rank.node)?.incarnation ?? 0;
@@ -169,7 +181,7 @@ function placeOf(world: World, log: AttemptLog, request: PhaseRequest, voter: No
   return { slot, id, rank, phase, voter };
 }
 
-function wantedBy(world: World, proposer: NodeId, slot: number): string | null {
+export function wantedBy(world: World, proposer: NodeId, slot: number): string | null {
   const { wanted } = phasesOf(world);
   if (wanted === undefined) return null;
   for (const { node, body } of world.requests.values()) {

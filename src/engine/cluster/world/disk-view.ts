@@ -8,6 +8,8 @@ export function viewOfDisk(world: World, node: NodeId, stored: readonly Saved[])
   const actors = [...world.nodes.keys()];
   try {
     const protocol = protocolNamed(world.protocol);
+    if (protocol.votes?.labels !== undefined)
+      return { ...protocol.votes.labels.viewOf(stored), checked: world.nodes.get(node)!.view?.checked ?? [] };
     const state = protocol.init({
       engine: world.engine,
       node,

@@ -15,7 +15,7 @@ import {
 } from '#kit/votes/log-votes.ts';
 import type { Json, NodeId, Saved, VoteReader } from '#kit/protocol.ts';
 import { isQuorumMask, type QuorumSystem } from '#kit/votes/quorum.ts';
-import { protocols } from '#protocols/kits.ts';
+import { allKits } from '#protocols/kits.ts';
 import {
   EMPTY_SORTED,
   findLastSorted,
@@ -56,7 +56,7 @@ export interface VoteCounts {
 
 const NONE: readonly LogDecision[] = [];
 const NO_SLOT = (): number => 0;
-const readers = new Map(protocols.map(({ name, votes }) => [name, votes]));
+const readers = new Map(allKits.map(({ machine: { name, votes } }) => [name, votes]));
 
 /** Returns `null` if the protocol has no vote reader. */
 export function createVotes(
@@ -88,6 +88,12 @@ export function readerOf(protocol: string): VoteReader<unknown> | null {
 /** Returns the function that finds a record's slot. It always gives 0 if the protocol has no vote reader. */
 export function slotReaderOf(protocol: string): VoteReader<unknown>['slotOf'] {
   return readers.get(protocol)?.slotOf ?? NO_SLOT;
+}
+
+/** Returns the promise or vote that a program's label announces, as records; `null` for any other event. */
+export function labelledBy(reader: VoteReader<unknown> | null | undefined, event: RunEvent): readonly Saved[] | null {
+  const record = event.type === 'label' && reader?.labels?.recordOf(event);
+  return record ? [record] : null;
 }
 
 export function reconfigureVotes(votes: VoteCounts, event: Extract<RunEvent, { type: 'configure' | 'members' }>): void {

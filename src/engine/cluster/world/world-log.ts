@@ -1,5 +1,6 @@
 import type { NodeId } from '#kit/protocol.ts';
 import { takeSlotPackets } from './slot-packets.ts';
+import { readerOf } from './votes.ts';
 import { keepDecision } from './user-request.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { EventPlace, RunEvent } from '../events/events.ts';
@@ -161,11 +162,12 @@ export function learn(world: World, event: Learned): void {
     });
     return;
   }
+  const isByReport = world.votes === null || (rank === null && readerOf(world.protocol)!.labels !== undefined);
   const others = known.mistaken?.filter((one) => one !== node);
   const mistaken = known.value === value ? others : [...(others ?? []), node];
   world.chosen.set(slot, {
     ...known,
-    ...(world.votes === null && known.value !== value && { alsoChosen: withChosen(known, value) }),
+    ...(isByReport && known.value !== value && { alsoChosen: withChosen(known, value) }),
     ...(mistaken && { mistaken }),
     conflict: known.value === value && known.conflict === null ? null : conflictWith(known, value, node),
     quorum: known.quorum.length === 0 ? quorum : known.quorum,

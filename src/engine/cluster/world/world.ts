@@ -2,7 +2,7 @@
  * The world: the cluster's state as a fold over events. Live, scrubbed and replayed screens all use `applyEvent`, which
  * mutates the world in O(1) per event, except for crashes.
  */
-import { nameOf, type NodeId, type NodeView } from '#kit/protocol.ts';
+import { nameOf, type NodeId, type NodeView, type Saved } from '#kit/protocol.ts';
 import { withNames } from '#util/names.ts';
 import { lossCauses, progressAt } from '../../network/packet.ts';
 import { conditionsOf } from '../../network/faults/conditions.ts';
@@ -12,9 +12,17 @@ import { settleArrivals } from './arrivals.ts';
 import { breachAtStart, breachBy } from './assumptions.ts';
 import type { RunEvent } from '../events/events.ts';
 import { actorsOf, type RunHeader } from '../run.ts';
-import { createNodeDisk, forkNodeDisk, durableRecordsOf, restartNodeDisk, writeNodeDisk } from './node-disk.ts';
+import {
+  createNodeDisk,
+  forkNodeDisk,
+  durableRecordAt,
+  durableRecordsOf,
+  restartNodeDisk,
+  writeNodeDisk,
+} from './node-disk.ts';
 import { forkAttemptLog } from './attempt-log.ts';
 import { createAttemptLog, trackAttempts, trackSavedAttempts } from './attempts.ts';
+import { trackLabelledAttempts } from './labelled-attempts.ts';
 import { createSlotPackets, forkSlotPackets, trackSlotPackets } from './slot-packets.ts';
 import { trackUserRequest } from './user-request.ts';
 import { viewOfDisk } from './disk-view.ts';
@@ -24,6 +32,7 @@ import {
   countVotes,
   createVotes,
   forkVotes,
+  labelledBy,
   readerOf,
   reconfigureVotes,
   slotReaderOf,
@@ -150,6 +159,8 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
   world.exposure &&= exposedTo(world.exposure, event, world);
   if (world.slotPackets !== null) trackSlotPackets(world, world.slotPackets, event);
   if (world.attempts !== null) trackAttempts(world, world.attempts, event);
+  if (world.attempts !== null && (event.type === 'label' || event.type === 'send'))
+    trackLabelledAttempts(world, world.attempts, event);
   if (world.byHand || event.type === 'byHand' || event.type === 'given')
     withNames(world.names, () => followSteps(world, event));
   switch (event.type) {
@@ -376,6 +387,8 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
     case 'save':
     case 'synced':
       return save(world, event);
+    case 'label':
+      return label(world, event);
     case 'syncing':
       savedBy(world.saves, event);
       break;
@@ -398,7 +411,7 @@ function isOutlasted(node: NodeWorld, { fault, settings, at }: Extract<RunEvent,
 
 function save(world: World, event: Extract<RunEvent, { type: 'given' | 'save' | 'synced' }>): readonly ChosenWorld[] {
   const records = savedBy(world.saves, event);
-  if (!world.disks || records === null) return NOTHING;
+  if (!world.disks || records === null || readerOf(world.protocol)?.labels) return NOTHING;
   const node = nodeOf(world, event.node);
   if (world.attempts !== null) trackSavedAttempts(world, world.attempts, event, records);
   const lies = node.faults.size > 0 && conditionsOf(Object.fromEntries(node.faults)).diskLies;
@@ -408,6 +421,26 @@ function save(world: World, event: Extract<RunEvent, { type: 'given' | 'save' | 
     writeNodeDisk(node.storage, slotReaderOf(world.protocol), [], false);
     node.view = viewOfDisk(world, event.node, records);
   }
+  return vote(world, event, records);
+}
+
+/** For a program that decides values, `storage` holds what the node has said, which only an erased disk takes back. */
+function label(world: World, event: Extract<RunEvent, { type: 'label' }>): readonly ChosenWorld[] {
+  const reader = readerOf(world.protocol);
+  const records = labelledBy(reader, event);
+  if (records === null) return NOTHING;
+  const { slotOf, labels } = reader!;
+  const { storage } = nodeOf(world, event.node);
+  const merged = records.map((record) => labels!.merge(durableRecordAt(storage, slotOf, slotOf(record)), record));
+  for (const saved of [merged, []]) writeNodeDisk(storage, slotOf, saved, false);
+  return vote(world, event, records);
+}
+
+function vote(
+  world: World,
+  event: Extract<RunEvent, { type: 'given' | 'save' | 'synced' | 'label' }>,
+  records: readonly Saved[],
+): readonly ChosenWorld[] {
   let chosen = NOTHING;
   if (world.votes === null) return chosen;
   const count = event.type === 'given' ? countGivenVotes : countVotes;

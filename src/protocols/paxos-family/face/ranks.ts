@@ -9,7 +9,10 @@ export function rankOf(ballot: Ballot): ShownRank {
     text,
     order: round * (ACTORS_MAX + 1) + node,
     node,
-    meaning: `Ballot ${text}: round ${round} of ${nameOf(node)}. A higher round wins; in the same round, the higher node.`,
+    meaning:
+      ballot.text !== undefined
+        ? `Ballot ${text} of ${nameOf(node)}, as the program writes it.`
+        : `Ballot ${text}: round ${round} of ${nameOf(node)}. A higher round wins; in the same round, the higher node.`,
   };
 }
 

@@ -38,8 +38,12 @@ export function roundOf(ballot: string): number {
   return Math.min(ROUND_MAX, Math.max(0, Math.floor(Number(first ?? 0))));
 }
 
+/** Whether a ballot consists of a round and a node. */
+export function isPair({ ballot, rank }: OwnBallot): boolean {
+  return /^\[\d{1,13},"n\d+"\]$/.test(ballot) || ballot === `[${rank.round},${rank.node}]`;
+}
+
 /** Writes `[3,"n1"]` and `[3,1]` as `3.1`, like a built-in ballot, and any other as the program does. */
 export function ballotText({ ballot, rank }: OwnBallot): string {
-  const isPair = /^\[\d{1,13},"n\d+"\]$/.test(ballot) || ballot === `[${rank.round},${rank.node}]`;
-  return isPair && rank.round > 0 ? formatRank(rank) : excerpt(ballot, 60);
+  return isPair({ ballot, rank }) && rank.round > 0 ? formatRank(rank) : excerpt(ballot, 60);
 }

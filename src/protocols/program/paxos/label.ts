@@ -51,6 +51,11 @@ export function labelIn(event: { readonly label: string }): Label {
   return JSON.parse(event.label) as Label;
 }
 
+/** Returns the label that gives a message its kind. A promise may travel with a vote. */
+export function mainLabel(labels: readonly BallotLabel[]): BallotLabel | undefined {
+  return labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
+}
+
 export function labelEffect(label: Label) {
   return { type: 'label', label: JSON.stringify(label) } as const;
 }

@@ -7,6 +7,7 @@ import { decidingSettings, INSTANCES_MAX, PAXOS_PROGRAM, type ProgramConfig } fr
 import { program, type ProgramProtocol } from '../machine.ts';
 import { decidingKinds } from '../messages.ts';
 import { labelText } from './label.ts';
+import { votes } from './votes.ts';
 
 export const paxosProgram: ProgramProtocol = {
   ...program,
@@ -19,6 +20,7 @@ export const paxosProgram: ProgramProtocol = {
   messages: decidingKinds,
   clients: 0,
   leaders: false,
+  votes,
   lastSlot: ({ instances }) => instances!,
   request(given) {
     const { type, config, instance, value } = objectField('request', given, ['type', 'config', 'instance', 'value']);

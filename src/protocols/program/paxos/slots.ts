@@ -7,9 +7,15 @@ import type { PaxosSlot, Proposing } from '../../paxos-family/view.ts';
 import type { PuppetTurn } from '../turn.ts';
 import type { BallotLabel, LearnedLabel } from './label.ts';
 import { ballotId, type PaxosPuppet } from './state.ts';
+import { shownRank } from './shown-rank.ts';
 
 /** Number of votes that a learner is taken to remember in an instance. */
 const HEARD_MAX = 64;
+
+interface OwnProposing extends Proposing {
+  /** The value of the highest vote that the promises reported. */
+  readonly reportedValue?: string;
+}
 
 function slotOf({ slots }: PaxosPuppet, slot: number): PaxosSlot {
   return getSorted(slots, slot) ?? { slot, promised: null, accepted: null, proposing: null, chosen: null };
@@ -24,7 +30,8 @@ const higher = (a: Rank | null | undefined, b: Rank): Rank => (a && compareRanks
 /** Takes a label of the node itself. */
 export function say(turn: PuppetTurn, label: BallotLabel): void {
   const { paxos, setup } = turn.state;
-  const { is, slot, rank, value = null, how } = label;
+  const { is, slot, value = null, how } = label;
+  const rank = shownRank(label);
   const { promised, proposing, chosen } = slotOf(paxos, slot);
   if (is === 'promise') change(paxos, slot, { promised: higher(promised, rank) });
   else if (is === 'accepted') {
@@ -33,14 +40,17 @@ export function say(turn: PuppetTurn, label: BallotLabel): void {
   } else if (is !== 'nack' && how !== 'saved' && chosen === null) {
     const wanted = paxos.open.find((open) => open.slot === slot)?.value ?? '';
     const fresh = { ballot: rank, wanted, promises: [], accepts: [], overtaken: proposing?.overtaken ?? 0 };
-    const base = proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
-    change(paxos, slot, { proposing: { ...base, phase: is, value } });
+    const base: OwnProposing = proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
+    // The views take a value other than the wanted one as forced, which only a reported vote can show.
+    const isForced = wanted !== '' && value === base.reportedValue;
+    change(paxos, slot, { proposing: { ...base, phase: is, value, wanted: isForced ? wanted : (value ?? wanted) } });
   }
   if (how === 'own') hear(paxos, setup.node, label);
 }
 
 /** Takes a label that has reached the node. */
-export function hear(puppet: PaxosPuppet, node: NodeId, { is, slot, rank, value, vote }: BallotLabel): void {
+export function hear(puppet: PaxosPuppet, node: NodeId, label: BallotLabel): void {
+  const { is, slot, rank, value, vote } = label;
   const { proposing, chosen } = slotOf(puppet, slot);
   if (is === 'accepted' && chosen === null) {
     const others = (getSorted(puppet.heard, slot) ?? []).filter(
@@ -48,14 +58,15 @@ export function hear(puppet: PaxosPuppet, node: NodeId, { is, slot, rank, value,
     );
     puppet.heard = withSorted(puppet.heard, slot, [...others.slice(-HEARD_MAX), { node, rank, value: value! }]);
   }
-  if (proposing === null || !sameRank(proposing.ballot, rank)) return;
-  const update = (changes: Partial<Proposing>) => change(puppet, slot, { proposing: { ...proposing, ...changes } });
+  if (proposing === null || !sameRank(proposing.ballot, shownRank(label))) return;
+  const isHighest = vote && compareRanks(shownRank(vote), proposing.reported ?? NO_RANK) > 0;
+  const update = (changes: Partial<OwnProposing>) => change(puppet, slot, { proposing: { ...proposing, ...changes } });
   const withNode = (nodes: readonly NodeId[]) => [...new Set([...nodes, node])].sort((a, b) => a - b);
   if (is === 'accepted') update({ accepts: withNode(proposing.accepts) });
   else if (is === 'promise' && proposing.phase === 'prepare')
     update({
       promises: withNode(proposing.promises),
-      ...(vote && { reported: higher(proposing.reported, vote.rank) }),
+      ...(isHighest && { reported: shownRank(vote), reportedValue: vote.value }),
     });
 }
 

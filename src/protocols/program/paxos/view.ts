@@ -5,7 +5,7 @@ import type { PaxosSlot } from '../../paxos-family/view.ts';
 import type { PaxosPuppet } from './state.ts';
 
 /** A view has the latest instances, and the older ones among those scanned in which the node still proposes. */
-const LATEST_SHOWN = 8;
+export const LATEST_SHOWN = 8;
 const SCANNED_MAX = 64;
 
 export function viewSlots({ slots: all, firstUnknown }: PaxosPuppet): NodeView {

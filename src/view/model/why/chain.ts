@@ -1,9 +1,10 @@
 /** Follows a forced value back from vote to earlier vote, to the proposer that was free to pick it. */
 import { phrase, say } from '#kit/face/claim.ts';
 import { inRank, type Face } from '#kit/face/face.ts';
-import type { PhasePromise } from '#kit/face/phases.ts';
+import { promisesIn, type PhasePromise } from '#kit/face/phases.ts';
 import { wantedValue } from '#kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { majorityOf } from '#kit/votes/quorum.ts';
 import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
 import type { Flight, Sign, DiagramStep } from '#picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
@@ -19,6 +20,10 @@ const END_LINKS = 4;
 export interface ProposerKnowledge {
   /** The promises that had reached it, in order of arrival. */
   readonly promises: readonly Flight[];
+  /** Their senders, and the proposer itself if it promised without a packet. */
+  readonly promisers: readonly NodeId[];
+  /** Whether they left it the choice of a value. */
+  readonly isFree: boolean;
   /** The highest vote that they reported or that it held itself, and the moment of that vote, if the trace has it. */
   readonly highest: {
     readonly node: NodeId;
@@ -65,6 +70,12 @@ export function knowledgeOf(
   const start = trace.signs.findLast(
     ({ type, node, seq }) => type === 'restarted' && node === rank.node && seq < call.seq,
   );
+  const covers = (promise: PhasePromise): boolean =>
+    sameRank(promise.rank, rank) &&
+    (phases!.isShared ? promise.slot <= slot && (promise.next === 0 || slot < promise.next) : promise.slot === slot);
+  const toItself = trace.ownPromises.findLast(
+    (one) => covers(one) && one.seq > (start?.seq ?? 0) && (one.step ?? one).seq <= call.seq,
+  );
   const heard = trace.flights
     .filter(
       ({ to, owner, kind, fate, endSeq }) =>
@@ -73,16 +84,12 @@ export function knowledgeOf(
         fate === 'arrived' &&
         endSeq! <= call.seq &&
         endSeq! > (start?.seq ?? 0) &&
-        protocol.messages[kind]!.family === 'phase1',
+        (protocol.messages[kind]!.family === 'phase1' || phases?.labels !== undefined),
     )
     .sort((a, b) => a.endSeq! - b.endSeq!)
     .flatMap((flight): { flight: Flight; promise: PhasePromise }[] => {
-      const promise = phases?.read(protocol.decode(flight.kind, new Reader(flight.body)));
-      if (promise?.type !== 'promise' || !sameRank(promise.rank, rank)) return [];
-      const covers = phases!.isShared
-        ? promise.slot <= slot && (promise.next === 0 || slot < promise.next)
-        : promise.slot === slot;
-      return covers ? [{ flight, promise }] : [];
+      const promise = promisesIn(phases, protocol.decode(flight.kind, new Reader(flight.body))).find(covers);
+      return promise === undefined ? [] : [{ flight, promise }];
     })
     .filter(({ flight }, i, all) => all.findIndex((other) => other.flight.from === flight.from) === i);
   const earlier = votes.filter((sign) => compareRanks(sign.rank!, rank) < 0 && sign.seq < call.seq);
@@ -91,6 +98,7 @@ export function knowledgeOf(
   const own = phases?.isShared ? earlier.findLast(({ node, seq }) => node === rank.node && seq > erased) : undefined;
   const reports = [
     ...(own === undefined ? [] : [{ node: own.node, rank: own.rank!, value: own.text }]),
+    ...(toItself?.votes ?? []).map((vote) => ({ node: rank.node, rank: vote.rank, value: vote.value })),
     ...heard.flatMap(({ flight, promise }) =>
       promise.votes.flatMap((vote) =>
         vote.slot === slot ? { node: flight.from, rank: vote.rank, value: vote.value } : [],
@@ -99,7 +107,15 @@ export function knowledgeOf(
   ];
   const [highest] = reports.sort((a, b) => compareRanks(b.rank, a.rank));
   const vote = highest && earlier.findLast((sign) => sign.node === highest.node && sameRank(sign.rank!, highest.rank));
-  return { promises: heard.map(({ flight }) => flight), highest: highest === undefined ? null : { vote, ...highest } };
+  const promises = heard.map(({ flight }) => flight);
+  const promisers = [...new Set([...(toItself ? [rank.node] : []), ...promises.map(({ from }) => from)])];
+  const least = phases?.labels === undefined ? 1 : majorityOf(world.founders.length);
+  return {
+    promises,
+    promisers,
+    isFree: highest === undefined && promisers.length >= least,
+    highest: highest === undefined ? null : { vote, ...highest },
+  };
 }
 
 /** Returns why `first`, a vote that forced the chosen value, was for that value, and so on back to its first proposer. */
@@ -120,7 +136,7 @@ export function chainFrom(context: WhyContext, first: Sign): Reason[] {
     const call: DiagramStep | null =
       step.took?.from === rank.node ? step.took.sentBy : node === rank.node ? step : null;
     if (call === null) break;
-    const { promises, highest } = knowledgeOf(context, slot, rank, call, votes);
+    const { promises, promisers: nodes, isFree, highest } = knowledgeOf(context, slot, rank, call, votes);
     const steps = [call, ...promises.map(({ sentBy }) => sentBy)];
     if (highest?.value === value && compareRanks(highest.rank, rank) < 0) {
       const claim = { slot, rank, value, node: highest.node, vote: highest.rank };
@@ -128,8 +144,6 @@ export function chainFrom(context: WhyContext, first: Sign): Reason[] {
       vote = highest.vote;
       continue;
     }
-    const nodes = promises.map(({ from }) => from);
-    const isFree = highest === null && nodes.length > 0;
     const asked = askedFor({ slot, rank, value }, face, isFree ? 'was free to ask for' : 'asked for');
     const why = isFree ? say`: ${reportedVote({ slot, rank, nodes, vote: null }, face)}` : '';
     ending = [reasonOf(call, say`${asked}${why}.`, steps, promises), ...requestFor(context, slot, value, call)];

@@ -4,7 +4,7 @@
  */
 import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
 import { phrase, say } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
+import { hidesVotes, inRank, type Face } from '#kit/face/face.ts';
 import { wantedValue } from '#kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { sameRank, type Rank } from '#kit/votes/rank.ts';
@@ -57,7 +57,7 @@ export function whyChosen(context: ChoiceContext): Explanation {
     return {
       ...none,
       title: `Is ${name} ${words.chosen}?`,
-      summary: say`No. ${onlyBelieved({ slot, value: chosen.value })}`,
+      summary: say`No. ${onlyBelieved({ slot, value: chosen.value }, face)}`,
     };
   if (chosen.isGiven) {
     const grounds = groundsOf(chosen, face.entries === undefined ? null : carrierOf(world, chosen));
@@ -89,7 +89,7 @@ export function whyChosen(context: ChoiceContext): Explanation {
 /** Whether a sentence can use the value as a noun. Commands and member lists are referred to by their slot instead. */
 function isNameable(world: World, value: string): boolean {
   const face = faceIn(world);
-  return !face.isOpaque && commandClause(face, value) === null && !isMembershipChange(world, value);
+  return !hidesVotes(face) && commandClause(face, value) === null && !isMembershipChange(world, value);
 }
 
 function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
@@ -100,7 +100,11 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
   const name = isNameable(world, value) ? readable(face, value) : 'it';
   const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.rank !== null);
   const quorum = votes.filter(
-    (sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node) && sign.seq <= chosen.seq,
+    (sign) =>
+      sameRank(sign.rank!, rank) &&
+      (!face.isOpaque || sign.text === value) &&
+      chosen.quorum.includes(sign.node) &&
+      sign.seq <= chosen.seq,
   );
   // A leader votes in the same step that sends its request, so the packet received in that step is not a vote request.
   const asked = quorum.flatMap(({ step }) => (step?.took?.from === rank.node ? step.took : []));
@@ -131,7 +135,8 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
     proposal === null
       ? ''
       : say`${gaveUp ? ', though' : ':'} it wanted ${wantedValue({ node: rank.node, value: proposal.text })}`;
-  const { promises, highest } = knowledgeOf(context, slot, rank, call, votes);
+  const { promises, promisers, isFree, highest } = knowledgeOf(context, slot, rank, call, votes);
+  const heardAt = promises.length > 0 ? latestOf(promises) : call;
   reasons.push(
     reasonOf(call, say`${proposerOf(grounds)} had asked for these votes${wanted}.`, [call, proposal?.step], promises),
   );
@@ -142,7 +147,7 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
     const vote = hadVoted({ slot, nodes: [highest.node], value, rank: highest.rank }, face, own);
     const why = say`${hadTo(claim, gaveUp)}: ${vote}${own ? '' : ', and said so in its reply'}.`;
     const steps = [highest.vote?.step, ...promises.map(({ sentBy }) => sentBy)];
-    reasons.push(reasonOf(highest.vote ?? latestOf(promises), why, steps, promises));
+    reasons.push(reasonOf(highest.vote ?? heardAt, why, steps, promises));
     return highest.vote === undefined ? reasons : [...reasons, ...chainFrom(context, highest.vote)];
   }
   const office = trace.spans.findLast(
@@ -159,17 +164,17 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
   else if (highest !== null)
     reasons.push(
       reasonOf(
-        latestOf(promises),
+        heardAt,
         say`${overlooked({ slot, rank, node: highest.node, vote: highest.rank })}: ${reportedVote({ slot, rank, nodes: [highest.node], vote: highest.rank }, face)}.`,
         promises.map(({ sentBy }) => sentBy),
         promises,
       ),
     );
-  else if (promises.length > 0)
+  else if (isFree)
     reasons.push(
       reasonOf(
-        latestOf(promises),
-        say`It was free to: ${reportedVote({ slot, rank, nodes: promises.map(({ from }) => from), vote: null }, face)}.`,
+        heardAt,
+        say`It was free to: ${reportedVote({ slot, rank, nodes: promisers, vote: null }, face)}.`,
         promises.map(({ sentBy }) => sentBy),
         promises,
       ),

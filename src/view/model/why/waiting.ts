@@ -5,7 +5,7 @@
 import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
 import { connected } from '#engine/network/topology.ts';
 import { joined, phrase, say, type ReplyState, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
+import { hidesVotes, type Face } from '#kit/face/face.ts';
 import { haveStatus, isBeaten } from '#kit/face/phrases.ts';
 import { isClient, nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
 import { sameRank } from '#kit/votes/rank.ts';
@@ -120,7 +120,7 @@ export function shortfall(known: WhyContext, needs: readonly Need[] = []): State
   const prospects = (needs.length > 0 ? needs : usual).map((need) => prospectOf(known, need));
   // One quorum decides for all. Without quorums, each node waits for itself.
   const isMet = prospects[world.votes === null ? 'every' : 'some'](({ enough }) => enough !== null);
-  if (isMet || faceIn(world).isOpaque) return { ...say``, remedies: [] };
+  if (isMet || hidesVotes(faceIn(world))) return { ...say``, remedies: [] };
   const down = [...world.nodes.values()]
     .filter(({ node, up }) => !up && !isClient(node) && isAwaited(world, node))
     .map(({ node }) => node);
@@ -174,7 +174,7 @@ const decoded = new WeakMap<Flight, unknown>();
 
 /** Returns one request per receiver, oldest first: the one that got furthest. A node may ask each at another time. */
 function questionOf({ trace, world, protocol }: WhyContext, node: NodeId, slot: number): readonly Flight[] {
-  const { asks } = faceIn(world);
+  const { asks, pill, isOpaque } = faceIn(world);
   const { messages } = protocol;
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
   const isQuestion = (flight: Flight): boolean => {
@@ -196,10 +196,14 @@ function questionOf({ trace, world, protocol }: WhyContext, node: NodeId, slot: 
   );
   const progress = (flight: Flight): number =>
     ['answer under way', 'answered'].indexOf(stateOf(world, protocol, flight));
+  // A program's message names its receiver, so the copies of a request differ.
+  const pillOf = (flight: Flight): string | undefined => pill?.(decoded.get(flight) as never);
+  const isLatest = (flight: Flight): boolean =>
+    isOpaque ? pillOf(flight) === pillOf(asked.at(-1)!) : isSameMessage(flight, asked.at(-1)!);
   const furthest = new Map<NodeId, Flight>();
   for (const flight of asked) {
     // Without a leader, a different message belongs to an earlier attempt.
-    if (protocol.leaders ? messages[flight.kind]!.family !== 'phase2' : !isSameMessage(flight, asked.at(-1)!)) continue;
+    if (protocol.leaders ? messages[flight.kind]!.family !== 'phase2' : !isLatest(flight)) continue;
     const before = furthest.get(flight.to);
     if (before === undefined || progress(flight) >= progress(before)) furthest.set(flight.to, flight);
   }

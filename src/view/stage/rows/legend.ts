@@ -52,7 +52,9 @@ export function rowsLegend(world: World): Item[] {
       ? ['Heading', 'Teal is committed, amber is aborted. A grey fold may hold both.']
       : [
           'Teal heading',
-          isOpaque ? `A server reported it as ${words.chosen}.` : `It is ${words.chosen}, known or not.`,
+          isOpaque && !world.attempts?.slots.size
+            ? `A server reported it as ${words.chosen}.`
+            : `It is ${words.chosen}, known or not.`,
         ],
     ...(hasLogSteps(world) ? byHand : []),
     ['Shaded row', `The server’s island has no ${isOpaque ? 'majority' : 'quorum'}.`],

@@ -29,6 +29,7 @@ import {
   type PlacedRow,
 } from './placed-rows.ts';
 import { ledRanks, rankColours } from './rank-colour.ts';
+import { hidesVotes } from '#kit/face/face.ts';
 
 const NAMES_WIDTH = 134;
 export const MARGIN = 12;
@@ -133,7 +134,8 @@ const allowsAll: StepFilter = () => true;
 export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const { width, height, withholds = false, showsMarks = false, step = 1, allows = allowsAll } = request;
   const face = faceIn(world);
-  const { words, isOpaque = false } = face;
+  const { words } = face;
+  const isReported = hidesVotes(face);
   const isLog = hasLog(world);
   const hasPhases = face.phases !== undefined && (!isLog || (request.selected ?? request.attempt ?? null) !== null);
   const headHeight = HEAD_HEIGHT + (hasPhases ? PHASES_HEIGHT : 0);
@@ -145,14 +147,14 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
     return {
       ...row,
       ...(showsMarks && marksOf(world, row)),
-      isUnreported: isOpaque && (row.memberStatus === null || highest === 0),
+      isUnreported: isReported && (row.memberStatus === null || highest === 0),
       forgotten: Math.min(row.highest, Math.max(unviewed, world.forgottenUpTo)),
     };
   });
   const notes = notesOf(world, rows, request);
   const marked = [...notes.map(({ slot }) => slot), ...rows.map(({ next = 0 }) => next)];
   const begun = isLog ? [] : (world.attempts?.slots.keys() ?? []);
-  const last = Math.max(isOpaque ? 0 : 1, highest, ...marked, ...begun, ...(withholds ? [] : world.chosen.keys()));
+  const last = Math.max(isReported ? 0 : 1, highest, ...marked, ...begun, ...(withholds ? [] : world.chosen.keys()));
   const edge = width - (isNarrow ? NARROW.margin : MARGIN);
   let controls = hasLogSteps(world) ? logControls(world, rows, edge, isNarrow, request.picked ?? null, allows) : null;
   const { left, right } = controls ?? { left: isNarrow ? NARROW.namesWidth : NAMES_WIDTH, right: edge };

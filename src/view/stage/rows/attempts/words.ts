@@ -40,11 +40,11 @@ export function cellTexts(wording: Wording, cell: AttemptCell): string[] {
     case 'saving':
       return ['saving'];
     case 'ignored':
-      return ['ignored'];
+      return [face.isOpaque ? 'no answer' : 'ignored'];
     case 'lost':
       return [`× ${LOSSES[cell.cause][0]}`];
     case 'refused':
-      return [`refused for ${face.rank(cell.rival).text}`];
+      return [cell.rival === null ? 'refused' : `refused for ${face.rank(cell.rival).text}`];
     case 'voted': {
       const [{ held }, value] = [face.words, shown(cell.value)];
       const flaw = flawOf(cell);
@@ -149,10 +149,11 @@ export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: 
     case 'saving':
       return `${start}${request} has reached ${who}, which waits for its disk.`;
     case 'ignored':
+      if (face.isOpaque) return `${start}${request} has reached ${who}, which has sent no labelled answer.`;
       return `${start}${who} ignored ${request}${cell.isRepeat ? `, having promised that ${face.words.rank} already` : ''}.`;
     case 'refused': {
       const how = cell.isSilent ? ', without a reply' : '';
-      return `${start}${who} refused ${request}${how}: it had promised ${rankName(face, cell.rival)}.`;
+      return `${start}${who} refused ${request}${how}${cell.rival ? `: it had promised ${rankName(face, cell.rival)}` : ''}.`;
     }
     case 'voted':
       return `${start}${who} ${face.words.held} ${shown(cell.value)} in ${rankName(face, facts.rank)}.${flawSentence(cell)}`;
@@ -163,7 +164,9 @@ export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: 
           ? ''
           : `, and reported ${report ? `its vote for ${shown(report.value)} in ${rankName(face, report.rank)}` : 'no vote'}`;
       const fates: Record<PromiseFate, string> = {
-        used: ` ${proposer} used this promise.`,
+        used: face.isOpaque
+          ? ` The promise reached ${proposer} before it proposed.`
+          : ` ${proposer} used this promise.`,
         heard: ` The promise reached ${proposer}.`,
         late: ` The promise reached ${proposer} after it had proposed.`,
         flying: ` The promise has not reached ${proposer} yet.`,
