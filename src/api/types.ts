@@ -143,6 +143,8 @@ export interface TestOptions extends ProgramOptions, Strictness {
   readonly with?: readonly string[];
   /** Faults that the program is spared. */
   readonly without?: readonly string[];
+  /** `tcp` keeps each link in order, and resends lost packets. */
+  readonly transport?: 'packets' | 'tcp';
   readonly threads?: number;
   /** The folder to save a finding in; by default a temporary one. */
   readonly out?: string;

@@ -36,12 +36,13 @@ const only = z.array(z.string().max(100)).min(1).max(100).optional();
 
 const batch = { runs: within(labRanges.runs), seed: seedSchema, shrink: z.boolean() };
 const faults = z.array(z.enum(programFaults)).max(programFaults.length);
+const overTcp = z.boolean().optional();
 
 export const labRequests = {
   'lab:fuzz': z.strictObject({ ...target, ...batch, only }),
   /** Fuzzes the open run's program. The main process supplies the command and asks for consent. */
-  'lab:fuzz-program': z.strictObject({ ...batch, faults }),
-  'lab:test': z.strictObject({ seconds: within(labRanges.seconds), faults }),
+  'lab:fuzz-program': z.strictObject({ ...batch, faults, overTcp }),
+  'lab:test': z.strictObject({ seconds: within(labRanges.seconds), faults, overTcp }),
   /** Starts an exhaustive search; with `here`, from the current run's state. */
   'lab:explore': z.strictObject({
     ...target,

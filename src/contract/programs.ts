@@ -1,5 +1,6 @@
 /** The window's requests about the user's own programs. The page names a program by ID; it never supplies a command. */
 import * as z from 'zod';
+import { transports } from '#engine/cluster/deployment.ts';
 import type { SessionInfo } from '#engine/cluster/events/frames.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema } from '#engine/cluster/run.ts';
 
@@ -29,6 +30,7 @@ export const programRequests = {
     seed: seedSchema,
     /** Whether the program's first node is called n0 or n1. */
     firstName: z.literal([0, 1]).default(1),
+    transport: z.enum(transports).exactOptional(),
     /** Ignored for a wall-clock program. */
     paused: z.boolean().optional(),
     /** Turns the built-in client off, for a program that decides values. */

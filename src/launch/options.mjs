@@ -141,7 +141,6 @@ export function programConflict(values, file) {
   if (values.like != null && values.protocol != null) return '--protocol does not go with --like, which sets it';
   if (values.program != null && values.goLab != null) return '--go-lab does not go with --program: give one of them';
   if ((values.program ?? values.goLab) == null) return values.firstName != null && file === null ? '--first-name needs --program' : null;
-  if (values.transport != null && file === null) return '--transport needs a scenario to run your program in: give a FILE';
   const isLab = values.goLab != null || String(values.program).startsWith('go-lab ');
   if (!isLab && file !== null && /\.(?:py|rb|[cm]?js|ts|go|sh|jar)$/i.test(file))
     return `${file} is not a scenario. Put the whole command in quotes: --program "${values.program} ${file}"`;

@@ -22,11 +22,15 @@ export async function openLaunchRequest(
   { service, files, programs }: OpenerDeps,
   asked: LaunchRequest,
 ): Promise<SessionInfo | null> {
-  const { file, folder, seed, nodes, clients, program, firstName = 1 } = asked;
+  const { file, folder, seed, nodes, clients, program, transport, firstName = 1 } = asked;
   const launch = program === undefined ? undefined : { command: program, cwd: folder };
   if (file !== null) return files.openPath(fileOrStory(file, folder), seed, launch);
   if (launch === undefined) return service.begin(defaultRunStart(asked));
-  const cluster = { nodes: nodes ?? SCENARIO_NODES_DEFAULT, clients: clients ?? undefined };
+  const cluster = {
+    nodes: nodes ?? SCENARIO_NODES_DEFAULT,
+    clients: clients ?? undefined,
+    ...(transport && { transport }),
+  };
   return programs.start(launch, { ...cluster, seed: seed ?? drawSeed(), firstName });
 }
 

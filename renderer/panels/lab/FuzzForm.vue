@@ -15,7 +15,7 @@ const props = defineProps<{ id: string; form: FuzzForm }>();
 const SEED_COUNT = 2 ** 32;
 const lab = useLab();
 const { wanted, goals, protocols, protocol, choices, mutant, runs, seed, seedNumber, shrink, request } = props.form;
-const { program, unavailable, faults } = props.form;
+const { program, unavailable, faults, overTcp } = props.form;
 
 function drawSeed(): void {
   seed.value = String(crypto.getRandomValues(new Uint32Array(1))[0]! % SEED_COUNT);
@@ -29,7 +29,7 @@ function startJob(): void {
 <template>
   <p v-if="unavailable">{{ capital(unavailable) }}. Test gives it timed random faults.</p>
   <form v-else class="grid-gap-2" :id="id" @submit.prevent="startJob">
-    <LabProgram v-if="program" v-model="faults" :command="program.command" />
+    <LabProgram v-if="program" v-model="faults" v-model:over-tcp="overTcp" :command="program.command" />
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
       <LabWanted v-model="wanted" :goals="goals" />

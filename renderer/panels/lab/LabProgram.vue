@@ -1,9 +1,17 @@
 <script setup lang="ts">
+import { computed } from 'vue';
 import { extraFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { capital } from '#util/format.ts';
 
-defineProps<{ command: string; offered?: readonly ProgramFault[] | undefined }>();
+const props = defineProps<{ command: string; offered?: readonly ProgramFault[] | undefined }>();
 const faults = defineModel<ProgramFault[]>({ required: true });
+const overTcp = defineModel<boolean>('overTcp', { required: true });
+/** The course's network loses and reorders calls, so a lab must cope with that. */
+const offersTcp = computed(() => goLabOf(props.command) === null);
+
+const isOffered = (fault: ProgramFault): boolean =>
+  (props.offered?.includes(fault) ?? true) && !(fault === 'duplication' && offersTcp.value && overTcp.value);
 
 const groups: readonly { title: string; names: readonly ProgramFault[] }[] = [
   { title: 'Faults', names: usualFaults },
@@ -13,9 +21,12 @@ const groups: readonly { title: string; names: readonly ProgramFault[] }[] = [
 
 <template>
   <p class="mono selectable wrap-anywhere">{{ command }}</p>
+  <label v-if="offersTcp" class="flex-row gap-2">
+    <input v-model="overTcp" type="checkbox" />Over TCP: links keep their order
+  </label>
   <fieldset v-for="{ title, names } in groups" :key="title">
     <legend class="small-print">{{ title }}</legend>
-    <label v-for="name in names.filter((one) => offered?.includes(one) ?? true)" :key="name" class="flex-row gap-2">
+    <label v-for="name in names.filter(isOffered)" :key="name" class="flex-row gap-2">
       <input v-model="faults" type="checkbox" :value="name" />{{ capital(name.replace('-', ' ')) }}
     </label>
   </fieldset>

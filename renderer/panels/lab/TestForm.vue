@@ -7,7 +7,7 @@ import LabProgram from './LabProgram.vue';
 
 const props = defineProps<{ id: string; form: TestForm }>();
 const lab = useLab();
-const { program, faults, seconds, request } = props.form;
+const { program, faults, overTcp, seconds, request } = props.form;
 
 function startJob(): void {
   if (request.value !== null && lab.running === null) void lab.test(request.value);
@@ -18,6 +18,7 @@ function startJob(): void {
   <form v-if="program" class="grid-gap-2" :id="id" @submit.prevent="startJob">
     <LabProgram
       v-model="faults"
+      v-model:over-tcp="overTcp"
       :command="program.command"
       :offered="program.mode === 'wall-clock' ? wallClockFaults : undefined"
     />

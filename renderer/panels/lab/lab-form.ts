@@ -110,7 +110,8 @@ export function useFuzzForm() {
   const program = computed(() => run.session && programOf(run.session.header));
   const unavailable = computed(() => run.session && whyUnavailable(run.session.header, 'fuzz'));
   const faults = ref<ProgramFault[]>([...((last?.type === 'fuzz' && last.program?.faults) || usualFaults)]);
-  useDialogDraft(['lab', 'fuzz'], { faults });
+  const overTcp = ref(run.session?.header.transport === 'tcp');
+  useDialogDraft(['lab', 'fuzz'], { faults, overTcp });
   const runs = integerInput('runs', labRanges.runs, () => (program.value ? PROGRAM_RUNS : labRanges.runs.first));
   const seed = persistedRef<string>('lab.seed', '1', isText);
   const seedNumber = computed(() => parseSeedText(seed.value));
@@ -118,9 +119,11 @@ export function useFuzzForm() {
   const request = computed<WindowArgument<'lab:fuzz' | 'lab:fuzz-program'> | null>(() => {
     if (runs.value.value === null || seedNumber.value === null || unavailable.value !== null) return null;
     const batch = { runs: runs.value.value, seed: seedNumber.value, shrink: shrink.value };
-    return program.value ? { ...batch, faults: [...faults.value] } : { ...target.value, ...batch, ...only.value };
+    return program.value
+      ? { ...batch, faults: [...faults.value], overTcp: overTcp.value }
+      : { ...target.value, ...batch, ...only.value };
   });
-  return { ...fields, ...looked, program, unavailable, faults, runs, seed, seedNumber, shrink, request };
+  return { ...fields, ...looked, program, unavailable, faults, overTcp, runs, seed, seedNumber, shrink, request };
 }
 
 export function useTestForm() {
@@ -128,12 +131,15 @@ export function useTestForm() {
   const last = useLab().jobs.test?.request;
   const program = computed(() => run.session && programOf(run.session.header));
   const faults = ref<ProgramFault[]>([...(last?.type === 'test' ? last.program.faults : usualFaults)]);
-  useDialogDraft(['lab', 'test'], { faults });
+  const overTcp = ref(run.session?.header.transport === 'tcp');
+  useDialogDraft(['lab', 'test'], { faults, overTcp });
   const seconds = integerInput('seconds', labRanges.seconds);
   const request = computed<WindowArgument<'lab:test'> | null>(() =>
-    program.value && seconds.value.value !== null ? { seconds: seconds.value.value, faults: [...faults.value] } : null,
+    program.value && seconds.value.value !== null
+      ? { seconds: seconds.value.value, faults: [...faults.value], overTcp: overTcp.value }
+      : null,
   );
-  return { program, faults, seconds, request };
+  return { program, faults, overTcp, seconds, request };
 }
 
 export function useSearchForm() {

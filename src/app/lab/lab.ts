@@ -18,7 +18,7 @@ import {
 import { explorable, explorableHere, fuzzProfileOf } from '#protocols/proofs.ts';
 import { assertSearchable } from '#kit/mutants/hidden-flaw.ts';
 import { mutantNamed, protocolNamed } from '#protocols/kits.ts';
-import { withSnapshots } from '#protocols/program/go-lab/command.ts';
+import { goLabOf, withSnapshots } from '#protocols/program/go-lab/command.ts';
 import type { AllowedLaunch } from '#host/thread/messages.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { PROGRAM, programOf } from '#protocols/program/config.ts';
@@ -79,14 +79,14 @@ export class Lab {
   }
 
   /** @throws CommandError unless the open run is of a lock-step program; TaskCancelledError without consent. */
-  async fuzzProgram({ faults, ...asked }: LabArgument<'lab:fuzz-program'>): Promise<LabUpdate> {
-    const { target, launch } = await this.#openProgram('fuzz', faults);
+  async fuzzProgram({ faults, overTcp, ...asked }: LabArgument<'lab:fuzz-program'>): Promise<LabUpdate> {
+    const { target, launch } = await this.#openProgram('fuzz', faults, overTcp);
     return this.#startIfIdle({ type: 'fuzz', plan: FUZZ_PLAN_DEFAULT, ...asked, ...target }, launch);
   }
 
   /** @throws CommandError unless the open run has a program; TaskCancelledError without consent. */
-  async testProgram({ faults, seconds }: LabArgument<'lab:test'>): Promise<LabUpdate> {
-    const { target, mode, launch } = await this.#openProgram('test', faults);
+  async testProgram({ faults, overTcp, seconds }: LabArgument<'lab:test'>): Promise<LabUpdate> {
+    const { target, mode, launch } = await this.#openProgram('test', faults, overTcp);
     return this.#startIfIdle({ type: 'test', seed: 1, seconds, mode, ...target }, launch);
   }
 
@@ -95,7 +95,7 @@ export class Lab {
     return this.#startJob(request, request, launch);
   }
 
-  async #openProgram(kind: LabKind, wanted: readonly ProgramFault[]) {
+  async #openProgram(kind: LabKind, wanted: readonly ProgramFault[], overTcp = false) {
     this.#assertIdle();
     const { service } = this.#parts;
     const { header } = (await service.position()).run;
@@ -105,11 +105,12 @@ export class Lab {
     if (why !== null) throw new CommandError(why);
     const open = await service.programLaunch();
     const launch = kind === 'test' ? { ...open, command: withSnapshots(open.command) } : open;
+    const tcp = overTcp && goLabOf(launch.command) === null && ({ transport: 'tcp' } as const);
     // Order the faults as the command line does, so that a seed gives the same run in both.
-    const faults = (config.mode === 'lock-step' ? programFaults : wallClockFaults).filter((fault) =>
-      wanted.includes(fault),
+    const faults = (config.mode === 'lock-step' ? programFaults : wallClockFaults).filter(
+      (fault) => wanted.includes(fault) && !(tcp && fault === 'duplication'),
     );
-    const program = { command: launch.command, firstName: config.firstName, faults };
+    const program = { command: launch.command, firstName: config.firstName, faults, ...tcp };
     // A program that was started with one server may not support a larger cluster.
     const size = header.nodes.length === 1 && { nodes: 1 };
     return { target: { protocol: PROGRAM, mutant: null, ...size, program }, mode: config.mode, launch };

@@ -11,11 +11,11 @@ import { didYouMean, matchName } from '#util/spelling.ts';
 import { asOption, choice, count, folder, UsageError } from '#headless/options/values.ts';
 import { flag, flagOf, option, type RequestOf } from '#headless/options/declare.ts';
 import { checks, clusterOptions, mutant, mutantOf, programOptions, threadsOf } from '#headless/options/shared.ts';
-import { faultOptions, faultsOf } from '#headless/options/faults.ts';
+import { faultOptions, faultsOf, overTransport } from '#headless/options/faults.ts';
 import { declareCommand } from '../parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 
-const FOR_PROGRAMS = ['firstName', 'with', 'without'] as const;
+const FOR_PROGRAMS = ['firstName', 'with', 'without', 'transport'] as const;
 /** Options that `--program` excludes. `--resume` is one because it cannot detect edits to the program. */
 const FOR_PROTOCOLS = ['protocol', 'mutant', 'resume'] as const;
 
@@ -57,7 +57,7 @@ export const fuzzCommand = declareCommand(
     ],
   },
   (
-    { listMutants, merge, noShrink, only, program: command, firstName, with: added, without, ...values },
+    { listMutants, merge, noShrink, only, program: command, firstName, with: added, without, transport, ...values },
     files,
     isGiven,
   ) => {
@@ -79,7 +79,9 @@ export const fuzzCommand = declareCommand(
     return {
       type: 'fuzz',
       ...values,
-      ...(command !== null && { program: { command, firstName: firstName ?? 1, faults: faultsOf(added, without) } }),
+      ...(command !== null && {
+        program: overTransport({ command, firstName: firstName ?? 1, faults: faultsOf(added, without) }, transport),
+      }),
       runs,
       protocol,
       plan,

@@ -53,7 +53,14 @@ export const summarySchema = z.object({
   linearizability: z.object({ checked: z.int(), unknown: z.int() }),
   sometimes: z.record(z.string(), z.boolean()),
   /** Only for a user's program. */
-  program: z.object({ command: z.string(), firstName: z.int(), faults: z.array(z.string()).readonly() }).optional(),
+  program: z
+    .object({
+      command: z.string(),
+      firstName: z.int(),
+      faults: z.array(z.string()).readonly(),
+      transport: z.literal('tcp').optional(),
+    })
+    .optional(),
   operations: z.object({ invoked: z.int(), answered: z.int(), share: z.number() }).optional(),
   /** Runs in which the program printed something that is not a valid message. */
   warned: z.int().optional(),
@@ -184,7 +191,7 @@ export function describeSummary(summary: FuzzSummary): string {
     ...(program && operations
       ? [
           ...(violations > 0 ? ['Fuzzing stopped at the first finding.'] : []),
-          `Faults: ${program.faults.join(', ') || 'none'}. After healing, ${runsText(liveness.met)} answered again.`,
+          `Faults${program.transport ? ' over TCP' : ''}: ${program.faults.join(', ') || 'none'}. After healing, ${runsText(liveness.met)} answered again.`,
           `${count(operations.answered)} of ${count(operations.invoked)} operations were answered (${Math.floor(100 * operations.share)} %).`,
           ...(summary.warned
             ? [

@@ -30,7 +30,8 @@ export class TestPrinter implements TestListener {
   begin(mode: ProgramMode): void {
     const { program, seconds, json } = this.#options;
     this.#mode = mode;
-    if (!json) write(`Testing ${program.command} (${mode}) for up to ${seconds} s\n`);
+    if (!json)
+      write(`Testing ${program.command} (${mode})${program.transport ? ' over TCP' : ''} for up to ${seconds} s\n`);
   }
 
   progress({ done, test }: JobProgress): void {

@@ -21,6 +21,8 @@ export interface FuzzRun {
   readonly aim?: (cluster: InlineCluster) => Driver;
   /** Replaces an expensive `aim` when the shrinker tries other seeds. */
   readonly cheaperAim?: (cluster: InlineCluster) => Driver;
+  /** Lets no message between a program's servers overtake another. @default false */
+  readonly keepsOrder?: boolean;
   /** Checks that each server of a program recovers, by means of these faults. `isBrief` shortens the wait. */
   readonly recovery?: {
     readonly faults: readonly ProgramFault[];

@@ -41,6 +41,8 @@ export abstract class JudgedRun {
   readonly places: (RunPlace & { readonly entries: number })[] = [];
   /** How many packets each node has received. */
   readonly received = new Map<NodeId, number>();
+  /** Over TCP, a healed link is silent until its next resend. That wait, up to this time (µs), is not the program's. */
+  silentUntil = 0;
   private readonly options: JudgeOptions;
   private readonly beginning: LogMark;
   private readonly recorder: HistoryRecorder;
@@ -101,6 +103,8 @@ export abstract class JudgedRun {
     for (const command of [...repairsOf(cluster.scheduler), ...usualClients(cluster.scheduler)])
       cluster.command(command);
     this.restart();
+    for (const { waiting, timeoutAt } of cluster.scheduler.router.transport.save?.().tcp?.streams ?? [])
+      if (waiting.length > 0) this.silentUntil = Math.max(this.silentUntil, timeoutAt);
   }
 
   /** Restarts those that are down. A crash that waits for its crash point can still occur after healing. */

@@ -145,7 +145,7 @@ function* writing(
   { patience, onOverdue, isHopeless }: RecoveryDemand,
 ): Generator<void, boolean | null> {
   const { cluster } = run;
-  const [from, since] = [run.calls.length, cluster.now];
+  const [from, since] = [run.calls.length, Math.max(cluster.now, run.silentUntil)];
   for (; cluster.now < since + patience; run.restart(servers)) {
     if (isHopeless?.()) break;
     if (!(yield* run.advance(run.config.load.pause))) return null;

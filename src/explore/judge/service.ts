@@ -57,9 +57,9 @@ export function unservedKind(calls: readonly Call[], when = ''): Violation | nul
 /** Clients wait for a process to start, so counting from a request does not hold a slow start against the program. */
 function silenceOf(run: JudgedRun, calls: readonly Call[]): number {
   const last = calls.findLast(isSuccess);
-  return last ? run.cluster.now - last.at!.returned! : ageOf(run, calls[0]);
+  return last ? run.cluster.now - Math.max(last.at!.returned!, run.silentUntil) : ageOf(run, calls[0]);
 }
 
-function ageOf({ cluster }: JudgedRun, call: Call | undefined): number {
-  return call ? cluster.now - call.at!.invoked : 0;
+function ageOf({ cluster, silentUntil }: JudgedRun, call: Call | undefined): number {
+  return call ? cluster.now - Math.max(call.at!.invoked, silentUntil) : 0;
 }

@@ -55,7 +55,7 @@ function* shortestAimed(given: FailingRun, how: Pick<ShrinkBudget, 'execute' | '
 }
 
 /** Turns the driver's commands into a script that gives the same run. */
-function scripted(found: FailingRun): FailingRun {
+export function scripted(found: FailingRun): FailingRun {
   const { aim: _, ...fuzzed } = found.fuzzed;
   const { run, end, healedAt: until = end.at + 1 } = found.executed;
   const script = run.journal.flatMap(({ at, command }) =>

@@ -59,7 +59,8 @@ export function* lockStepRound(
     }
     const failure = violation ?? (timing === null ? unservedKind(historyOf(executed.events()).calls) : null);
     if (failure !== null) {
-      yield findingAsIs(executed, failure, request.seed);
+      if (violation === null) yield findingAsIs(executed, failure, request.seed);
+      else yield* fuzzer.concluding({ fuzzed, executed, violation }, request.seed, () => ALIVE);
       return { state: 'failed', ...facts };
     }
     const measured =

@@ -182,6 +182,7 @@ export class TestTally {
       ...uncheckedReports([...this.checked]),
       ...this.coverage.notChecked(),
       ...(untried.length > 0 ? [`These faults were not tried: ${untried.join(', ')}.`] : []),
+      ...(this.request.program.transport ? ['Over TCP, no message overtook another on its link.'] : []),
       ...(mode === 'wall-clock' ? ['Aimed faults, clock faults and unsynced writes need a lock-step program.'] : []),
       ...(rounds < FEW_ROUNDS[mode]
         ? [`There was time for only ${plural(rounds, 'round')}. Many bugs need more: allow more seconds.`]

@@ -98,8 +98,16 @@ export class WallClockTester {
 
   private runFor({ request: { program, nodes = PROGRAM_NODES_DEFAULT }, seed }: TestRound): RealTimeRun {
     if (this.run !== null && (this.run.cluster.now > RUN_MAX.us || this.run.size > RUN_MAX.size)) this.close();
-    const { command, firstName } = program;
-    const header = programHeader({ command, firstName, mode: 'wall-clock', nodes, seed, config: { load: LOAD } });
+    const { command, firstName, transport = 'packets' } = program;
+    const header = programHeader({
+      command,
+      firstName,
+      transport,
+      mode: 'wall-clock',
+      nodes,
+      seed,
+      config: { load: LOAD },
+    });
     return (this.run ??= new RealTimeRun(header, this.programs, this.clock));
   }
 

@@ -56,11 +56,22 @@ export function programPlan(
   options: ParsedRunOptions,
 ) {
   const { clients } = options;
+  const transport = options.transport ?? 'packets';
   const nodes = read?.nodes ?? options.nodes ?? NODES_DEFAULT;
   const firstName = options.firstName ?? (read === null ? 1 : firstNameOf(read));
   const runOf = (scenario: ReadScenario | null, traits: ProgramTraits): ScenarioRun =>
     scenario === null
-      ? plainRun(programHeader({ command, ...traits, firstName, nodes, seed, ...(clients !== null && { clients }) }))
+      ? plainRun(
+          programHeader({
+            command,
+            ...traits,
+            firstName,
+            transport,
+            nodes,
+            seed,
+            ...(clients !== null && { clients }),
+          }),
+        )
       : scenarioRun({ ...scenario, config: { ...scenario.config, firstName } }, seed, { command, ...traits });
   return {
     cluster: { nodes, firstName },

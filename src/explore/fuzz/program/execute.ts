@@ -20,6 +20,7 @@ import { RECOVERY } from '../checks.ts';
 import type { Driver } from '../deep/driver.ts';
 import { STATES_MAX, type ExecutedRun } from '../execute.ts';
 import type { FuzzRun } from '../run.ts';
+import { keepOrder } from './keep-order.ts';
 
 /**
  * How long a healed cluster may fail to serve: `us`, or a number of client pauses if that is longer. A slow program
@@ -127,8 +128,9 @@ class LockStepRun extends JudgedRun {
   private stepUntil(limit: number): boolean {
     const { cluster, places } = this;
     while (this.found === null && places.length < STEPS_MAX) {
-      if (!cluster.window(limit)) return true;
-      this.mark(cluster.scheduler.log.at);
+      const stop = this.fuzzed.keepsOrder ? Math.min(limit, keepOrder(cluster)) : limit;
+      if (cluster.window(stop)) this.mark(cluster.scheduler.log.at);
+      else if (stop === limit) return true;
     }
     return false;
   }

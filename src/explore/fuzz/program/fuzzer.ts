@@ -15,6 +15,7 @@ import { compactionTrial, SNAPSHOT_TURNS } from './aimed/focused.ts';
 import { sampleProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './sample.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
+import { overtakingLines } from './overtaking.ts';
 import type { MeasuredTiming } from './timing.ts';
 
 /** Every tenth run with faults is also checked for determinism, to cover code that a fault-free run never reaches. */
@@ -48,7 +49,7 @@ export class ProgramFuzzer {
       yield progress();
       const found = { fuzzed, executed, violation };
       // The fault-free trial run has nothing to shrink, and already ran on new processes.
-      if (this.timing === null) yield { type: 'finding', finding: explainedFinding(found, seed, null) };
+      if (this.timing === null) yield* this.concluding(found, seed, progress);
       else yield* this.reporting(found, request, seed, progress);
       break;
     }
@@ -141,10 +142,24 @@ export class ProgramFuzzer {
       throw new NotDeterministic(
         `${NOT_REPEATED}\nNew processes did not confirm this in seed ${seed}: ${check}: ${text}`,
       );
-    yield {
-      type: 'finding',
-      finding: explainedFinding({ fuzzed, executed, violation }, seed, shrinks ? before : null),
-    };
+    yield* this.concluding({ fuzzed, executed, violation }, seed, update, shrinks ? before : null, found.fuzzed);
+  }
+
+  /** Yields the final finding, which says if it needs a message to overtake another. */
+  *concluding(
+    found: FailingRun,
+    seed: number,
+    progress: () => JobUpdate,
+    before: RunSize | null = null,
+    original = found.fuzzed,
+  ): Generator<JobUpdate, void> {
+    // A rerun that fails only withholds the remark, so a brief wait for recovery is enough.
+    const execute = ({ recovery, ...run }: FuzzRun) =>
+      this.executing({ ...run, ...(recovery && { recovery: { ...recovery, isBrief: true } }) }, 'reused', false);
+    const remarks = this.programs.hasHung()
+      ? []
+      : yield* withProgressUpdates(overtakingLines(found, execute, original), progress);
+    yield { type: 'finding', finding: explainedFinding(found, seed, before, remarks) };
   }
 
   *executing(fuzzed: FuzzRun, processes: 'reused' | 'fresh', twice: boolean): Generator<void, ExecutedRun> {
@@ -165,11 +180,16 @@ export function differenceText({ node, line, input, first, second }: ProgramDiff
   ].join('\n');
 }
 
-function explainedFinding({ executed, violation: found }: FailingRun, seed: number, before: RunSize | null): Finding {
+function explainedFinding(
+  { executed, violation: found }: FailingRun,
+  seed: number,
+  before: RunSize | null,
+  remarks: readonly string[] = [],
+): Finding {
   const forgets =
     executed.run.journal.some(({ command, refused }) => command.type === 'restart' && !refused) &&
     ![...messagesToSynod(executed.run)].some(({ type }) => type === 'save');
-  const text = explained(found, executed).text + (forgets ? `\n${NOTHING_SAVED}` : '');
+  const text = [explained(found, executed).text, ...(forgets ? [NOTHING_SAVED] : []), ...remarks].join('\n');
   return findingOf({ executed, violation: { ...found, text } }, seed, before);
 }
 

@@ -1,5 +1,6 @@
 /** Prepares a finding's run for a retry with the edited program. */
 import type { Run } from '#engine/cluster/run.ts';
+import { RTO_MAX_US } from '#engine/network/tcp/stream.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { commandsOf, repairsOf, usualClients } from '../../judge/healing.ts';
 import type { ExecutedRun } from '../execute.ts';
@@ -28,6 +29,8 @@ export function retryOf({ run, end }: ExecutedRun): { run: Run; until: number } 
   }
   const healing = [...repairs, ...clients].map((command) => ({ at, seq: end.seq, command }));
   const seconds = header.clients === 0 ? ELECTION_PATIENCE_S : 3;
-  const until = at + Math.max(seconds * SECOND, HEALED_PAUSES * config.load.pause);
+  // A healed connection can stay silent for as long as it was cut.
+  const silence = header.transport === 'tcp' && repairs.length > 0 ? Math.min(at, RTO_MAX_US) : 0;
+  const until = at + silence + Math.max(seconds * SECOND, HEALED_PAUSES * config.load.pause);
   return { run: { header, journal: [...journal, ...healing] }, until };
 }

@@ -33,9 +33,9 @@ const ROUND_TRIPS_US = [10_000, 30_000, 100_000, 300_000, SECOND];
 
 /** The fault-free run. It always checks liveness and exceptions: a program that fails here is not worth fuzzing. */
 export function trialRun({ program, nodes = PROGRAM_NODES_DEFAULT, only, plan }: FuzzRequest): FuzzRun {
-  const { command, firstName } = program!;
+  const { command, firstName, transport = 'packets' } = program!;
   return {
-    header: programHeader({ command, firstName, mode: 'lock-step', nodes, seed: 1 }),
+    header: programHeader({ command, firstName, transport, mode: 'lock-step', nodes, seed: 1 }),
     until: 0,
     ...(plan === 'full' && { recovery: { faults: [] } }),
     liveness: null,
@@ -78,7 +78,7 @@ function sampleFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number
 
 /** Draws a run with a few, possibly overlapping faults. Its `until` is the end of the last fault. */
 function sampleBasicRun({ program, nodes: given, only }: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
-  const { command, firstName, faults } = program!;
+  const { command, firstName, faults, transport = 'packets' } = program!;
   const random = createRandom(seed, SEED_FUZZ);
   const pace = nextFloat(random) < 0.75 ? timing.usual : timing.slow;
   const count = nextFloat(random) < 0.8 ? PROGRAM_NODES_DEFAULT : 5;
@@ -86,6 +86,7 @@ function sampleBasicRun({ program, nodes: given, only }: FuzzRequest, timing: Me
   const header = programHeader({
     command,
     firstName,
+    transport,
     mode: 'lock-step',
     nodes: given ?? count,
     seed,

@@ -40,4 +40,6 @@ export interface ProgramTarget {
   readonly command: string;
   readonly firstName: 0 | 1;
   readonly faults: readonly ProgramFault[];
+  /** Absent for single packets. */
+  readonly transport?: 'tcp';
 }

@@ -20,7 +20,7 @@ export function sampleAimedRun(
   seed: number,
   focus?: (nemesis: ProgramNemesis) => Task,
 ): FuzzRun {
-  const { command, firstName, faults } = program!;
+  const { command, firstName, faults, transport = 'packets' } = program!;
   const { timeout } = pace;
   const size = nextItem(random, [3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5]);
   // Leaderless programs often agree on each key separately, so only requests for one key race.
@@ -36,6 +36,7 @@ export function sampleAimedRun(
     header: programHeader({
       command,
       firstName,
+      transport,
       mode: 'lock-step',
       nodes: nodes ?? (focus && nextFloat(random) < 0.7 ? 3 : size),
       seed,
