@@ -1,10 +1,12 @@
 import { afterEach, expect, it } from 'vitest';
-import { shallowRef } from 'vue';
+import { defineComponent, h, shallowRef } from 'vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import { differingParts } from '#renderer/panels/checks/differing-parts.ts';
 import ExportDialog from '#renderer/dialogs/ExportDialog.vue';
 import ChecksPanel from '#renderer/panels/checks/ChecksPanel.vue';
 import HistoryPanel from '#renderer/panels/history/HistoryPanel.vue';
+import { useTestForm } from '#renderer/panels/lab/lab-form.ts';
+import TestForm from '#renderer/panels/lab/TestForm.vue';
 import StderrPanel from '#renderer/panels/program/StderrPanel.vue';
 import { useRowsView } from '#renderer/panels/rows/use-rows-view.ts';
 import TaskPanel from '#renderer/panels/side/TaskPanel.vue';
@@ -188,4 +190,20 @@ it.each([
   expect(linearizability.judged!.verdict.type).toBe('linearizable');
   expect(document.body.textContent.includes('Linearizable')).toBe(passes);
   expect(one('.headline .now').textContent === 'One term has two leaders.').toBe(!passes);
+});
+
+it('a test can be asked for over TCP, which offers no duplication', async () => {
+  await opened('lock-step');
+  let form!: ReturnType<typeof useTestForm>;
+  show(
+    defineComponent(() => {
+      form = useTestForm();
+      return () => h(TestForm, { id: 'test', form });
+    }),
+  );
+  const state = () => [form.request.value!.overTcp, one('form').textContent.includes('Duplication')];
+  expect(state()).toEqual([false, true]);
+  one('form > label input').click();
+  await advanceClock(0);
+  expect(state()).toEqual([true, false]);
 });

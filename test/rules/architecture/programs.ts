@@ -35,6 +35,16 @@ export const programs: RuleTable = {
       test: ['unit/protocols/program/terms.test.ts', 'a restart must keep a term in which a message was sent'],
     },
   ],
+  'src/explore/fuzz/program/overtaking.ts': [
+    {
+      rule: 'overtaking is blamed only if order alone removes the failure',
+      edit: ['[{ ...fuzzed, keepsOrder: true }, ...overTcp]', 'overTcp'],
+      test: [
+        'unit/explore/fuzz-tcp.test.ts',
+        'a failure that a lost message causes is not blamed on overtaking, although TCP would hide it',
+      ],
+    },
+  ],
   'src/api/test-program.ts': [
     {
       rule: 'the library imports nothing from the command line',

@@ -109,3 +109,8 @@ it('--transport reaches the job, and the command that repeats a seed', () => {
   expect(() => read('synod fuzz --program a --transport tcp --with duplication')).toThrow('no effect over TCP');
   expect(() => read('synod test --go-lab a --transport tcp')).toThrow('does not go with a Go lab');
 });
+
+it('a forgotten vote is found over TCP, where no request survives a restart', SLOW, () => {
+  const finding = findingOf(raft('vote not saved'), { ...TCP, runs: 20, shrink: false });
+  expect(finding?.violation.check).toBe('ElectionSafety');
+});

@@ -49,6 +49,8 @@ export function* succession(nemesis: ProgramNemesis): Task {
 export function* rivals(nemesis: ProgramNemesis): Task {
   const { driver, leader } = nemesis;
   const { roundTrip, timeout } = driver.pace;
+  const isOverTcp = driver.scheduler.header.transport === 'tcp';
+  if (isOverTcp && driver.allows('crash') && driver.chance(0.6)) return yield* rivalsInTurn(nemesis);
   const pair = nemesis.others(leader).slice(0, 2);
   const voters = nemesis.others(...pair);
   const areRivals = (from: NodeId, to: NodeId): boolean => pair.includes(from) && pair.includes(to);
@@ -93,6 +95,25 @@ export function* rivals(nemesis: ProgramNemesis): Task {
   yield* nemesis.probe(second, first);
   mendAgain();
   mendPair?.();
+}
+
+/** Over TCP, a held request does not survive the voter's restart. So the rival misses one election, and then asks. */
+function* rivalsInTurn(nemesis: ProgramNemesis): Task {
+  const { driver, leader } = nemesis;
+  nemesis.reboot(leader);
+  nemesis.hurry(leader);
+  if (!(yield* driver.until(() => driver.campaigns.length > 0, ELECTION_TIMEOUTS * driver.pace.timeout))) return;
+  const first = driver.campaigns[0]!.node;
+  const [second = first, ...voters] = nemesis.others(first);
+  const mendPair = nemesis.cut((from, to) => from === first && to === second);
+  yield* driver.until(() => driver.elected.length > 0, 3 * driver.pace.roundTrip);
+  const mendWinner = nemesis.isolate([first]);
+  for (const node of voters) nemesis.reboot(node);
+  const next = (yield* nemesis.election([second, ...voters])) ?? second;
+  mendWinner();
+  yield* nemesis.probe(first, next);
+  yield* nemesis.probe(next, first);
+  mendPair();
 }
 
 /** A candidate gets its votes only in a later campaign, after the others have gone on without it. */
