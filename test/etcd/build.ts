@@ -1,10 +1,10 @@
 /** Builds the lock-step node around etcd's raft library, from Debian's packages. */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { ensureSystemPackages } from '#build/setup/system.mjs';
+import { unpackPackages } from '../support/debian-packages.ts';
 
 const run = promisify(execFile);
 const folder = join(outDir, 'etcd');
@@ -16,23 +16,9 @@ const PACKAGES = ['golang-etcd-server-dev', 'golang-github-gogo-protobuf-dev', '
 /** Returns the path of the program. */
 export async function buildEtcdNode(): Promise<string> {
   await ensureSystemPackages({ libraries: false, go: true });
-  if (!existsSync(sources)) await unpackSources();
+  await unpackPackages(PACKAGES, sources);
   const program = join(folder, 'etcd-node');
   const env = { ...process.env, GO111MODULE: 'off', CGO_ENABLED: '0', GOPATH: join(sources, 'usr', 'share', 'gocode') };
   await run('go', ['build', '-o', program], { env, cwd: join(root, 'test', 'etcd') });
   return program;
-}
-
-async function unpackSources(): Promise<void> {
-  mkdirSync(folder, { recursive: true });
-  const cwd = mkdtempSync(join(folder, 'download-'));
-  const download = () => run('apt-get', ['download', ...PACKAGES], { cwd });
-  try {
-    // The package lists may be missing or out of date.
-    await download().catch(() => run('apt-get', ['update']).then(download));
-    for (const file of readdirSync(cwd)) await run('dpkg-deb', ['--extract', file, 'unpacked'], { cwd });
-    renameSync(join(cwd, 'unpacked'), sources);
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
 }

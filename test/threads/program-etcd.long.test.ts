@@ -4,6 +4,7 @@ import { assert, beforeAll, expect, test } from 'vitest';
 import { buildEtcdNode } from '../etcd/build.ts';
 import { follow, GO_PAGES } from '../manual/follow.ts';
 import { pages } from '../manual/pages.ts';
+import { fetchPySyncObj } from '../pysyncobj/set-up.ts';
 import { jsonLines, synod } from '../released/released.ts';
 import { FAULTLESS, programsIn, runUnderFaults } from '../support/lock-step-run.ts';
 
@@ -41,8 +42,12 @@ test("a program that serves stale reads on top of etcd's Raft is reported as not
 
 test(`${GO_PAGES.library} shows what its commands print`, async () => {
   const page = pages.find(({ name }) => name === GO_PAGES.library)!;
+  const copyPySyncObj = await fetchPySyncObj();
   const problems = await follow(page, {
-    prepare: (folder) => copyFileSync(JSON.parse(command), join(folder, 'etcd-node')),
+    prepare(folder) {
+      copyFileSync(JSON.parse(command), join(folder, 'etcd-node'));
+      copyPySyncObj(folder);
+    },
   });
   assert(problems.length === 0, problems.join('\n'));
 });
