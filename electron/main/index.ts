@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { app, BrowserWindow, ipcMain, Menu, session } from 'electron';
 import type { WindowChannel } from '#contract/contract.ts';
 import { claimDataFolder } from '#host/data-folder.ts';
-import { userArguments, packArguments, needsNoValidation, userDataOf } from './launch/arguments.ts';
+import { handOverText, userArguments, packArguments, needsNoValidation, userDataOf } from './launch/arguments.ts';
 import { runCliCommand, commandOf } from './launch/command-line.ts';
 import { setUpCompileCache } from './launch/compile-cache.ts';
 import { chromiumFolder, dataFolderProblem, lockProblem } from './launch/data-folder.ts';
@@ -93,7 +93,7 @@ function launch(): void {
   if (!app.requestSingleInstanceLock(packArguments(args, process.cwd()))) {
     const unclaimed = lockProblem(folder, tmpdir());
     if (unclaimed !== '') return refuseToStart(unclaimed, EXIT_FAILED);
-    process.stderr.write('Synod is already open: switching to its window.\n');
+    process.stderr.write(handOverText(args));
     app.quit();
     return;
   }

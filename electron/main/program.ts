@@ -134,7 +134,9 @@ export function begin(start: MainStartOptions): MainHandlers {
       logError,
     )['session:info'],
     onSecondInstance: (argv, folder, given) =>
-      handleSecondInstance(parts, parseSecondInstance(given, argv, folder, process.defaultApp === true)),
+      void handleSecondInstance(parts, begun, () =>
+        parseSecondInstance(given, argv, folder, process.defaultApp === true),
+      ),
     openFile: (path) => void openFile(service, files, path),
   };
 }
@@ -245,12 +247,22 @@ async function openDropped(service: ClusterService, files: Files, [first, ...mor
   await openFile(service, files, path);
 }
 
-function handleSecondInstance(opener: OpenerDeps, asked: LaunchRequest | null): void {
+async function handleSecondInstance(
+  opener: OpenerDeps,
+  begun: Promise<unknown>,
+  parse: () => LaunchRequest | null,
+): Promise<void> {
   if (window !== null) {
     if (window.isMinimized()) window.restore();
     window.show();
     window.focus();
   }
-  if (asked !== null)
-    void showingErrors(opener.service, 'This file cannot be opened', () => openLaunchRequest(opener, asked));
+  // Otherwise a first run that is slow to open would replace this one.
+  await begun;
+  await showingErrors(opener.service, 'The options were not used', async () => {
+    const asked = parse();
+    if (asked === null) return;
+    const title = asked.file === null ? 'This run cannot be started' : 'This file cannot be opened';
+    await showingErrors(opener.service, title, () => openLaunchRequest(opener, asked));
+  });
 }

@@ -87,6 +87,17 @@ test('a second instance hands its file to the first, even with a non-ASCII path 
   await expect(app.page.getByText('Duelling proposers').first()).toBeVisible();
 });
 
+test('a second instance starts its run in the first, whose work stays under Recent runs @long', async ({ launch }) => {
+  const app = await launch({ args: ['--seed', '1'] });
+  await app.request('session:command', { type: 'crash', node: 1 });
+  const second = await run(['--protocol', 'raft', '--nodes', '3', '--sead=4'], app.userData);
+  expect(second).toMatchObject({ code: 0, error: expect.stringContaining('not used: --sead=4.') });
+  await expect
+    .poll(async () => (await app.request('session:info', undefined))?.header)
+    .toMatchObject({ protocol: 'raft', nodes: [1, 2, 3] });
+  await expect.poll(() => app.request('recent:list', undefined)).toMatchObject([{ commands: 1 }]);
+});
+
 test('a new run removes the disks of the previous one @long', async ({ synod }) => {
   await synod.advanceToChosen(1);
   const folders = () => readdirSync(join(synod.userData, 'runs'));

@@ -1,5 +1,8 @@
 import { findOption } from '#launch/options.mjs';
 
+/** `synod app` and `npm start` add these themselves. */
+const LAUNCHER_SWITCH = /^--(no-sandbox|disable-gpu|ozone-platform-hint=auto)$/;
+
 /**
  * Returns the user's arguments, which may be mixed with Chromium switches.
  * @param bare whether Electron was started with the app's folder as an argument, which is then dropped
@@ -20,7 +23,20 @@ export function userDataOf(args: readonly string[]): string | null {
 
 /** Whether the arguments need no validation: only switches, none of which concerns the run. */
 export function needsNoValidation(args: readonly string[]): boolean {
-  return args.every((argument) => argument.startsWith('--') && [undefined, 'userDataDir'].includes(keyOf(argument)));
+  return args.every((argument) => argument.startsWith('--')) && !hasRunOption(args);
+}
+
+/** Whether the arguments have an option that describes a run. */
+export function hasRunOption(args: readonly string[]): boolean {
+  return args.some((argument) => ![undefined, 'userDataDir'].includes(keyOf(argument)));
+}
+
+/** What a second instance prints before it exits. */
+export function handOverText(args: readonly string[]): string {
+  const unused = args.filter((one) => /^--?[a-z]/i.test(one) && keyOf(one) === undefined && !LAUNCHER_SWITCH.test(one));
+  const advice = 'synod --help lists the options. For a switch of Chromium, close Synod first.';
+  const warning = unused.length === 0 ? '' : `synod: not used: ${unused.join(' ')}. ${advice}\n`;
+  return `Synod is already open: switching to its window.\n${warning}`;
 }
 
 function keyOf(argument: string): string | undefined {

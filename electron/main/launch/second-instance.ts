@@ -1,6 +1,6 @@
 /** Parses the arguments of a second instance. They come from another process, so they are validated. */
 import * as z from 'zod';
-import { userArguments } from './arguments.ts';
+import { hasRunOption, userArguments } from './arguments.ts';
 import { OptionsError, readOptions, type WindowLaunchOptions } from './options.ts';
 
 /** The longest encoded command line, in UTF-16 code units. No system allows more than a few megabytes. */
@@ -15,10 +15,11 @@ export interface LaunchRequest extends WindowLaunchOptions {
 }
 
 /**
- * Returns the file or program that a second instance asks for; `null` if there is none or the arguments are invalid.
+ * Returns the run that a second instance asks for; `null` if it asks only for the window.
  * @param given the result of `packArguments`, if it arrived
  * @param argv Electron's copy of the command line, used with `folder` as a fallback
  * @param bare whether Electron was started with the app's folder as an argument
+ * @throws OptionsError if the arguments cannot be used
  */
 export function parseSecondInstance(
   given: unknown,
@@ -29,16 +30,11 @@ export function parseSecondInstance(
   const packed = unpackArguments(given);
   const start = packed ?? argumentsFromArgv(argv, folder, bare);
   if (start === null) return null;
-  try {
-    const options = readOptions(start.args);
-    // Accept `--program` only from the packed arguments: Chromium reorders `argv`, so the wrong word could be taken for
-    // the command.
-    const isUsable = options.program === undefined ? options.file !== null : packed !== null;
-    return isUsable ? { ...options, folder: start.folder } : null;
-  } catch (error) {
-    if (error instanceof OptionsError) return null;
-    throw error;
-  }
+  const options = readOptions(start.args);
+  // Chromium reorders `argv`, so the wrong word could be taken for the command.
+  if (packed === null && options.program !== undefined)
+    throw new OptionsError('the program’s command did not reach this window. Close Synod, and give the command again');
+  return options.file !== null || hasRunOption(start.args) ? { ...options, folder: start.folder } : null;
 }
 
 function unpackArguments(given: unknown): InstanceArguments | null {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { packArguments } from '#electron/main/launch/arguments.ts';
+import { handOverText, packArguments } from '#electron/main/launch/arguments.ts';
 import { parseSecondInstance } from '#electron/main/launch/second-instance.ts';
 
 const ELSEWHERE = ['/opt/Synod/synod', '--allow-file-access-from-files', 'b.yaml'];
@@ -41,18 +41,40 @@ test.each([
   });
 });
 
-test('invalid arguments open nothing', () => {
-  for (const argv of [null, 'text', [1, 2], ['synod'], ['synod', 'a', 'b'], ['synod', '--seed', 'x', 'a.yaml']]) {
+const handedOver = (...args: string[]) => parseSecondInstance(packArguments(args, '/'), [], '', false);
+
+test.each([
+  ['--protocol raft', { protocol: 'raft' }],
+  ['--like etcd', { like: 'etcd' }],
+  ['--transport=tcp', { transport: 'tcp' }],
+  ['--nodes 3', { nodes: 3 }],
+  ['--roles separate', { roles: 'separate' }],
+  ['--clients 0', { clients: 0 }],
+  ['--seed 0', { seed: 0 }],
+  ['--go-lab lab', { program: 'go-lab lab' }],
+  ['--program ./node --first-name n0', { firstName: 0 }],
+])('%s asks the open window for a new run', (line, asked) => {
+  expect(handedOver(...line.split(' '))).toMatchObject(asked);
+  expect(handOverText(['--no-sandbox', '--', ...line.split(' ')])).not.toContain('not used');
+});
+
+test('a start without a file or an option of a run keeps the open run', () => {
+  expect(handedOver('app', '--no-sandbox', '--user-data-dir', 'data', '--')).toBeNull();
+  for (const argv of [null, 'text', [1, 2], ['synod']])
     expect(parseSecondInstance(null, argv, '/data/ada', false)).toBeNull();
-  }
   expect(parseSecondInstance(null, ELSEWHERE, undefined, false)).toBeNull();
-  expect(parseSecondInstance(packArguments(['--nodes', '99'], '/'), [], '', false)).toBeNull();
+});
+
+test('arguments that cannot be used are named', () => {
+  expect(() => handedOver('--nodes', '99')).toThrow('--nodes must be');
+  expect(() => parseSecondInstance(null, ['synod', 'a', 'b'], '/', false)).toThrow('only one FILE');
+  expect(handOverText(['--protocl=raft', '--seed=1', '--lang=de'])).toContain('not used: --protocl=raft --lang=de.');
 });
 
 test('--program is accepted only from the packed arguments, whose order is reliable', () => {
   const args = ['--program', 'python3 node.py', '--nodes', '3'];
   const asked = { program: 'python3 node.py', nodes: 3, folder: '/data/ada' };
   expect(parseSecondInstance(packArguments(args, '/data/ada'), [], '', false)).toMatchObject(asked);
-  expect(parseSecondInstance(null, ['synod', ...args, 'a.yaml'], '/data/ada', false)).toBeNull();
-  expect(parseSecondInstance(null, ['synod', ...args], '/data/ada', false)).toBeNull();
+  expect(() => parseSecondInstance(null, ['synod', '--program=x', 'a.yaml'], '/', false)).toThrow('did not reach');
+  expect(() => parseSecondInstance(null, ['synod', ...args], '/', false)).toThrow('did not reach');
 });
