@@ -33,7 +33,11 @@ export default defineConfig({
   // The build's scripts are plain JavaScript, and need no compiling.
   build: { external: ['**/build/**/*.mjs'] },
   projects: [
-    { name: 'e2e', testMatch: TIER === 'quick' ? files.filter(hasQuickTests) : files, testIgnore: 'packaged.e2e.ts' },
+    {
+      name: 'e2e',
+      testMatch: TIER === 'quick' ? files.filter(hasQuickTests) : files,
+      testIgnore: ['packaged.e2e.ts', 'installed.e2e.ts'],
+    },
     {
       name: 'page',
       testMatch: '*.e2e.ts',
@@ -41,6 +45,7 @@ export default defineConfig({
       use: { launchOptions: { executablePath: which.sync('chromium', { nothrow: true }) ?? undefined } },
     },
     { name: 'packaged', testMatch: 'packaged.e2e.ts' },
+    { name: 'installed', testMatch: 'installed.e2e.ts' },
     // The timeout is longer because the runs for screenshots play in real time.
     { name: 'screenshots', testMatch: 'screenshots.ts', expect: { timeout: 120_000 } },
   ]

@@ -47,6 +47,23 @@ export async function makeDeb(release, version) {
   return file;
 }
 
+/**
+ * Unpacks a .deb in dist/ for a test, which must not replace the Synod that its user has installed.
+ * @param {string} deb
+ * @param {(program: string) => Promise<void>} use gets the executable, which is removed afterwards
+ * @throws {SetupError} when dpkg-deb fails
+ */
+export async function withUnpackedDeb(deb, use) {
+  const tree = join(distDir, 'installed');
+  try {
+    const { code, output } = await runQuietly('dpkg-deb', ['--extract', deb, tree]);
+    if (code !== 0) throw new SetupError('package', `dpkg-deb failed:\n${tail(output)}`, 'npm run dist');
+    await use(join(tree, 'opt', 'Synod', 'synod'));
+  } finally {
+    rmSync(tree, { recursive: true, force: true });
+  }
+}
+
 function place(tree, name, content) {
   const path = join(tree, name);
   mkdirSync(join(path, '..'), { recursive: true });

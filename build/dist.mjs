@@ -98,21 +98,28 @@ function versionFor(electron) {
 async function makeTestProgram(release) {
   const folder = join(distDir, 'test-program');
   const program = programIn(folder);
-  const isMac = process.platform === 'darwin';
   // On macOS the fuses are in a framework, and signing again rewrites more files, so none can be shared.
-  if (isMac) cpSync(release, folder, { recursive: true, verbatimSymlinks: true });
+  if (process.platform === 'darwin') cpSync(release, folder, { recursive: true, verbatimSymlinks: true });
   else {
     linkFiles(release, folder);
     rmSync(program);
     cpSync(programIn(release), program);
   }
+  await allowDebugger(program);
+  return program;
+}
+
+/**
+ * Lets Playwright attach to a copy of the released program.
+ * @param {string} program its executable
+ */
+export async function allowDebugger(program) {
   const { flipFuses, FuseVersion, FuseV1Options } = await import('@electron/fuses');
   await flipFuses(program, {
     version: FuseVersion.V1,
-    resetAdHocDarwinSignature: isMac,
+    resetAdHocDarwinSignature: process.platform === 'darwin',
     [FuseV1Options.EnableNodeCliInspectArguments]: true,
   });
-  return program;
 }
 
 function linkFiles(source, target) {

@@ -14,6 +14,7 @@ import { Tally } from './check/tally.mjs';
 import { checkTypes } from './check/types.mjs';
 import { runPlaywright } from './check/playwright.mjs';
 import { VITEST_PROJECTS, runVitest, watchTests } from './check/vitest.mjs';
+import { withUnpackedDeb } from './deb.mjs';
 import { makeDistribution } from './dist.mjs';
 import { electronVariables, ensureElectron } from './setup/electron.mjs';
 import { ensureBrowsers } from './setup/browsers.mjs';
@@ -112,10 +113,14 @@ async function runTests({ runs, electron, grep, changed, long }, tally) {
   }
   if (!runs(PACKAGING)) return;
   await times.stage(PACKAGING, async () => {
-    env.SYNOD_PACKAGED_PATH = (await makeDistribution(electron, { deb: long })).testProgram;
+    const { testProgram, deb } = await makeDistribution(electron, { deb: long });
+    env.SYNOD_PACKAGED_PATH = testProgram;
     env.SYNOD_TIER = 'both';
     await runVitest([PACKAGING], tally, { grep, env });
     await runPlaywright(tally, { grep, env, project: 'packaged' });
+    if (!long || deb === null) return;
+    await withUnpackedDeb(deb, (program) =>
+      runPlaywright(tally, { grep, env: { ...env, SYNOD_INSTALLED_PATH: program }, project: 'installed' }));
   });
 }
 

@@ -1,5 +1,5 @@
-# Builds every package on the official Electron, each on a machine of its own kind, and publishes them as a draft with
-# checksums and a list of what they were made from. Started by a tag such as v1.0.0; by hand it builds and publishes nothing.
+# Builds every package on the official Electron, installs and tries it, and publishes them all as a draft with checksums
+# and a list of what they were made from. Started by a tag such as v1.0.0; started by hand, it publishes nothing.
 #
 # It signs where these secrets exist, and builds unsigned packages without them:
 #   MAC_CSC_LINK, MAC_CSC_KEY_PASSWORD                            a Developer ID certificate, as base64 of a .p12
@@ -32,13 +32,19 @@ jobs:
           - { platform: linux-x64, runner: ubuntu-24.04 }
           - { platform: linux-arm64, runner: ubuntu-24.04-arm }
           - { platform: mac-arm64, runner: macos-15 }
-          - { platform: mac-x64, runner: macos-15-intel }
+          # Under Rosetta, because GitHub is retiring its Intel Macs.
+          - { platform: mac-x64, runner: macos-15 }
           - { platform: windows-x64, runner: windows-2025 }
     steps:
       - uses: actions/checkout@v7
+      - name: Install Rosetta
+        if: matrix.platform == 'mac-x64'
+        run: arch -x86_64 /usr/bin/true || sudo softwareupdate --install-rosetta --agree-to-license
       - uses: actions/setup-node@v7
         with:
           node-version: 22
+          # Packages are built for the processor of this Node.
+          architecture: ${{ endsWith(matrix.platform, 'arm64') && 'arm64' || 'x64' }}
       - name: Put the notarization key where Apple's tool looks for it
         if: startsWith(matrix.platform, 'mac')
         run: |
@@ -66,6 +72,45 @@ jobs:
           CSC_KEY_PASSWORD: ${{ startsWith(matrix.platform, 'mac') && secrets.MAC_CSC_KEY_PASSWORD || '' }}
           WIN_CSC_LINK: ${{ startsWith(matrix.platform, 'windows') && secrets.WIN_CSC_LINK || '' }}
           WIN_CSC_KEY_PASSWORD: ${{ startsWith(matrix.platform, 'windows') && secrets.WIN_CSC_KEY_PASSWORD || '' }}
+      - name: Install the .deb, and unpack the .tar.gz and the .AppImage
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes ./dist/*.deb
+          cd "$RUNNER_TEMP"
+          tar -xzf "$GITHUB_WORKSPACE"/dist/*.tar.gz
+          for image in "$GITHUB_WORKSPACE"/dist/*.AppImage; do "$image" --appimage-extract > /dev/null; done
+          printf '%s\n' /opt/Synod/synod "$PWD"/synod-*-linux-*/synod "$PWD/squashfs-root/synod" > installed.txt
+      - name: Install the .dmg
+        if: runner.os == 'macOS'
+        run: |
+          hdiutil attach dist/*.dmg -nobrowse -readonly -mountpoint "$RUNNER_TEMP/image"
+          ditto "$RUNNER_TEMP/image/Synod.app" /Applications/Synod.app
+          hdiutil detach "$RUNNER_TEMP/image" -force
+          codesign --verify --deep --strict /Applications/Synod.app
+          echo /Applications/Synod.app/Contents/MacOS/Synod > "$RUNNER_TEMP/installed.txt"
+      - name: Install the .exe
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: |
+          $setup = Start-Process (Get-Item dist/*.exe).FullName -ArgumentList '/S', '/currentuser' -Wait -PassThru
+          if ($setup.ExitCode -ne 0) { throw "The installer exited with $($setup.ExitCode)." }
+          Set-Content "$env:RUNNER_TEMP/installed.txt" "$env:LOCALAPPDATA\Programs\Synod\Synod.exe`n" -NoNewline
+      - name: Open each installed app, and drag a node
+        shell: bash
+        timeout-minutes: 20
+        run: |
+          while read -r program; do
+            SYNOD_INSTALLED_PATH="$program" npx playwright test < /dev/null
+          done < "$RUNNER_TEMP/installed.txt"
+        env:
+          SYNOD_E2E_PROJECT: installed
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: ${{ matrix.platform }}-report
+          path: out/.report
+          include-hidden-files: true
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.platform }}

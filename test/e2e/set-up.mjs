@@ -12,8 +12,8 @@ export default async function setUp({ workers }) {
   // Some of the example nodes are written in Python.
   await ensureSystemPackages({ display: true, python: true });
   Object.assign(process.env, electronVariables(await ensureElectron()));
-  await build();
   const { SYNOD_E2E_PROJECT: project, SYNOD_TIER: tier, SYNOD_LONG: long } = process.env;
+  if (project !== 'installed') await build();
   if (project === 'page') await ensureBrowsers(long === '1');
   // The monkey exports a live page too, and should not wait for its build.
   if (project === 'page' || tier === 'slow' || long === '1') await build(['page']);

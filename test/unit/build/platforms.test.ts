@@ -160,6 +160,16 @@ it
   },
 );
 
+it('a release installs every kind of package, and tries it on every system before the draft', () => {
+  const { build, publish } = workflow('release').jobs;
+  const journey = build.steps.findIndex(({ run = '' }) => run.includes('SYNOD_INSTALLED_PATH'));
+  const before = build.steps.slice(0, journey).map(({ run = '' }) => run);
+  for (const { name } of PACKAGES) expect(before.join()).toContain(`dist/*${/\.[\w.]+/.exec(name)![0]}`);
+  expect(build.steps[journey].env).toEqual({ SYNOD_E2E_PROJECT: 'installed' });
+  expect(build.steps[journey].if).toBeUndefined();
+  expect(publish.needs).toContain('build');
+});
+
 it('every push runs the smoke test on macOS and Windows', () => {
   const { on, jobs } = workflow('systems');
   expect(on.push).toBeNull();
