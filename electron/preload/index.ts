@@ -20,6 +20,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'playback:step': true,
   'playback:advance': true,
   'challenge:status': true,
+  'challenge:save': true,
   'node:inspect': true,
   'timeline:seek': true,
   'timeline:events': true,

@@ -28,7 +28,7 @@ const ui = useUi();
 const byHand = useByHand();
 const acting = useActing();
 const files = useFiles();
-const { status, error, best, startAgain, wait, waitForCommand } = useChallenge();
+const { status, error, best, better, lostRecord, startAgain, wait, waitForCommand } = useChallenge();
 
 const standing = useTemplateRef<HTMLElement>('standing');
 const allowedMoves = computed(() => {
@@ -58,6 +58,11 @@ const notes = computed(() => {
     ...(grade.branch !== null && grade.moves !== null
       ? [`The best branch is graded: “${grade.branch}” is solved in ${movesText(grade.moves)}.`]
       : []),
+    ...(lostRecord.value === undefined
+      ? []
+      : [
+          `You once solved this in ${movesText(lostRecord.value)}, but that run was not kept. Solve it again to save it.`,
+        ]),
     ...(grade.outcome === 'too-long' && status.value.outcome !== 'too-long' ? [asSentences(grade.reason)] : []),
   ];
 });
@@ -152,7 +157,11 @@ watch(
         <span v-if="best !== undefined">Your best <b>{{ best }}</b></span>
       </p>
       <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
+      <button v-if="better !== undefined" type="button" class="button primary" @click="files.saveSolution(better.text)">
+        Save best…
+      </button>
       <button
+        v-else
         type="button"
         class="button"
         :class="{ primary: isSolution }"

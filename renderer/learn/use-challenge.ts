@@ -1,9 +1,10 @@
-import { computed, shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch, watchEffect } from 'vue';
 import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
 import { nextWait } from '#engine/cluster/commands/challenge-rules.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useBranches } from '../stores/branches.ts';
+import { useFiles } from '../stores/files.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
 import { throttled } from '../lib/throttle.ts';
@@ -22,11 +23,23 @@ export function useChallenge() {
   const run = useRun();
   const bridge = useBridge();
   const progress = useProgress();
+  const files = useFiles();
   const branches = useBranches();
   /** `null` until the judge has answered for the current branch. */
   const status = shallowRef<ChallengeStatus | null>(null);
   const error = shallowRef('');
-  const best = computed(() => (status.value === null ? undefined : progress.of(status.value.id).moves));
+  const kept = computed(() => (status.value === null ? undefined : progress.of(status.value.id)));
+  const best = computed(() => kept.value?.solution?.moves);
+  /** The best solution, if the open run has none as good. */
+  const better = computed(() =>
+    (best.value ?? Infinity) < (status.value?.grade.moves ?? Infinity) ? kept.value?.solution : undefined,
+  );
+  /** A score of an older version whose run is gone. */
+  const lostRecord = computed(() => (kept.value?.moves === best.value ? undefined : kept.value?.moves));
+  watchEffect((onCleanup) => {
+    files.lacksBest = better.value !== undefined;
+    onCleanup(() => (files.lacksBest = false));
+  });
 
   // The grade is that of the best branch, so it can change after the open one is decided.
   const branchNames = computed(() => JSON.stringify(branches.list.map(({ id, name }) => [id, name])));
@@ -37,6 +50,8 @@ export function useChallenge() {
     if (number === undefined || (isDecided && gradedBranches === branchNames.value)) return;
     gradedBranches = branchNames.value;
     const answer = await bridge.request('challenge:status', { run: number });
+    // The judge adds solutions to the progress.
+    if (answer.ok && answer.value?.grade.moves !== status.value?.grade.moves) void progress.load();
     if (number !== run.session?.run) return;
     error.value = answer.ok ? '' : answer.error;
     const wasOpen = status.value?.outcome === 'unfinished';
@@ -44,11 +59,6 @@ export function useChallenge() {
     // Pause, or the deciding moment would scroll away while the player reads the verdict.
     if (wasOpen && status.value !== null && status.value.outcome !== 'unfinished' && run.playing)
       void run.setPlayback({ playing: false });
-    if (status.value?.outcome !== 'solved') return;
-    const { id, moves } = status.value;
-    // The file's own commands did the work.
-    if (moves === 0) return;
-    progress.keep(id, { step: 0, finished: true, moves });
   }
 
   const fetchStatusThrottled = throttled<void>(STATUS_THROTTLE_MS, () => void fetchStatus(run.session?.run));
@@ -92,5 +102,5 @@ export function useChallenge() {
     }
   }
 
-  return { status, error, best, startAgain, wait, waitForCommand };
+  return { status, error, best, better, lostRecord, startAgain, wait, waitForCommand };
 }

@@ -10,6 +10,12 @@ import { savedToast } from '../lib/host.ts';
 
 const REPORT_TO =
   'Attach it to a new issue in Synod’s tracker, and describe what you did. It contains this run and any text you typed, but not your name or folders.';
+const NOT_BEST = {
+  title: 'This is not your best solution',
+  detail: 'The file holds the open attempt. To hand in your best, choose “Save best…” on the challenge’s card.',
+  warning: true,
+  aboutRun: true,
+};
 
 export const useFiles = defineStore('files', () => {
   const run = useRun();
@@ -21,6 +27,8 @@ export const useFiles = defineStore('files', () => {
   const recent = shallowRef<readonly RecentRun[]>([]);
   const interrupted = computed(() => recent.value.filter(({ closed }) => !closed));
   const recoveryPostponed = shallowRef(false);
+  /** Whether the open attempt at a challenge is worse than the user's best solution. */
+  const lacksBest = shallowRef(false);
   const tasks = shallowRef<readonly TaskProgress[]>([]);
 
   /** The file's base name; empty if the run was never saved. */
@@ -54,6 +62,14 @@ export const useFiles = defineStore('files', () => {
     const answer = await run.withErrorToast('Save the run', bridge.request('run:save', { as }));
     if (!answer.ok || answer.value === null) return;
     ui.toast(savedToast(answer.value));
+    ui.problem({ ...NOT_BEST, resolved: !lacksBest.value });
+  }
+
+  async function saveSolution(text: string): Promise<void> {
+    const answer = await run.withErrorToast('Save the solution', bridge.request('challenge:save', { text }));
+    if (!answer.ok || answer.value === null) return;
+    ui.toast(savedToast(answer.value));
+    ui.problem({ ...NOT_BEST, resolved: true });
   }
 
   /** Opens a copy of the run as a comparison of one cluster. */
@@ -173,10 +189,12 @@ export const useFiles = defineStore('files', () => {
     recent,
     interrupted,
     recoveryPostponed,
+    lacksBest,
     tasks,
     open,
     openOriginal: () => run.switchRun('Reopen the original', bridge.request('run:original', undefined)),
     save,
+    saveSolution,
     experiment,
     saveScenario,
     exportRun,

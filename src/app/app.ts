@@ -10,6 +10,8 @@ import { Futures } from './lab/futures.ts';
 import { Lab, type StartJob } from './lab/lab.ts';
 import { requestHandlers, type RequestDeps } from './requests.ts';
 import { ClusterService, type ServiceOptions } from './run/cluster-service.ts';
+import { BestSolutions } from './teaching/best-solutions.ts';
+import { Challenges } from './teaching/challenges.ts';
 
 export interface AppHost<Programs>
   extends
@@ -64,6 +66,8 @@ export function createApp<Programs extends RequestDeps['programs']>(host: AppHos
     host.onRecent?.(runs);
   };
   const recent = new RecentRunList({ service, comparisons, journals, report, onList });
+  const solutions = new BestSolutions(host.progress, journals, version);
+  const challenges = new Challenges(service, solutions);
 
   files.onComparison = (start) => comparisons.begin(start);
   files.onHistory = (name, text) => service.dialogHold.released().then(() => historyFile.open(name, text));
@@ -76,7 +80,7 @@ export function createApp<Programs extends RequestDeps['programs']>(host: AppHos
     void recent.refresh();
   };
 
-  const parts = { service, files, programs, comparisons, historyFile, lab, futures, recent };
+  const parts = { service, files, programs, comparisons, historyFile, lab, futures, recent, solutions, challenges };
   const close = () => Promise.all([lab.end('Synod is closing.'), comparisons.close(), service.close()]);
   return { ...parts, handlers: requestHandlers({ ...host, ...parts }), close };
 }

@@ -2,7 +2,7 @@ import type { AppInfo, WindowOutput } from '#contract/contract.ts';
 import { exercises } from '#scenario/exercises.ts';
 import { library } from '#scenario/library.ts';
 import { practiceKits } from '#protocols/practice.ts';
-import { Challenges } from './teaching/challenges.ts';
+import type { Challenges } from './teaching/challenges.ts';
 import { practiceLesson, practiceSheet, sheetName } from './teaching/practice.ts';
 import type { ClusterService } from './run/cluster-service.ts';
 import type { Comparisons } from './experiments/comparisons.ts';
@@ -13,15 +13,10 @@ import type { RequestHandlers } from './handle-request.ts';
 import type { Lab } from './lab/lab.ts';
 import type { RecentRunList } from './files/recent.ts';
 import { runFromChoices, exerciseName, libraryRun, pastedRun } from './run/runs.ts';
-import type { SavedProgress } from '#contract/progress.ts';
+import type { ProgressStore } from '#contract/progress.ts';
 import { Refusal } from '#util/refusal.ts';
 
 export type ProgramHandlers = Pick<RequestHandlers, keyof RequestHandlers & `program:${string}`>;
-
-export interface ProgressStore {
-  load(): Promise<SavedProgress>;
-  save(change: SavedProgress): Promise<void>;
-}
 
 export interface RequestDeps {
   readonly service: ClusterService;
@@ -31,6 +26,7 @@ export interface RequestDeps {
   readonly futures: Futures;
   readonly comparisons: Comparisons;
   readonly recent: RecentRunList;
+  readonly challenges: Challenges;
   readonly programs: { readonly handlers: ProgramHandlers };
   readonly progress: ProgressStore;
   readonly info: AppInfo;
@@ -50,6 +46,7 @@ export function requestHandlers({
   futures,
   comparisons,
   recent,
+  challenges,
   programs,
   progress,
   info,
@@ -59,7 +56,6 @@ export function requestHandlers({
   zoom,
   copy,
 }: RequestDeps): RequestHandlers {
-  const challenges = new Challenges(service);
   return {
     'app:info': () => info,
     'session:info': () => service.info(),
@@ -92,6 +88,7 @@ export function requestHandlers({
     'playback:step': (what) => service.step(what?.due, what?.hidden),
     'playback:advance': ({ by }) => service.advance(by),
     'challenge:status': ({ run }) => challenges.status(run),
+    'challenge:save': ({ text }) => files.saveSolution(text),
     'node:inspect': ({ cluster, node }) =>
       cluster === undefined ? service.inspect(node) : comparisons.thread.ask('inspect', { cluster, node }),
     'timeline:seek': (moment) => service.seek(moment),

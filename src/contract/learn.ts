@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { RUN_FILE_BYTES_MAX } from '#engine/cluster/run-file/size.ts';
 import type { StepView } from '#teaching/lesson/view.ts';
 import type { Diagnosis } from '#teaching/practice/diagnosis.ts';
 import { progressSchema, type SavedProgress } from './progress.ts';
@@ -39,6 +40,8 @@ export const learnRequests = {
   'progress:load': z.undefined(),
   /** Merges a change into the saved progress. */
   'progress:save': progressSchema,
+  /** Asks for a file, and saves in it the solution that the progress holds for the open challenge. */
+  'challenge:save': z.strictObject({ text: z.string().max(RUN_FILE_BYTES_MAX) }),
   'learn:list': z.undefined(),
   /** Opens a lesson or a challenge; without a name, the first lesson. */
   'learn:open': z.strictObject({ name: z.string().max(100).optional() }),
@@ -61,6 +64,8 @@ export const learnRequests = {
 export interface LearnResults {
   'progress:load': SavedProgress;
   'progress:save': null;
+  /** The file's name; `null` if the user cancelled. */
+  'challenge:save': string | null;
   'learn:list': readonly LearnEntry[];
   'learn:open': SessionInfo | null;
   'practice:list': readonly string[];

@@ -16,6 +16,8 @@ const entrySchema = z.object({
   finished: z.boolean(),
   /** The fewest moves in which a challenge was solved. */
   moves: z.int().min(0).optional(),
+  /** The best solution, as a run file. Versions up to 1.2.0 kept none, so `moves` above can be fewer. */
+  solution: z.object({ moves: z.int().min(0), text: z.string() }).optional(),
   /** Identifies the questions of a practice set. Absent in the progress of older versions, which drew other ones. */
   checksum: z.string().optional(),
   /** The first answer to each of them so far; null if it was shown without one. */
@@ -35,6 +37,11 @@ export const progressSchema = z.object({
 
 export type ProgressEntry = z.output<typeof entrySchema>;
 export type SavedProgress = z.output<typeof progressSchema>;
+
+export interface ProgressStore {
+  load(): Promise<SavedProgress>;
+  save(change: SavedProgress): Promise<void>;
+}
 
 export const NO_PROGRESS: SavedProgress = { entries: [], declined: false };
 
@@ -58,6 +65,8 @@ function mergeEntries(a: ProgressEntry, b: ProgressEntry): ProgressEntry {
   const [earlier, later] = (restarts || a.changed - b.changed || a.step - b.step) > 0 ? [b, a] : [a, b];
   const merged = { ...later, finished: a.finished || b.finished };
   if (earlier.moves !== undefined) merged.moves = Math.min(earlier.moves, later.moves ?? Infinity);
+  if (earlier.solution !== undefined && earlier.solution.moves <= (later.solution?.moves ?? Infinity))
+    merged.solution = earlier.solution;
   if (restarts === 0 && a.checksum === b.checksum && earlier.picks !== undefined) {
     const length = Math.max(earlier.picks.length, later.picks?.length ?? 0);
     merged.picks = Array.from({ length }, (_, i) => earlier.picks?.[i] ?? later.picks?.[i] ?? null);

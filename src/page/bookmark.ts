@@ -59,3 +59,13 @@ export async function openBookmark(
   if (journals.find(comparison) !== undefined) await recent.open(comparison!);
   return true;
 }
+
+/** Opens the best solution in place of an unsolved attempt at a challenge. @returns whether it did */
+export async function preferSolution({ service, files, challenges, solutions }: App): Promise<boolean> {
+  const { run, header } = service.document.info;
+  const status = header.challenge === undefined ? null : await challenges.status(run);
+  const solution = status === null || status.grade.outcome === 'solved' ? undefined : await solutions.of(status.id);
+  if (solution === undefined) return false;
+  await files.openSource({ name: 'your best solution.synod', text: solution.text, seed: null });
+  return true;
+}

@@ -1,16 +1,17 @@
 /** What the main process is to the desktop app. */
 import { createApp } from '#app/app.ts';
 import { unpackFile } from '#app/files/live-page.ts';
-import type { ProgramHandlers, ProgressStore } from '#app/requests.ts';
+import type { ProgramHandlers } from '#app/requests.ts';
 import { defaultRunStart } from '#app/run/runs.ts';
 import { StartUp } from '#app/start-up.ts';
 import { TaskCancelledError } from '#app/tasks.ts';
 import type { MainProblem } from '#contract/contract.ts';
 import { programRequests } from '#contract/programs.ts';
-import { mergeProgress, NO_PROGRESS, progressSchema } from '#contract/progress.ts';
+import { mergeProgress, NO_PROGRESS, progressSchema, type ProgressStore } from '#contract/progress.ts';
 import { hashText } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
-import { bookmarkOf, bookmarkSchema, holdsWork, openBookmark } from './bookmark.ts';
+import { openBackup } from './backup.ts';
+import { bookmarkOf, bookmarkSchema, holdsWork, openBookmark, preferSolution } from './bookmark.ts';
 import { exposeBridge, sendToWindow } from './bridge.ts';
 import { browserFiles, copyInBrowser, needsDesktop, onDrop, readBrowserFile } from './browser-files.ts';
 import { workerEngine } from './engine.ts';
@@ -25,14 +26,24 @@ const resumed = (menu: string): MainProblem => ({
   hint: true,
 });
 
+const SOLVED: MainProblem = {
+  title: 'This is your best solution',
+  detail: 'Other attempts are under “Recent runs”, in the menu at the top left. “Reopen the original” begins again.',
+  hint: true,
+};
+/** How often the moment on screen is noted. No journal changes when the user only looks at the past. */
+const BOOKMARK_MS = 2000;
+
 const embedded = (id: string): string => document.getElementById(id)!.textContent;
 const showProblem = (problem: MainProblem): void => app.service.showProblem(problem);
 
 const packed = embedded('file');
+// The query is left out, because many sites put a changing token there.
 // A corrected page at the same address keeps the progress and the recent runs, but opens on its own file.
 const scope = hashText(/^(https?|file):/.test(location.href) ? location.pathname : packed);
 const bookmarkKey = `bookmark-${hashText(packed)}`;
 const store = new PageStore(scope, () => localStorage, showProblem);
+const restored = openBackup(scope).then((backup) => store.attach(backup));
 /** Holds this tab's own bookmark. The other store holds the latest of all tabs. */
 const tabStore = new PageStore(
   scope,
@@ -48,8 +59,9 @@ let draft = '';
 
 const storedProgress = () => progressSchema.safeParse(store.get('progress')).data ?? NO_PROGRESS;
 const progress: ProgressStore = {
-  load: async () => storedProgress(),
+  load: () => restored.then(storedProgress),
   async save(change) {
+    await restored;
     const merged = mergeProgress(storedProgress(), change);
     store.set(
       'progress',
@@ -107,16 +119,19 @@ export function startHost(): void {
 }
 
 async function openFirst(): Promise<void> {
+  // After a crash, a browser may restore a tab with an outdated bookmark of its own.
+  if ((await restored).includes(bookmarkKey)) tabStore.remove(bookmarkKey);
   const [own, latest] = [tabStore, store].map((one) => bookmarkSchema.safeParse(one.get(bookmarkKey)).data);
-  const isResumed = await showingErrors('Your last run cannot be restored', async () => {
-    if (own !== undefined && (await openBookmark(app, journals, own))) return true;
-    if (latest === undefined || !holdsWork(latest, journals) || !(await openBookmark(app, journals, latest)))
-      return false;
-    if (latest.lesson === undefined)
-      showProblem(resumed(latest.comparison === undefined ? 'at the top left' : '“Open”'));
-    return true;
-  });
-  if (isResumed || (await showingErrors('The file of this page cannot be opened', openOriginal))) return;
+  const resume = (open: () => Promise<boolean>) => showingErrors('Your last run cannot be restored', open);
+  if (own !== undefined && (await resume(() => openBookmark(app, journals, own)))) return;
+  const isResumed =
+    latest !== undefined && holdsWork(latest, journals) && (await resume(() => openBookmark(app, journals, latest)));
+  if (isResumed || (await showingErrors('The file of this page cannot be opened', openOriginal))) {
+    if (latest === undefined || latest.lesson !== undefined) return;
+    if (latest.comparison === undefined && (await resume(() => preferSolution(app)))) showProblem(SOLVED);
+    else if (isResumed) showProblem(resumed(latest.comparison === undefined ? 'at the top left' : '“Open”'));
+    return;
+  }
   // A comparison or an error is shown over a paused default run.
   await app.service.begin({ ...defaultRunStart({ nodes: null, seed: null }), paused: true });
 }
@@ -134,6 +149,9 @@ function keepWork(): void {
     for (const one of [tabStore, store]) one.set(bookmarkKey, bookmark);
   };
   journals.onWrite();
+  setInterval(() => {
+    if (JSON.stringify(bookmarkOf(app, journals)) !== JSON.stringify(tabStore.get(bookmarkKey))) journals.onWrite();
+  }, BOOKMARK_MS);
   // A tab that continues this tab's run takes the journal with it.
   addEventListener('storage', ({ newValue }) => newValue === null && journals.writeOpen(true));
   addEventListener('pagehide', () => journals.writeOpen());

@@ -11,6 +11,8 @@ import { useByHand } from '#renderer/stores/by-hand.ts';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { LATE_ACCEPT } from '../support/homework.ts';
 import { SLOW } from '../support/tiers.ts';
+import { gradeText } from '../support/challenges.ts';
+import { readChallenge } from '#teaching/challenge/library.ts';
 
 const SECOND = 1_000_000;
 
@@ -30,6 +32,14 @@ async function openFile(name: string, text: string): Promise<TestScene & { probl
 async function card(): Promise<string> {
   await flushThrottled();
   return one('.challenge').textContent.replaceAll(/\s+/g, ' ');
+}
+
+async function gradeOfSaved({ bridge }: TestScene) {
+  bridge.picked = 'best.synod';
+  one<HTMLElement>('.task-buttons .primary').click();
+  await settled();
+  const setup = readChallenge(challenges['read-the-past']!, 'read-the-past');
+  return gradeText(setup, readFileSync(join(bridge.folder, 'best.synod'), 'utf8'));
 }
 
 const released = (path: string) => readFileSync(join('test/released/engine-5', path), 'utf8');
@@ -63,6 +73,30 @@ it('a stale read solves the challenge at once, and stays the grade while its bra
   expect(await card()).toMatch(/Not solved.*“Branch 1” is solved in 1 move.*Save solution/);
   await on.branches.remove(on.branches.list[0]!);
   expect(await card()).not.toMatch(/Branch 1|Save solution/);
+  expect(await card()).toMatch(/Your best 1.*Save best/);
+  expect(await gradeOfSaved(on)).toMatchObject({ outcome: 'solved', moves: 1 });
+});
+
+it('the card saves the best solution after the challenge is opened anew, and Save warns of a worse one', async () => {
+  const on = await openFile('old.synod', released('solutions/read-the-past/par.synod'));
+  expect(await card()).toMatch(/Your best 2.*Save solution/);
+  await on.bridge.request('learn:open', { name: 'read-the-past' });
+  await settled();
+  expect(await card()).toMatch(/Moves 0.*Your best 2.*Save best/);
+  await on.files.save(true);
+  expect(on.ui.toasts.map(({ title }) => title)).toContain('This is not your best solution');
+  expect(await gradeOfSaved(on)).toMatchObject({ outcome: 'solved', moves: 2 });
+  expect(on.ui.toasts.filter(({ tone }) => tone === 'warning')).toEqual([]);
+});
+
+it('a score whose run is gone is not shown as a best that could be saved', async () => {
+  const on = await openFile('flaw.yaml', challenges['find-the-flaw']!);
+  const entries = [{ id: 'read-the-past', step: 0, finished: true, moves: 1 }];
+  await on.bridge.request('progress:save', { entries, declined: false });
+  await on.bridge.request('learn:open', { name: 'read-the-past' });
+  await settled();
+  expect(await card()).toMatch(/You once solved this in 1 move.*Save attempt/);
+  expect(await card()).not.toContain('Your best');
 });
 
 it.each([

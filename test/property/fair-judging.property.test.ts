@@ -3,7 +3,6 @@
  * `synod grade` says about the file. An independent evaluator checks the claim that a goal is out of reach.
  */
 import { expect, it } from 'vitest';
-import { Challenges } from '#app/teaching/challenges.ts';
 import { CommandError, commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
 import { actorsOf } from '#engine/cluster/run.ts';
 import type { InlineCluster } from '#simulator/inline.ts';
@@ -54,19 +53,25 @@ async function attempt(name: string, seed: number, seen: Set<string>): Promise<v
   const { header } = setup;
   const random = createRandom(seed);
   const bridge = await InlineBridge.start();
-  const { service } = bridge;
-  const card = new Challenges(service);
+  const { service, handlers } = bridge;
   await service.begin({ title: name, header, paused: true });
+  let best = Infinity;
+  let gradedText: string | undefined;
 
   async function compare(): Promise<void> {
     bridge.flushTimeline();
-    const status = (await card.status(bridge.run))!;
+    const status = (await handlers['challenge:status']({ run: bridge.run }))!;
     const grade = gradeText(setup, await service.document.serialize());
     const where = `${name}, seed ${seed}, at ${bridge.cluster.now} µs`;
     expect(status.grade, where).toEqual(grade);
     const { outcome, moves, reason } = status;
     if (grade.branch === null)
       expect({ outcome, moves: outcome === 'solved' ? moves : null, reason, branch: null }, where).toEqual(grade);
+    best = Math.min(best, grade.moves || Infinity);
+    const kept = (await handlers['progress:load'](undefined)).entries[0]?.solution;
+    expect(kept?.moves ?? Infinity, where).toBe(best);
+    if (kept !== undefined && kept.text !== gradedText) expect(gradeText(setup, kept.text).moves, where).toBe(best);
+    gradedText = kept?.text;
     seen.add(grade.branch === null ? outcome : 'solved in another branch');
   }
   async function playTo(at: number): Promise<void> {

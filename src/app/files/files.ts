@@ -169,6 +169,10 @@ export class Files {
     );
   }
 
+  saveSolution(text: string): Promise<string | null> {
+    return this.#saveAs('Save Best Solution', this.#service.document.title, RUN_FILTER, () => text);
+  }
+
   saveScenarioText(title: string, text: string): Promise<string | null> {
     return this.#saveAs('Save as Scenario', title, SCENARIOS, () => text);
   }

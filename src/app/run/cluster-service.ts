@@ -16,7 +16,7 @@ import { programOf } from '#protocols/program/config.ts';
 import { DialogHold } from '../files/dialog-hold.ts';
 import type { DocumentFile, DocumentState } from '../files/document.ts';
 import type { Recording } from './recording.ts';
-import type { Engine, ReplayerHandle, RunSoFar } from './handles.ts';
+import type { Engine, ReplayerHandle, SessionSnapshot } from './handles.ts';
 import { RunDocument, type RunHost, type RunOrigin } from './run-document.ts';
 import type { RunToLoad, RunExtras, RunStart, RunContents } from './run-start.ts';
 import type { RunTree } from './run-tree.ts';
@@ -216,7 +216,7 @@ export class ClusterService {
   }
 
   /** Returns the current branch and its position. Unlike `snapshot`, does not wait for the replayer. */
-  async position(run?: number): Promise<RunSoFar> {
+  async position(run?: number): Promise<SessionSnapshot> {
     return (await this.#current(run)).snapshot();
   }
 

@@ -1,6 +1,6 @@
 /** Grades the open run for the challenge card. Each request replays only what has happened since the last. */
-import { turn } from '#host/turn.ts';
-import { Grader } from '#teaching/challenge/grade.ts';
+import { finishInTurns } from '#host/turn.ts';
+import { Grader, SLICES_PER_TURN } from '#teaching/challenge/grade.ts';
 import { challengePlayed, type PlayedChallenge } from '#teaching/challenge/library.ts';
 import { isChallenge, type ChallengeHeader } from '#teaching/challenge/setup.ts';
 import type { ChallengeStatus } from '#teaching/challenge/verdict.ts';
@@ -9,9 +9,7 @@ import { mutantsOf } from '#protocols/kits.ts';
 import { sameJson } from '#util/json.ts';
 import { eachWithNames, withNames } from '#util/names.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
-
-/** The number of time slices to replay before yielding to the event loop, which must keep forwarding frames. */
-const SLICES_PER_TURN = 100;
+import type { BestSolutions } from './best-solutions.ts';
 
 interface ChallengeAttempt extends PlayedChallenge {
   readonly header: ChallengeHeader;
@@ -20,13 +18,15 @@ interface ChallengeAttempt extends PlayedChallenge {
 
 export class Challenges {
   readonly #service: ClusterService;
+  readonly #solutions: BestSolutions;
   #attempt: ChallengeAttempt | null = null;
   /** The number of the run that was graded last. A fork, an undo and a switch of branches each make a new one. */
   #run = -1;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(service: ClusterService) {
+  constructor(service: ClusterService, solutions: BestSolutions) {
     this.#service = service;
+    this.#solutions = solutions;
   }
 
   /** @returns `null` if the run is not a challenge. @throws CommandError if another run is open by now. */
@@ -47,17 +47,16 @@ export class Challenges {
     const { grader, setup, id, proof, added } = this.#attempt;
     if (this.#run !== number) grader.rewind();
     this.#run = number;
-    const steps = eachWithNames(
-      header.names,
-      grader.grade(this.#service.document.tree.toBranchTree({ ...now, digest: null })),
-    );
-    let step = steps.next();
-    for (let slices = 1; step.done !== true; slices++, step = steps.next())
-      if (slices % SLICES_PER_TURN === 0) await turn();
+    const { title, extras, tree: branches } = this.#service.document;
+    const tree = branches.toBranchTree(now);
+    const steps = eachWithNames(header.names, grader.grade(branches.toBranchTree({ ...now, digest: null })));
+    const grade = (await finishInTurns(steps, undefined, SLICES_PER_TURN))!;
+    await this.#solutions.offer(id, grade.moves, { ...now, ...extras, title, tree });
+    await this.#solutions.recover(id, title);
     // There is a verdict, because the set-up was derived from this run's header.
     const verdict = withNames(header.names, () => grader.verdict!);
     const flaw = verdict.outcome === 'solved' ? revealFlaw(mutantsOf(header.protocol), header.mutant) : undefined;
     const { par } = setup.header.challenge;
-    return { ...verdict, grade: step.value, par, added, id, proof, flaw: flaw?.meaning ?? null };
+    return { ...verdict, grade, par, added, id, proof, flaw: flaw?.meaning ?? null };
   }
 }

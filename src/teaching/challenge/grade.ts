@@ -16,6 +16,9 @@ const TAIL_WORK_MAX = 30_000;
 /** Once grading a file has taken this many times the judge's limit, its remaining branches are skipped. */
 const FILE_WORK_FACTOR = 4;
 
+/** The number of time slices that a window's host replays before it yields, since it must keep forwarding frames. */
+export const SLICES_PER_TURN = 100;
+
 export function rejected(outcome: GradeOutcome, reason: string): Grade {
   return { outcome, moves: null, branch: null, reason };
 }

@@ -157,7 +157,7 @@ export class Walk {
       await expect(card).toBeVisible();
       if (move < length) await this.#move();
     }
-    for (const button of [/^Start again$/, /^Save attempt…$/]) await this.#click(button);
+    for (const button of [/^Start again$/, /^Save (attempt|solution|best)…$/]) await this.#click(button);
     await this.#advance();
     await saveAndReopen(driver);
   }

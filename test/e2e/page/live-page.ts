@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { WindowArgument } from '#contract/contract.ts';
 import { LAPTOP, SynodApp, watchErrors } from '../app.ts';
 import { expect } from '../expect.ts';
@@ -69,11 +69,11 @@ export class LivePage extends SynodApp {
     return 'a tab';
   }
 
-  /** Saves with the keyboard, and puts the download at `path`. */
-  async download(path: string): Promise<void> {
+  /** Saves with the button, or else the keyboard, and puts the download at `path`. */
+  async download(path: string, button?: Locator): Promise<void> {
     const [download] = await Promise.all([
       this.page.waitForEvent('download'),
-      this.page.keyboard.press('ControlOrMeta+s'),
+      button?.click() ?? this.page.keyboard.press('ControlOrMeta+s'),
     ]);
     copyFileSync(await download.path(), path);
   }

@@ -20,7 +20,8 @@ test('a challenge is solved in a page, outlasts a reload, and its download is gr
   visit,
   folder,
 }) => {
-  const { app, page } = await visit(exportPage(folder, 'flaw.html', 'find-the-flaw'));
+  const address = exportPage(folder, 'flaw.html', 'find-the-flaw');
+  const { app, page } = await visit(address);
   expect(statSync(join(folder, 'flaw.html')).size).toBeLessThanOrEqual(7_000_000);
   const card = page.getByRole('region', { name: 'Challenge' });
   const move = async (keys: string, moves: number) => {
@@ -44,6 +45,10 @@ test('a challenge is solved in a page, outlasts a reload, and its download is gr
   await expect(card).toContainText('Moves 0');
   await app.reload();
   await expect(card).toContainText('Your best 4');
+  await app.download(solution, card.getByRole('button', { name: 'Save best…' }));
+  expectSolvedAndExact(solution);
+  await expect((await visit(address)).page.getByText('Solved, at par')).toBeVisible();
+  await page.bringToFront();
   writeFileSync(join(folder, 'empty.synod'), '');
   await app.openFile(join(folder, 'empty.synod'));
   await expect(page.getByText('the file is empty').first()).toBeVisible();
