@@ -1,7 +1,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { removeFolder } from '#host/busy-files.ts';
 import { planOf } from '#explore/plan.ts';
 import { ReplayerClient } from '#host/replayer/replayer-client.ts';
@@ -20,6 +19,8 @@ import { TestPlan } from '#explore/test/plan.ts';
 import { realClock } from '#host/jobs/real-clock.ts';
 import { describeEvent } from '#app/run/describe.ts';
 import { spareThreads, spawnReplayer } from '#host/thread/spawn.ts';
+import { startWatchedWorker } from '#host/thread/start-worker.ts';
+import { checkRoom } from '#host/storage/check-room.ts';
 
 interface RealEngineOptions extends Pick<Engine, 'version' | 'settled' | 'report'> {
   readonly journals: string;
@@ -49,6 +50,7 @@ export function realEngine(folder: string, { journals, seen, ...parts }: RealEng
       }),
     startJournal: (options) => new SessionJournal({ folder: journals, ...options }),
     keepSpares: (on) => (on ? spareThreads.keep() : void spareThreads.release()),
+    checkRoom,
     discard: removeFolder,
   };
 }
@@ -74,7 +76,7 @@ export function comparisonEngine(folder: string): Pick<AppHost<unknown>, 'startC
   const worker = workerPath(folder, 'job');
   return {
     startComparison: (data, listener) =>
-      connectComparison(new Worker(workerPath(folder, 'compare'), { workerData: data }), listener),
+      connectComparison(startWatchedWorker(workerPath(folder, 'compare'), { workerData: data }), listener),
     runList: (plan, onNews, signal) => runJob(plan, { worker, threads: availableParallelism(), onNews, signal }),
   };
 }

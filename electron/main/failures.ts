@@ -2,6 +2,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
 import { systemCode, systemFault } from '#host/system-errors.ts';
+import { SystemFailure } from '#util/system-failure.ts';
 
 export const EXIT_FAILED = 1;
 export const EXIT_USAGE = 2;
@@ -77,6 +78,7 @@ export function exitOnUncaughtErrors(windows: () => readonly BrowserWindow[]): v
 
 /** Returns the message for an unexpected error, with advice for the user. */
 export function failureText(error: unknown, file: string): string {
+  if (error instanceof SystemFailure) return error.message;
   if (systemCode(error) !== '') {
     const { reason, remedy } = systemFault(error, 'write');
     const path = (error as NodeJS.ErrnoException).path;

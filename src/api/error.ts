@@ -6,13 +6,16 @@ interface Problem {
   readonly message: string;
 }
 
-/** Wrong input, an impossible command, or a file that cannot be read or written. A failed check is a result instead. */
+/** Wrong input, an impossible command, an unusable file or a failure of the computer. A failed check is a result instead. */
 export class SynodError extends Error {
   readonly problems: readonly Problem[];
+  /** Whether the computer failed, as with a full disk. The same call may then succeed later. */
+  readonly system: boolean;
 
-  constructor(message: string, problems: readonly Problem[] = [{ line: null, field: '', message }]) {
+  constructor(message: string, problems: readonly Problem[] = [{ line: null, field: '', message }], system = false) {
     super(message);
     this.name = 'SynodError';
     this.problems = problems;
+    this.system = system;
   }
 }

@@ -6,13 +6,17 @@ import { ScenarioError } from '#scenario/parse.ts';
 import { Refusal } from '#util/refusal.ts';
 import { WrongFileKind } from '#headless/files/file-kind.ts';
 import { SynodError } from './error.ts';
+import { computerFailure } from '#host/computer-failures.ts';
 
 /**
- * Turns a refusal into a `SynodError`. Bugs and the caller's own errors stay as they are.
+ * Turns a refusal or a system failure into a `SynodError`. Bugs and the caller's own errors stay as they are.
  * @param where the call that failed, for errors that name no file
  */
 export function publicError(error: unknown, where: string): unknown {
   if (isFileError(error)) return new SynodError(error.message, error.problems);
+  const failure = error instanceof WriteError && error.isSystem ? error : computerFailure(error);
+  if (failure !== null)
+    return new SynodError(`${where}: ${failure.message.replace('--host inline', "host: 'inline'")}`, undefined, true);
   if (!(error instanceof Refusal || error instanceof WriteError)) return error;
   // A message that suggests a command line keeps its flags.
   const namesOptions = error instanceof UsageError && !(error instanceof WrongFileKind);

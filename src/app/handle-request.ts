@@ -2,6 +2,7 @@ import type * as z from 'zod';
 import { windowRequests, type IpcResult, type WindowChannel, type WindowResults } from '#contract/contract.ts';
 import { schemaProblems, problemText } from '#engine/cluster/commands/schema-problems.ts';
 import { Refusal } from '#util/refusal.ts';
+import { computerFailure } from '#host/computer-failures.ts';
 
 export type RequestHandlers = {
   readonly [C in WindowChannel]: (
@@ -26,6 +27,8 @@ export async function handleRequest<C extends WindowChannel>(
     return { ok: true, value: await handlers[channel](parsed.data) };
   } catch (error) {
     if (error instanceof Refusal) return refused(error.message);
+    const failure = computerFailure(error);
+    if (failure !== null) return refused(failure.message);
     // Any other error is a bug, so log it.
     report(error);
     return refused(

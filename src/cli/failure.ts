@@ -6,6 +6,7 @@ import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '#headless/options/values.ts';
 import { EXIT_DIVERGED, EXIT_FAILED, EXIT_USAGE } from '#launch/exit-codes.ts';
 import { findCommand } from './arguments.ts';
+import { SystemFailure } from '#util/system-failure.ts';
 
 export interface CommandFailure {
   readonly message: string;
@@ -22,7 +23,8 @@ export function failureOf(error: unknown, args: readonly string[]): CommandFailu
     };
   if (error instanceof DivergedError) return { message: error.message, code: EXIT_DIVERGED };
   if (error instanceof Refusal) return { message: error.message, code: EXIT_USAGE };
-  if (error instanceof WriteError) return { message: error.message, code: EXIT_FAILED };
+  if (error instanceof WriteError || error instanceof SystemFailure)
+    return { message: error.message, code: EXIT_FAILED };
   const refused = systemText(error);
   if (refused !== null) return { message: refused, code: EXIT_FAILED };
   const trace = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { fstatSync, writeFileSync } from 'node:fs';
 import { systemCode, systemFault } from '#host/system-errors.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '#launch/exit-codes.ts';
 import { printable } from '#util/printable.ts';
@@ -35,17 +36,40 @@ export function onOutputEnd(listener: () => void): void {
 
 /** Installs the error handlers of the standard streams. Call before any output. */
 export function watchOutput(): void {
+  const isFile = isOutputFile();
+  if (isFile) process.stdout._write = writeWhole;
   process.stdout.on('error', (error: Error) => {
     if (ended !== null) return;
-    ended = CLOSED.has(systemCode(error)) ? EXIT_OK : EXIT_FAILED;
+    ended = !isFile && CLOSED.has(systemCode(error)) ? EXIT_OK : EXIT_FAILED;
     if (ended === EXIT_FAILED) {
       const { reason, remedy } = systemFault(error, 'write');
       process.stderr.write(`synod: standard output cannot be written: ${reason}. ${remedy}\n`);
+      // The error of the last write can arrive after the command has returned.
+      process.exitCode ||= EXIT_FAILED;
     }
     for (const listener of [...listeners]) listener();
   });
   // There is nowhere left to report a failure of standard error.
   process.stderr.on('error', () => {});
+}
+
+function isOutputFile(): boolean {
+  try {
+    return fstatSync(process.stdout.fd).isFile();
+  } catch {
+    // A windowed program on Windows may have no standard output.
+    return false;
+  }
+}
+
+/** Node's own stream drops the rest of a write that fills the disk, and reports nothing. */
+function writeWhole(chunk: Uint8Array, _encoding: string, done: (error?: Error) => void): void {
+  try {
+    writeFileSync(process.stdout.fd, chunk);
+  } catch (error) {
+    return done(error as Error);
+  }
+  done();
 }
 
 export function isOutputClosed(): boolean {

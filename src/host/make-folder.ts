@@ -22,7 +22,7 @@ export async function makeFolder(path: string): Promise<void> {
       systemCode(error) === 'ENOENT'
         ? { reason: 'no folder can be made there', remedy: 'Use another folder.' }
         : systemFault(error, 'write');
-    throw new WriteError(path, reason, remedy);
+    throw new WriteError(path, reason, remedy, error);
   }
 }
 

@@ -1,8 +1,9 @@
-/** The checks of a file that a user opens, wherever its bytes come from. Each throws RunFileError. */
+/** The checks of a file that a user opens, wherever its bytes come from. Each throws RunFileError or SystemFailure. */
 import { runFileError, RunFileError } from '#engine/cluster/run-file/error.ts';
 import { bytesMaxOf, tooLargeText } from '#engine/cluster/run-file/size.ts';
 import { EncodingError, fileText } from './file-text.ts';
 import { systemCode, systemFault } from './system-errors.ts';
+import { computerFailure } from './computer-failures.ts';
 
 export function checkSize(name: string, size: number, start: Uint8Array): void {
   const max = bytesMaxOf(new TextDecoder().decode(start));
@@ -17,10 +18,12 @@ export async function readText(name: string, read: () => Promise<Uint8Array>): P
   }
 }
 
-/** Words the error with which reading or decoding a file has failed. */
+/** Words the error with which reading or decoding a file has failed. @throws SystemFailure if the file is not to blame */
 export function unreadable(name: string, error: unknown): RunFileError {
   if (error instanceof RunFileError) return error;
   if (error instanceof EncodingError) return runFileError(name, error.line, error.message);
+  const failure = computerFailure(error, `${name} cannot be read`, 'read');
+  if (failure !== null) throw failure;
   const { reason, remedy } = systemFault(error, 'read');
   return runFileError(name, null, `the file cannot be read: ${reason}${systemCode(error) === '' ? '' : `. ${remedy}`}`);
 }

@@ -288,7 +288,7 @@ export class SessionJournal {
       this.#options.onProblem({
         title: 'The session cannot be saved automatically',
         detail:
-          `${this.#options.folder}: ${reason}. The run continues, and nothing is lost while the window is open; Synod tries to save it ` +
+          `${this.#options.folder}: ${reason}. Nothing is lost while the window is open; Synod tries to save it ` +
           'again every second. Fix the cause, or save the run to another disk.',
       });
     }

@@ -11,6 +11,8 @@ type SystemErrorTexts = readonly [reason: string, writing: string, reading?: str
 
 const MAKE_ROOM = 'Make room, or use another disk.';
 const OWN_FOLDER = 'Use a folder of your own.';
+const CLOSE_OTHERS = 'Close other programs, and try again.';
+const RAISE_LIMIT = 'Close other programs or raise the limit (ulimit -n), and try again.';
 const CHECK_PATH = 'Check the path.';
 
 const texts: { readonly [code: string]: SystemErrorTexts } = {
@@ -26,8 +28,10 @@ const texts: { readonly [code: string]: SystemErrorTexts } = {
   EISDIR: ['it is a folder', 'Use another name.', 'Name a file in it.'],
   ENAMETOOLONG: ['the name is too long', 'Use a shorter name.', CHECK_PATH],
   ELOOP: ['its symbolic links form a loop', 'Use another name.', CHECK_PATH],
-  EMFILE: ['too many files are open', 'Close other programs, and try again.', 'Close other programs, and try again.'],
-  ENFILE: ['too many files are open', 'Close other programs, and try again.', 'Close other programs, and try again.'],
+  EMFILE: ['too many files are open', RAISE_LIMIT, RAISE_LIMIT],
+  ENFILE: ['too many files are open', CLOSE_OTHERS, CLOSE_OTHERS],
+  ENOMEM: ['the computer is out of memory', CLOSE_OTHERS, CLOSE_OTHERS],
+  EAGAIN: ['too many processes or threads are running', CLOSE_OTHERS, CLOSE_OTHERS],
   EBUSY: ['another program uses it', 'Close that program, and try again.', 'Close that program, and try again.'],
   ETXTBSY: ['another program uses it', 'Close that program, and try again.', 'Close that program, and try again.'],
   EIO: ['the disk reports an error', 'Use another disk, and check this one.', 'Check the disk.'],

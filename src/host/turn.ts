@@ -27,3 +27,11 @@ function browserTurn(): () => Promise<void> {
   port1.start();
   return () => new Promise((resume) => port2.postMessage(waiting.push(resume)));
 }
+
+/** Waits for `work`, but no longer than `ms`. */
+export async function atMost(ms: number, work: Promise<unknown>): Promise<void> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  await Promise.race([work, new Promise((resume) => (timer = setTimeout(resume, ms)))]).finally(() =>
+    clearTimeout(timer),
+  );
+}

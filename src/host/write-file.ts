@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { removeFile, renameFile, retryWhileBusy } from './busy-files.ts';
 import { windowsNameProblem } from './file-name.ts';
 import { systemCode, systemFault } from './system-errors.ts';
+import { computerFailure } from './computer-failures.ts';
 
 /** A longer chain of symbolic links counts as a loop. */
 const LINKS_MAX = 40;
@@ -15,11 +16,14 @@ export const TEMP_FILE_NAME = /^\.synod-(\d{1,10})-[0-9a-f]{8}\.tmp$/;
 /** The message is ready to display: the file, the reason and the remedy. */
 export class WriteError extends Error {
   readonly reason: string;
+  /** Whether the computer has failed, rather than the path being wrong. */
+  readonly isSystem: boolean;
 
-  constructor(path: string, reason: string, remedy: string) {
+  constructor(path: string, reason: string, remedy: string, cause?: unknown) {
     super(`“${basename(path)}” could not be saved in ${dirname(resolve(path))}: ${reason}. ${remedy}`);
     this.name = 'WriteError';
     this.reason = reason;
+    this.isSystem = computerFailure(cause) !== null;
   }
 }
 
@@ -140,7 +144,7 @@ async function followLinks(path: string): Promise<string> {
 function toWriteError(path: string, error: unknown): unknown {
   if (error instanceof WriteError || error instanceof TypeError || systemCode(error) === '') return error;
   const { reason, remedy } = systemFault(error, 'write');
-  return new WriteError(path, reason, remedy);
+  return new WriteError(path, reason, remedy, error);
 }
 
 async function modeOf(path: string): Promise<number> {

@@ -2,6 +2,7 @@
 import type { MainProblem } from '#contract/contract.ts';
 import type { Thread } from '#host/thread/port.ts';
 import type { Assignment } from './worker.ts';
+import { silenceError } from '#host/computer-failures.ts';
 
 const PING_MS = 1000;
 /** Silence is counted in pings, since the clock also runs while a laptop sleeps. */
@@ -65,22 +66,22 @@ export class Workers {
       listeners.clear();
       worker.terminate();
     };
-    const fail = (reason: string): void => {
+    const fail = (error: Error): void => {
       // The stack would be this function's, not the worker's.
-      emit('error', Object.assign(new Error(reason), { stack: '' }));
+      emit('error', Object.assign(error, { stack: '' }));
       void terminate();
     };
     const timer = setInterval(() => {
       if (pings++ !== PINGS_MAX) worker.postMessage('ping');
       else if (mayBeBusy) this.#showProblem(SILENT_JOB);
-      else fail(`it ${SILENCE}`);
+      else fail(silenceError((PINGS_MAX * PING_MS) / 1000));
     }, PING_MS);
     worker.addEventListener('message', ({ data }) => {
       endSilence();
       if (data !== 'pong') emit('message', data);
     });
-    worker.addEventListener('error', ({ message }) => fail(message || 'the browser did not start it'));
-    worker.addEventListener('messageerror', () => fail('its message could not be read'));
+    worker.addEventListener('error', ({ message }) => fail(new Error(message || 'the browser did not start it')));
+    worker.addEventListener('messageerror', () => fail(new Error('its message could not be read')));
     return {
       postMessage: (message, transfer = []) => worker.postMessage(message, transfer as Transferable[]),
       on: (event, listener) => listeners.set(event, listener),

@@ -2,5 +2,7 @@
 import { parentPort } from 'node:worker_threads';
 import { serveJobs } from '#host/jobs/serve-jobs.ts';
 import { runPiece } from './pieces.ts';
+import { keepPulse } from '#host/thread/start-worker.ts';
 
+keepPulse();
 serveJobs(parentPort!, runPiece);

@@ -61,6 +61,7 @@ export class FakeCluster {
       this.waiting.set(id, (answer) => {
         if (answer.type === 'answer') resolve(answer.value as T);
         else if (answer.type === 'refusal') reject(new Error(answer.error));
+        else if (answer.type === 'failed') reject(new Error(answer.failure.reason));
       });
       // Deliver asynchronously, as another thread would.
       setImmediate(() => this.server.onMessage({ type: 'request', id, request }));
@@ -75,13 +76,14 @@ export class FakeCluster {
     this.server.onMessage({ type: 'acknowledge', frame });
   }
 
-  end(node: NodeId, incarnation: number, error: string): void {
-    this.server.onMessage({ type: 'ended', node, incarnation, error });
+  end(node: NodeId, incarnation: number, reason: string): void {
+    this.server.onMessage({ type: 'ended', node, incarnation, failure: { reason, remedy: '' } });
   }
 
   private onRouterMessage(message: FromRouter): void {
     this.routerMessages.push(message);
     if (message.type === 'answer' || message.type === 'refusal') this.waiting.get(message.id)?.(message);
+    if (message.type === 'failed') for (const settle of this.waiting.values()) settle(message);
     // The main thread replies asynchronously.
     if (message.type === 'spawn') setImmediate(() => this.spawn(message));
     if (message.type === 'terminate') setImmediate(() => this.end(message.node, message.incarnation, ''));

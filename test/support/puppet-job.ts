@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { serveJobs } from '#host/jobs/serve-jobs.ts';
+import { keepPulse } from '#host/thread/start-worker.ts';
 
 /** Echoes a piece of work. The piece `forever` then never ends, `throws` fails, and `dies` exits the thread. */
 function* jobOf(piece: string): Generator<{ readonly type: 'said'; readonly text: string }, string> {
@@ -10,4 +11,5 @@ function* jobOf(piece: string): Generator<{ readonly type: 'said'; readonly text
   return piece;
 }
 
+keepPulse();
 serveJobs(parentPort!, jobOf);

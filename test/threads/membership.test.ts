@@ -136,19 +136,15 @@ describe('on threads', SLOW, () => {
     expect(await cluster.inspect(3)).toMatchObject({ up: true, disk: { b: 2 } });
   });
 
-  it('a server whose thread dies while it is removed causes no problem', async () => {
+  it("the end of a removed server's thread is no failure", async () => {
     const { cluster, problems } = await startCluster(puppetHeader(3), { workers: puppetWorkers });
-    await cluster.command({ type: 'propose', node: 3, value: puppetScript(['exitLater']) });
+    await cluster.command({ type: 'propose', node: 3, value: puppetScript(['note', 'x']) });
     await cluster.runUntil(1000);
     await cluster.command({ type: 'remove', node: 3 });
     await cluster.command({ type: 'add' });
     await cluster.runUntil(5000);
     const { run } = await cluster.snapshot();
-    expect(run.journal.map(({ command }) => command.type).filter((type) => type !== 'died')).toEqual([
-      'propose',
-      'remove',
-      'add',
-    ]);
+    expect(run.journal.map(({ command }) => command.type)).toEqual(['propose', 'remove', 'add']);
     expect(problems).toEqual([]);
   });
 });

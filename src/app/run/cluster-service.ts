@@ -95,7 +95,7 @@ export class ClusterService {
       });
       session.warnOfWaitingAt(start.until ?? Infinity);
       // Boot the nodes so that a paused run has something to show.
-      if (paused) await session.step(true);
+      if (paused) await session.step(true).catch((error: unknown) => session.cluster.failure ?? Promise.reject(error));
       return this.#replace(session, start);
     });
   }

@@ -14,6 +14,7 @@ import type { StartJournal } from '../files/autosave.ts';
 import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import type { Port } from '#host/thread/port.ts';
+import type { SystemFailure } from '#util/system-failure.ts';
 
 export interface RunSoFar {
   readonly run: Run;
@@ -34,7 +35,9 @@ export interface ClusterHandle {
    * position.
    */
   onJournal: (entries: readonly JournalEntry[], mark: RunMark) => void;
-  /** Called when the router thread exits unexpectedly. */
+  /** Called when the computer fails, which ends the threads. */
+  onFailure?: (failure: SystemFailure) => void;
+  /** Called when the run cannot continue. */
   onLost: () => void;
   /** Runs `rest` directly after `command`, before time passes. Returns the place of `command`. */
   command(command: Command, rest?: readonly Command[]): Promise<CommandPlace>;
@@ -57,6 +60,9 @@ export interface ClusterHandle {
 export interface ReplayerHandle {
   onNews: (news: TimelineUpdate) => void;
   onProblem: (problem: MainProblem) => void;
+  onFailure?: (failure: SystemFailure) => void;
+  /** Starts a new thread after `onFailure`. */
+  revive?(): void;
   load(run: Run, end: RunPlace | null, options: ReplayerHandleLoadOptions): Promise<LoadResult>;
   port(): Port;
   flush(): void;
@@ -106,6 +112,8 @@ export interface Engine {
   readonly version: string;
   /** Whether to hold threads ready, because the run will be replaced often. */
   keepSpares?(on: boolean): void;
+  /** @throws SystemFailure unless the folder can be written */
+  checkRoom?(directory: string): Promise<void>;
   discard(directory: string): Promise<void>;
   report(error: unknown): void;
 }

@@ -25,8 +25,9 @@ import { withNames } from '#util/names.ts';
 import { namedIds } from '#kit/named-text.ts';
 import { TimelineBuffer } from './timeline-buffer.ts';
 import { assertSupported, Recording } from './recording.ts';
-import type { ClusterHandle, Engine, ReplayerHandle, RunSoFar, SessionSnapshot } from './handles.ts';
+import type { Engine, ReplayerHandle, RunSoFar, SessionSnapshot } from './handles.ts';
 import type { TaskControl } from '../tasks.ts';
+import { ResumingCluster } from './resuming-cluster.ts';
 
 export interface RunSessionOptions {
   readonly run: number;
@@ -59,7 +60,7 @@ export const EXACT: ReplayVerdict = { readOnly: '', exactUpTo: 0 };
 interface RunSessionParts {
   readonly replayer: ReplayerHandle;
   readonly timeline: TimelineBuffer;
-  readonly cluster: ClusterHandle;
+  readonly cluster: ResumingCluster;
   readonly begun: RunSoFar;
   readonly verdict: ReplayVerdict;
   readonly isResumed?: true;
@@ -69,7 +70,7 @@ export class RunSession {
   readonly run: number;
   readonly title: string;
   readonly header: RunHeader;
-  readonly cluster: ClusterHandle;
+  readonly cluster: ResumingCluster;
   readonly replayer: ReplayerHandle;
   readonly timeline: TimelineBuffer;
   readonly expected: Expected | null;
@@ -179,7 +180,7 @@ export class RunSession {
       // Do not wait for the replayer thread: the cluster can start first, and the replayer thread reports its own
       // failures.
       replayer.load(begun.run, begun.end, { run, expectations: expected }).catch(() => undefined);
-      const cluster = await engine.startCluster({ ...start, launch, replayer: replayer.port(), resume: null });
+      const cluster = await ResumingCluster.start(engine, replayer, { ...start, launch, resume: null });
       return new RunSession(engine, start, { replayer, timeline, cluster, begun, verdict: EXACT });
     } catch (error) {
       await close([replayer], engine, start.directory);
@@ -218,7 +219,9 @@ export class RunSession {
     verdict: ReplayVerdict,
     control: TaskControl,
   ): Promise<RunSession> {
-    const { replayer } = this;
+    const { replayer, cluster } = this;
+    if (cluster.failure !== null) throw cluster.failure;
+    cluster.hasLentReplayer = true;
     const judge = ({ divergence, digest }: LoadResult): ReplayVerdict => {
       if (divergence !== null) throw new CommandError(`this moment cannot be replayed: ${divergence}`);
       if (wanted.digest === null || wanted.digest === digest) return verdict;
@@ -234,7 +237,9 @@ export class RunSession {
         control,
       );
     } catch (error) {
-      await this.#reclaimReplayer().catch(this.#engine.report);
+      if (this.cluster.failure === null) await this.#reclaimReplayer().catch(this.#engine.report);
+      replayer.onNews = this.timeline.take;
+      cluster.hasLentReplayer = false;
       await this.#engine.discard(start.directory).catch(this.#engine.report);
       throw error;
     }
@@ -256,13 +261,13 @@ export class RunSession {
     const verdict = judge(loaded);
     const resume = await replayer.checkpointAt(loaded.seq);
     control.signal.throwIfAborted();
-    const cluster = await engine.startCluster({
+    const cluster = await ResumingCluster.start(engine, replayer, {
       header: wanted.run.header,
       run,
       directory: start.directory,
       playback: start.playback,
       headStart: 0,
-      replayer: replayer.port(),
+      expected,
       resume,
       launch: start.launch ?? null,
     });
@@ -350,7 +355,7 @@ export class RunSession {
 
   /** Pauses the run, unless it follows the real clock. */
   async pause(): Promise<void> {
-    if (this.playback.playing && !this.recording?.isRealTime)
+    if ((this.playback.playing || this.cluster.failure !== null) && !this.recording?.isRealTime)
       await this.setPlayback({ ...this.playback, playing: false });
   }
 
@@ -404,7 +409,9 @@ export class RunSession {
   /** Runs a request to the session's threads. Returns `null` if they have ended, or end before they reply. */
   async #unlessEnded<T>(ask: () => Promise<T>): Promise<T | null> {
     if (this.#hasEnded) return null;
-    return ask().catch((error: unknown) => (this.#hasEnded ? null : Promise.reject(error)));
+    return ask().catch((error: unknown) =>
+      this.#hasEnded || this.cluster.failure !== null ? null : Promise.reject(error),
+    );
   }
 
   /** Reconnects the replayer to this session after a failed branch switch. */

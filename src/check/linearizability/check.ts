@@ -8,6 +8,7 @@ import { mergeOrders, splitIntoParts, type HistoryPart } from './parts.ts';
 import { registerModel } from './register-model.ts';
 import { isContradictory } from './reigns.ts';
 import { OrderSearch, type SearchLimit, type OrderSearchLimits } from './search.ts';
+import { beat } from '#util/pulse.ts';
 
 /** The display name of the linearizability check, which runs once on a finished run instead of at every step. */
 export const LINEARIZABILITY = 'Linearizability';
@@ -89,6 +90,7 @@ export function checkHistory(history: ClientHistory, options: HistoryCheckOption
 /** Runs a search without its pauses. */
 export function toEnd<Result>(steps: Generator<void, Result>): Result {
   for (;;) {
+    beat();
     const { done, value } = steps.next();
     if (done === true) return value;
   }

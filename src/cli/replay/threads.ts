@@ -1,7 +1,7 @@
 import type { ReplayRequest, CliReplayResult } from '#headless/drive/drive.ts';
 import { withThreadCluster } from '#headless/drive/threads.ts';
 
-/** @throws Error if the threads cannot start or the router thread exits unexpectedly. */
+/** @throws SystemFailure if a disk or a thread fails */
 export async function replayThreads({ run, end, enough, listener }: ReplayRequest): Promise<CliReplayResult> {
   return withThreadCluster(run.header, listener, async (watched) => {
     const replaying = watched.cluster.replay(run.journal, end);

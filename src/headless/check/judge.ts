@@ -166,6 +166,6 @@ export async function saveHistorySvg(
     await save(path, historySvg(history, faults, verdict, tickText));
     return [];
   } catch (error) {
-    throw error instanceof WriteError ? new UsageError(`--svg: ${error.message}`) : error;
+    throw error instanceof WriteError && !error.isSystem ? new UsageError(`--svg: ${error.message}`) : error;
   }
 }

@@ -1,14 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { removeFolder } from '#host/busy-files.ts';
 import type { RunHeader } from '#engine/cluster/run.ts';
 import type { FollowBatch, FollowCredit } from '#host/replayer/messages.ts';
-import type { RunMark } from '#host/thread/messages.ts';
 import { ThreadCluster } from '#host/thread/thread-cluster.ts';
-import { makeWorkFolder } from '#host/work-folder.ts';
 import { namedIds } from '#kit/named-text.ts';
 import { TURN_MS, type DriveRequest, type DriveResult, type DriveListener } from './drive.ts';
 import { workerFile } from '../worker-file.ts';
+import { atMost } from '#host/turn.ts';
+import { CLEAN_UP_MS, withWorkFolder } from '../with-work-folder.ts';
 
 /** Virtual time of the first step, µs. Later steps adapt to the event rate. */
 const TURN_US = 100_000;
@@ -24,7 +23,7 @@ const workers = {
 
 class WatchedCluster {
   readonly cluster: ThreadCluster;
-  latest: RunMark = { end: { at: 0, seq: 0 }, digest: '' };
+  latest: Pick<FollowBatch, 'end' | 'digest'> = { end: { at: 0, seq: 0 }, digest: '' };
   #batches = 0;
   #wake: () => void = () => {};
   #failure: Error | null = null;
@@ -43,6 +42,10 @@ class WatchedCluster {
       feed.postMessage({ taken: ++this.#batches } satisfies FollowCredit);
       this.#wake();
     });
+    cluster.onFailure = (failure) => {
+      this.#failure = failure;
+      this.#wake();
+    };
     cluster.onProblem = ({ title, detail }) => {
       listener.problem(namedIds(title), namedIds(detail));
       // The status request fails if the problem ended the router thread.
@@ -79,7 +82,7 @@ class WatchedCluster {
   }
 }
 
-/** @throws Error if the threads cannot start or the router thread exits unexpectedly. */
+/** @throws SystemFailure if a disk or a thread fails */
 export async function driveThreads(drive: DriveRequest): Promise<DriveResult> {
   const { header, until, speed, signal, listener } = drive;
   return withThreadCluster(header, listener, async (watched) => {
@@ -101,24 +104,23 @@ export async function withThreadCluster<T>(
   listener: DriveListener,
   use: (watched: WatchedCluster) => Promise<T>,
 ): Promise<T> {
-  const directory = await makeWorkFolder();
-  const playback = { playing: false, speed: 1 };
-  const { port1, port2 } = new MessageChannel();
-  const cluster = await ThreadCluster.start({
-    header,
-    run: 1,
-    directory,
-    workers,
-    playback,
-    observe: false,
-    replayer: port2,
-  });
-  try {
-    return await use(new WatchedCluster(cluster, port1, listener));
-  } finally {
-    port1.close();
-    await cluster.close();
-    // A locked temporary folder must not fail the run.
-    await removeFolder(directory).catch(() => {});
-  }
+  return withWorkFolder(async (directory) => {
+    const playback = { playing: false, speed: 1 };
+    const { port1, port2 } = new MessageChannel();
+    const cluster = await ThreadCluster.start({
+      header,
+      run: 1,
+      directory,
+      workers,
+      playback,
+      observe: false,
+      replayer: port2,
+    });
+    try {
+      return await use(new WatchedCluster(cluster, port1, listener));
+    } finally {
+      port1.close();
+      await atMost(CLEAN_UP_MS, cluster.close());
+    }
+  }, ', or use --host inline, which needs no disk');
 }

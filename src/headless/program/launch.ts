@@ -1,12 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { removeFolder } from '#host/busy-files.ts';
 import { probeProgram } from '#host/program/probe.ts';
 import type { ProgramOptions } from '#host/program/processes.ts';
-import { makeWorkFolder } from '#host/work-folder.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
 import { STDIO } from '../options/values.ts';
 import { workerFile } from '../worker-file.ts';
+import { withWorkFolder } from '../with-work-folder.ts';
 
 export type ProgramLaunch = Pick<ProgramOptions, 'command' | 'cwd'>;
 
@@ -57,11 +56,8 @@ export async function withProgram<T>(
   use: (program: { readonly traits: ProgramTraits; readonly start: ProgramOptions }) => Promise<T>,
   notices: ProgramNotices,
 ): Promise<T> {
-  const folder = await makeWorkFolder();
-  const start = { ...launch, folder, worker: workerFile('program') };
-  try {
-    return await use({ traits: await probeProgram({ ...start, ...cluster, ...notices }), start });
-  } finally {
-    await removeFolder(folder);
-  }
+  return withWorkFolder(async (folder) => {
+    const start = { ...launch, folder, worker: workerFile('program') };
+    return use({ traits: await probeProgram({ ...start, ...cluster, ...notices }), start });
+  });
 }

@@ -11,6 +11,7 @@ import { layoutOf, type LabLayout } from './layout.ts';
 import { labOverlay, MAIN_PACKAGE, moduleFileOf, moduleOverlay, usesCrypto, type Overlay } from './overlay.ts';
 import { runtimeOverlay } from './runtime.ts';
 import { findGo, runGo, type Toolchain } from './toolchain.ts';
+import { computerFailure, failureCodeIn, failureWithCode } from '../computer-failures.ts';
 
 /** A first build compiles about this many packages. */
 const PACKAGES = 75;
@@ -45,7 +46,8 @@ export async function buildGoLab(lab: GoLab, options: BuildOptions): Promise<voi
     const { path, syscall } = error as NodeJS.ErrnoException;
     throw syscall === undefined
       ? error
-      : new Refusal(`the build cannot use ${path}: ${systemFault(error, 'write').reason}.`);
+      : (computerFailure(error, `the build cannot use ${path ?? 'its cache'}`) ??
+          new Refusal(`the build cannot use ${path}: ${systemFault(error, 'write').reason}.`));
   }
 }
 
@@ -120,5 +122,11 @@ async function goBuild(
   const args = ['build', '-v', '-ldflags=-s -w', ...flags, ...mode, '-overlay', list, '-o', output, MAIN_PACKAGE];
   const onStderr = (soFar: string) => onBuild?.(Math.min(0.95, soFar.split('\n').length / PACKAGES), title);
   const { ok, stderr } = await runGo(args, { cwd: layout.root, env, signal, onStderr });
+  // A compile error can quote anything from the lab's source.
+  const failure = failureWithCode(
+    failureCodeIn(stderr.replace(/^(\S+\.go:\d+:|\t).*/gm, '')),
+    `Go cannot build in ${scratch}`,
+  );
+  if (!ok && failure !== null) throw failure;
   return ok ? '' : stderr.replace(PACKAGE_LINE, '').trimEnd() || 'nothing, but it failed.';
 }

@@ -1,6 +1,7 @@
 /** Runs the user's own Go. */
 import { spawn } from 'node:child_process';
 import { Refusal } from '#util/refusal.ts';
+import { failureWithCode } from '../computer-failures.ts';
 
 const RELEASE_MIN = 18;
 const INSTALL = 'Install Go 1.22 or later from https://go.dev/dl, and check that "go version" works.';
@@ -53,8 +54,12 @@ export function runGo(
     let [stdout, stderr] = ['', ''];
     child.on('error', ({ code }: NodeJS.ErrnoException) => {
       const why = code === 'ENOENT' ? 'was not found on the PATH' : `could not be started (${code})`;
-      reject(new Refusal(signal?.aborted ? 'the build was interrupted.' : `Go ${why}. ${INSTALL}`));
+      reject(
+        failureWithCode(code ?? '', 'Go cannot be started') ??
+          new Refusal(signal?.aborted ? 'the build was interrupted.' : `Go ${why}. ${INSTALL}`),
+      );
     });
+    if (child.pid === undefined) return;
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
     child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
       stderr += chunk;

@@ -2,6 +2,8 @@ import { Refusal } from '#util/refusal.ts';
 import type { JobJournal } from './job-journal.ts';
 import type { PieceAnswer, PieceMessage } from './messages.ts';
 import type { Thread } from '../thread/port.ts';
+import { SystemFailure } from '#util/system-failure.ts';
+import { threadFailure } from '../computer-failures.ts';
 
 export interface JobPlan<Piece, News, Result, Outcome = Result> {
   next(): Piece | null;
@@ -35,7 +37,7 @@ interface JobThread<Piece> {
 /**
  * Runs all pieces of a plan.
  * @returns the plan's result, which is partial if the job was cancelled
- * @throws Refusal for an impossible request; Error if a piece fails or a thread dies
+ * @throws Refusal for an impossible request; SystemFailure if the computer fails; Error if a piece has a bug
  */
 export async function runOnPool<Piece, News, Result, Outcome>(
   plan: JobPlan<Piece, News, Result, Outcome>,
@@ -76,6 +78,7 @@ export async function runOnPool<Piece, News, Result, Outcome>(
       };
       const receive = (thread: JobThread<Piece>, answer: PieceAnswer): void => {
         const piece = thread.piece!;
+        if (answer.type === 'failed') throw new SystemFailure(answer.failure);
         if (answer.type === 'error')
           throw answer.refused
             ? new Refusal(answer.message)
@@ -102,12 +105,8 @@ export async function runOnPool<Piece, News, Result, Outcome>(
             reject(error);
           }
         });
-        thread.worker.on('error', (error: Error) =>
-          reject(new Error(`a thread of the job failed: ${error.message}`, { cause: error })),
-        );
-        thread.worker.on('exit', (code: number) =>
-          reject(new Error(`a thread of the job ended by itself, with code ${code}`)),
-        );
+        for (const event of ['error', 'exit'] as const)
+          thread.worker.on(event, (cause: Error | number) => reject(threadFailure('a thread of the job', cause)));
         return thread;
       };
       signal?.addEventListener('abort', () => resolve(), { once: true });

@@ -1,4 +1,4 @@
-import { Worker } from 'node:worker_threads';
+import { startWatchedWorker } from '../thread/start-worker.ts';
 import { runOnPool, type JobOptions, type JobPlan } from './job-pool.ts';
 
 export type { JobPlan };
@@ -9,5 +9,5 @@ export function runJob<Piece, News, Result, Outcome>(
   { worker, ...options }: Omit<JobOptions<News>, 'spawn'> & { readonly worker: string },
 ): Promise<Outcome> {
   // The options of a script that imports Synod, such as --input-type, may not apply to a worker.
-  return runOnPool(plan, { ...options, spawn: () => new Worker(worker, { execArgv: [] }) });
+  return runOnPool(plan, { ...options, spawn: () => startWatchedWorker(worker, { execArgv: [] }) });
 }

@@ -1,6 +1,8 @@
 import { Refusal } from '#util/refusal.ts';
 import type { PieceAnswer, PieceMessage } from './messages.ts';
 import { listen, type Port } from '../thread/port.ts';
+import { beat } from '#util/pulse.ts';
+import { computerFailure } from '../computer-failures.ts';
 
 const PROGRESS_MS = 50;
 
@@ -17,6 +19,8 @@ export function serveJobs<Piece, News extends { readonly type: string }, Result>
     try {
       answer({ type: 'result', result: done(jobOf(piece as Piece), (news) => answer({ type: 'news', news })) });
     } catch (error) {
+      const failure = computerFailure(error);
+      if (failure !== null) return answer({ type: 'failed', failure: failure.text });
       const refused = error instanceof Refusal;
       const message = refused ? error.message : error instanceof Error ? (error.stack ?? error.message) : String(error);
       answer({ type: 'error', message, refused });
@@ -30,6 +34,7 @@ function done<News extends { readonly type: string }, Result>(
 ): Result {
   let reportedAt = performance.now();
   for (;;) {
+    beat();
     const { done: over, value } = job.next();
     if (over === true) return value;
     const now = performance.now();

@@ -1,12 +1,13 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { ProcessOutput } from '#kit/programs.ts';
+import type { FailureText } from '#util/system-failure.ts';
 
 export interface PipeWorkerData {
   readonly command: string;
   readonly cwd: string;
   readonly patienceMs: number;
   readonly port: MessagePort;
-  /** Counters in shared memory, indexed by `POSTED` and `UNREAD`. */
+  /** Counters in shared memory, indexed by `POSTED`, `UNREAD` and `PULSE`. */
   readonly counters: Int32Array;
 }
 
@@ -14,6 +15,13 @@ export interface PipeWorkerData {
 export const POSTED = 0;
 /** The index of the total `estimatedBytes` of messages that the caller has not received yet. */
 export const UNREAD = 1;
+/** Counts the ticks of the worker's timer, which show that it is alive. */
+export const PULSE = 2;
+export const PULSE_MS = 200;
+
+export const PIPE_THREAD = 'the thread that runs the program';
+
+export type FromPipeWorker = PipeOutput | PackedLine | { readonly failure: FailureText };
 
 /** One line to or from a process. Text crosses between threads in a third of the time that an object takes. */
 export type PackedLine = `${number} ${string}`;

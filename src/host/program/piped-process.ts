@@ -7,7 +7,7 @@ import type { PipeThread } from './pipe-thread.ts';
 
 /** The most that one wait counts towards a timeout, so that suspending the computer does not time a program out. */
 const SLICE_MS = 200;
-/** The timeout that detects a dead pipe worker. The worker itself enforces the program's timeouts. */
+/** How long the pipe worker may take to start or end a process. */
 const WORKER_MS = 60_000;
 const UNREAD_LINES_MAX = 100_000;
 const UNREAD_LOG_LINES_MAX = 5000;

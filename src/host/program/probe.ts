@@ -12,6 +12,7 @@ import { surprisingPaths } from './shell-command.ts';
 import { startAdvice } from './start-advice.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
 import { traitsOf } from '#protocols/program/traits.ts';
+import { storageFailure } from '../computer-failures.ts';
 
 const POLL_MS = 5;
 
@@ -43,8 +44,10 @@ export async function probeProgram(options: ProbeOptions): Promise<ProgramTraits
   const lockstep = { version: 1, seed: 1, now: 0, stored: {} };
   const body = { type: 'init', msg_id: 1, node_id: names[0], node_ids: names, lockstep };
   await makeFolder(options.folder);
-  const folder = await mkdtemp(join(options.folder, 'probe-'));
-  const programs = startPrograms({ ...options, folder }, options.warn);
+  const folder = await mkdtemp(join(options.folder, 'probe-')).catch((error: unknown) => {
+    throw storageFailure(error, options.folder);
+  });
+  const programs = startPrograms({ ...options, folder, mayBlock: false }, options.warn);
   try {
     const process = programs.start(1, { erase: false });
     process.write(JSON.stringify({ id: 0, src: 'c0', dest: names[0], body }));

@@ -19,6 +19,8 @@ export interface ProgramOptions {
   readonly folder: string;
   readonly worker: string;
   readonly patienceMs?: number;
+  /** Whether `read` waits while Synod's own thread is stalled. @default true */
+  readonly mayBlock?: boolean;
 }
 
 /**
@@ -29,8 +31,12 @@ export function startPrograms(
   options: ProgramOptions,
   warn?: (warning: string) => void,
 ): Programs & { close(): Promise<void> } {
-  const { command, cwd, worker, patienceMs = ANSWER_TIMEOUT_MS } = options;
-  const thread = new PipeThread(worker, { command: runnableCommand(command, cwd), cwd: resolve(cwd), patienceMs });
+  const { command, cwd, worker, patienceMs = ANSWER_TIMEOUT_MS, mayBlock = true } = options;
+  const thread = new PipeThread(
+    worker,
+    { command: runnableCommand(command, cwd), cwd: resolve(cwd), patienceMs },
+    mayBlock,
+  );
   /** Idle processes that can be reset, by folder: a process cannot be moved to another one. */
   const pool = new Map<string, PipedProcess>();
   let lastId = 0;

@@ -1,4 +1,6 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { readdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import type { ProcessOutput } from '#kit/programs.ts';
 import { TokenBucket } from './token-bucket.ts';
 import { exitedText, FLOODED, garbageText, longLineText, NOT_READING, silentText, startProblem } from './causes.ts';
@@ -6,6 +8,10 @@ import type { ProcessGroups } from './groups.ts';
 import { isAnswer, modeOf } from './json-line.ts';
 import { prepareFolder } from './node-folder.ts';
 import { cutLine, StreamLines } from './stream-lines.ts';
+import type { SystemFailure } from '#util/system-failure.ts';
+import { computerFailure, failureCodeIn } from '../computer-failures.ts';
+import { checkRoom } from '../storage/check-room.ts';
+import { pathRemover } from './private-paths.ts';
 
 const MIB = 2 ** 20;
 const LINE_LENGTH_MAX = 4 * MIB;
@@ -24,6 +30,8 @@ const STDOUT_TAIL_LINES = 3;
 export interface Supervisor {
   readonly groups: ProcessGroups;
   readonly patienceMs: number;
+  readonly cwd: string;
+  fail(failure: SystemFailure): void;
   isBacklogged(): boolean;
   post(printed: ProcessOutput): void;
 }
@@ -36,6 +44,10 @@ export class SupervisedProcess {
   private earlyInput = '';
   private mode: ReturnType<typeof modeOf> = null;
   private isKilled = false;
+  /** Whether the program has printed an error of the system. */
+  private hasComplained = false;
+  private diskCheck: Promise<void> | null = null;
+  private withoutPaths = (text: string): string => text;
   private answersOwed = 0;
   private silentTicks = 0;
   private dropsLogUntil = 0;
@@ -52,21 +64,37 @@ export class SupervisedProcess {
 
   /** Runs the process to its end, and posts the cause. Never rejects. */
   async run(folder: string, erase: boolean): Promise<void> {
-    const ticker = setInterval(() => this.watchSilence(), this.supervisor.patienceMs / PATIENCE_TICKS);
+    const ticker = setInterval(() => {
+      this.watchSilence();
+      // A program may survive a failed write, and only stop serving.
+      if (this.mode !== 'lock-step') this.diskCheck ??= this.checkDisk(folder).finally(() => (this.diskCheck = null));
+    }, this.supervisor.patienceMs / PATIENCE_TICKS);
     try {
       prepareFolder(folder, erase);
+      this.withoutPaths = pathRemover(folder, this.supervisor.cwd);
       if (this.cause === null) await this.attach(this.supervisor.groups.start(folder));
     } catch (error) {
-      this.cause ??= `could not be started in ${folder}: ${startProblem(error)}.`;
+      const failure = computerFailure(error, 'the program cannot be started');
+      if (failure !== null) this.supervisor.fail(failure);
+      this.cause ??= `could not be started: ${startProblem(error)}.`;
     }
     clearInterval(ticker);
     if (this.stderr.unfinished !== '') this.onStderr('\n');
+    await this.diskCheck;
+    if (!this.isKilled) await this.checkDisk(folder);
     // If a program has said why it exited, its earlier messages would only bury that.
     const isExplained = !this.isKilled && !this.stderr.isEmpty;
     const omits = (line: string): boolean => isExplained && isAnswer(line);
     const last =
       this.stderr.lastLines('standard error') + this.stdout.lastLines('standard output', STDOUT_TAIL_LINES, omits);
-    this.pending().error = `the program ${this.cause}${last || ' It printed nothing.'}`;
+    this.pending().error = this.withoutPaths(`the program ${this.cause}${last || ' It printed nothing.'}`);
+  }
+
+  /** A program is excused only if it uses the disk, and Synod cannot write there either. Its own word is not enough. */
+  private async checkDisk(folder: string): Promise<void> {
+    const files = await readdir(folder, { withFileTypes: true }).catch(() => null);
+    if (!this.hasComplained && files?.every((file) => file.isSymbolicLink())) return;
+    await checkRoom(dirname(folder)).catch((failure: SystemFailure) => this.supervisor.fail(failure));
   }
 
   write(line: string): void {
@@ -134,13 +162,14 @@ export class SupervisedProcess {
   }
 
   private keepLog(chunk: string): void {
+    this.hasComplained ||= failureCodeIn(chunk) !== '';
     for (const line of this.stderr.push(chunk)) {
       if (!this.logLines.take(1)) {
         this.dropsLogUntil = performance.now() + LOG_DROP_MS;
         this.pending().stderr.push('synod: the program floods standard error; lines are dropped here.');
         return;
       }
-      this.pending().stderr.push(cutLine(line, LOG_LINE_LENGTH_MAX));
+      this.pending().stderr.push(cutLine(this.withoutPaths(line), LOG_LINE_LENGTH_MAX));
     }
   }
 

@@ -3,7 +3,11 @@ import type { ProcessOutput } from '#kit/programs.ts';
 import { ProcessGroups } from './groups.ts';
 import {
   packOutput,
+  PIPE_THREAD,
   POSTED,
+  PULSE,
+  PULSE_MS,
+  type FromPipeWorker,
   unpackLine,
   UNREAD,
   estimatedBytes,
@@ -11,10 +15,17 @@ import {
   type PipeWorkerData,
 } from './messages.ts';
 import { SupervisedProcess } from './supervised.ts';
+import type { SystemFailure } from '#util/system-failure.ts';
+import { threadFailure } from '../computer-failures.ts';
 
 const UNREAD_BYTES_MAX = 64 * 2 ** 20;
 
 const { command, cwd, patienceMs, port, counters } = workerData as PipeWorkerData;
+// The caller may be blocked, and then gets no event of this thread.
+process.on('uncaughtExceptionMonitor', (error) => fail(threadFailure(PIPE_THREAD, error)));
+process.on('exit', (code) => fail(threadFailure(PIPE_THREAD, code)));
+setInterval(() => Atomics.add(counters, PULSE, 1), PULSE_MS).unref();
+
 const groups = new ProcessGroups(command, cwd);
 const running = new Map<number, { process: SupervisedProcess; folder: string; ended: Promise<unknown> }>();
 
@@ -30,6 +41,8 @@ port.on('message', (order: ToPipeWorker) => {
 function start(id: number, folder: string, erase: boolean): void {
   const process = new SupervisedProcess({
     groups,
+    cwd,
+    fail,
     patienceMs,
     isBacklogged: () => Atomics.load(counters, UNREAD) > UNREAD_BYTES_MAX,
     post: (printed) => post(id, printed),
@@ -44,7 +57,15 @@ function start(id: number, folder: string, erase: boolean): void {
 
 function post(id: number, printed: ProcessOutput): void {
   Atomics.add(counters, UNREAD, estimatedBytes(printed));
-  port.postMessage(packOutput(id, printed));
+  send(packOutput(id, printed));
+}
+
+function fail({ text }: SystemFailure): void {
+  send({ failure: text });
+}
+
+function send(message: FromPipeWorker): void {
+  port.postMessage(message);
   Atomics.add(counters, POSTED, 1);
   Atomics.notify(counters, POSTED);
 }

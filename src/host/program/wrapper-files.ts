@@ -3,6 +3,7 @@ import { mkdirSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { headOf } from './file-head.ts';
 import { filesNamedBy } from './shell-command.ts';
+import { computerFailure, storageFailure } from '../computer-failures.ts';
 
 const SCRIPT_BYTES_MAX = 64_000;
 const CODE = /\.(?:py|rb|[cm]?[jt]s|jar|java|go|sh|pl|php|lua|exs|clj)$/;
@@ -26,7 +27,8 @@ export function linkFiles(paths: readonly string[], cwd: string, folder: string)
     try {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       symlinkSync(join(cwd, path), join(folder, path));
-    } catch {
+    } catch (error) {
+      if (computerFailure(error) !== null) throw storageFailure(error, folder);
       // The link is there from an earlier start, or the system allows none. A failed start then gets advice.
     }
   }

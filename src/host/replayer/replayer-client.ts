@@ -22,6 +22,9 @@ import type {
 import type { Period } from '#check/service/period.ts';
 import type { ServiceSeries } from '#check/service/series.ts';
 import type { Port, Thread } from '../thread/port.ts';
+import { SystemFailure } from '#util/system-failure.ts';
+import { isThreadFailure, threadFailure } from '../computer-failures.ts';
+import { systemCode } from '../system-errors.ts';
 
 export type DescribeEvent = (told: EventWithPacket, header: RunHeader) => string;
 
@@ -58,16 +61,21 @@ export class ReplayerClient {
   onNews: (news: TimelineUpdate) => void = () => {};
   /** Called if the thread dies. The live run continues without a replayer. */
   onProblem: (problem: { readonly title: string; readonly detail: string }) => void = () => {};
+  /** If set, it is called instead of `onProblem` when a new thread could help. See `revive`. */
+  onFailure?: (failure: SystemFailure) => void;
+  private readonly options: ReplayerOptions;
+  private hasFailed = false;
   private worker: Thread | null = null;
   private queuedMessages: { readonly message: ToReplayer; readonly transfer: readonly Port[] }[] = [];
   private readonly describe: DescribeEvent;
-  private readonly requests = new PendingRequests();
+  private requests = new PendingRequests();
   private header: RunHeader | null = null;
 
   private constructor(options: ReplayerOptions) {
+    this.options = options;
     this.describe = options.describe ?? (({ event }) => describePlainly(event));
-    if (options.after === undefined) this.startThread(options);
-    else void options.after.then(() => this.startThread(options));
+    if (options.after === undefined) this.startThread();
+    else void options.after.then(() => this.startThread());
   }
 
   static start(options: ReplayerOptions): ReplayerClient {
@@ -149,20 +157,34 @@ export class ReplayerClient {
     this.post({ type: 'flush' });
   }
 
+  /** Replaces a failed thread with a new one, which has no run loaded. */
+  revive(): void {
+    if (!this.hasFailed) return;
+    this.hasFailed = false;
+    this.requests = new PendingRequests();
+    this.startThread();
+  }
+
   async close(): Promise<void> {
+    this.hasFailed = false;
     this.requests.close(new ReplayerRequestError('the replayer was closed'));
     await this.worker?.terminate();
   }
 
-  private startThread(options: ReplayerOptions): void {
-    if (this.requests.closed) return;
-    this.worker = options.spawn();
-    this.worker.on('message', (message: FromReplayer) => this.onMessage(message));
-    this.worker.on('error', (error: Error & { code?: string }) => {
-      this.onThreadEnded(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'it ran out of memory' : error.message);
-    });
-    this.worker.on('exit', () => this.onThreadEnded('its thread ended'));
-    for (const { message, transfer } of this.queuedMessages.splice(0)) this.post(message, transfer);
+  private startThread(): void {
+    const { requests } = this;
+    if (requests.closed) return;
+    const queued = this.queuedMessages.splice(0);
+    try {
+      this.worker = this.options.spawn();
+    } catch (error) {
+      if (!(error instanceof SystemFailure)) throw error;
+      return this.onThreadEnded(error);
+    }
+    this.worker.on('message', (message: FromReplayer) => requests === this.requests && this.onMessage(message));
+    for (const event of ['error', 'exit'] as const)
+      this.worker.on(event, (cause: Error | number) => requests.closed || this.onThreadEnded(cause));
+    for (const { message, transfer } of queued) this.post(message, transfer);
   }
 
   private ask<T extends ReplayerRequest['type']>(
@@ -221,8 +243,16 @@ export class ReplayerClient {
     else this.worker.postMessage(message, transfer);
   }
 
-  private onThreadEnded(reason: string): void {
-    if (this.requests.closed) return;
+  private onThreadEnded(cause: Error | number): void {
+    // A new thread would need as much memory for the same run.
+    const isTooLarge = systemCode(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
+    if (!isTooLarge && (typeof cause === 'number' || isThreadFailure(cause))) {
+      const failure = threadFailure("the timeline's thread", cause);
+      this.hasFailed = true;
+      this.requests.close(failure);
+      if (this.onFailure !== undefined) return this.onFailure(failure);
+    }
+    const reason = isTooLarge ? 'it ran out of memory' : typeof cause === 'number' ? 'its thread ended' : cause.message;
     this.requests.close(new ReplayerRequestError(`the timeline has stopped: ${reason}`));
     const detail = `Its thread ended: ${reason}. The run continues, but it can no longer be scrubbed, forked or checked.`;
     this.onProblem({ title: 'The timeline has stopped', detail });

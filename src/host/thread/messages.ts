@@ -14,6 +14,7 @@ import type { DiskData } from '#engine/cluster/disk/disk.ts';
 import type { Names } from '#util/names.ts';
 import type { MailboxData } from './mailbox.ts';
 import type { Port } from './port.ts';
+import type { FailureText } from '#util/system-failure.ts';
 
 export interface NodeWorkerData {
   readonly run: Pick<RunHeader, 'protocol' | 'mutant'>;
@@ -40,8 +41,8 @@ export type FromNode =
   | { readonly type: 'ready' }
   | ({ readonly type: 'output' } & NodeOutput)
   | { readonly type: 'inspection'; readonly id: number; readonly inspection: Inspection }
-  /** A fatal error, such as a disk failure. The thread ends. */
-  | { readonly type: 'failed'; readonly error: string };
+  /** A fatal error, such as a disk failure. */
+  | { readonly type: 'failed'; readonly failure: FailureText };
 
 /** A command that the user has allowed, and the folder in which its relative paths resolve. */
 export interface AllowedLaunch {
@@ -102,7 +103,8 @@ export type ToNodes =
   /** The user has allowed the program of a resumed run. */
   | { readonly type: 'allow'; readonly launch: AllowedLaunch }
   | { readonly type: 'spawned'; readonly node: NodeId; readonly incarnation: number; readonly port: MessagePort }
-  | { readonly type: 'ended'; readonly node: NodeId; readonly incarnation: number; readonly error: string };
+  /** `failure` counts only if the router did not ask for the end. */
+  | { readonly type: 'ended'; readonly node: NodeId; readonly incarnation: number; readonly failure: FailureText };
 
 /** Router to main. */
 export type FromRouter =
@@ -117,6 +119,8 @@ export type FromRouter =
       readonly disk: DiskAtStart;
     }
   | { readonly type: 'terminate'; readonly node: NodeId; readonly incarnation: number }
+  /** The computer has failed. This is the router's last message. */
+  | { readonly type: 'failed'; readonly failure: FailureText }
   | { readonly type: 'frame'; readonly frame: Frame }
   | ({ readonly type: 'journal'; readonly entries: readonly JournalEntry[] } & RunMark)
   | ({ readonly type: 'problem' } & RunProblem);
@@ -130,10 +134,12 @@ export interface RunProblem {
 
 export interface RunMark {
   readonly end: RunPlace;
-  readonly digest: string;
+  /** `null` if a failure of the computer has left it unknown. */
+  readonly digest: string | null;
 }
 
 export interface RunSnapshot extends RunMark {
+  readonly digest: string;
   readonly run: Run;
   /** Intermediate digests, ascending. */
   readonly marks: readonly DigestMark[];

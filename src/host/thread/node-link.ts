@@ -5,24 +5,18 @@ import type { Inspection, NodeId } from '#kit/protocol.ts';
 import type { Names } from '#util/names.ts';
 import { RouterMailbox } from './mailbox.ts';
 import type { FromNode, ToNode } from './messages.ts';
-
-class NodeEnded extends Error {
-  constructor(error: string) {
-    super(error);
-    this.name = 'NodeEnded';
-  }
-}
+import { SystemFailure, type FailureText } from '#util/system-failure.ts';
 
 export class NodeLink {
   readonly node: NodeId;
   readonly incarnation: number;
   /** Why the thread ended; `null` while it runs. */
-  ended: string | null = null;
-  onEnded: (error: string) => void = () => {};
+  ended: SystemFailure | null = null;
+  onEnded: (failure: SystemFailure) => void = () => {};
   private readonly port: MessagePort;
   private readonly becameReady: Promise<void>;
   private ready!: () => void;
-  private notReady!: (error: NodeEnded) => void;
+  private notReady!: (error: SystemFailure) => void;
   private readonly mailbox: RouterMailbox;
   /** The batch's output; `undefined` while pending, `null` if the thread ended first. */
   private output: NodeOutput | null | undefined = null;
@@ -44,7 +38,7 @@ export class NodeLink {
     this.post({ type: 'mailbox', mailbox: this.mailbox.data });
   }
 
-  /** Resolves when the node has read its disk. @throws NodeEnded */
+  /** Resolves when the node has read its disk. @throws SystemFailure */
   whenReady(): Promise<void> {
     return this.becameReady;
   }
@@ -84,7 +78,7 @@ export class NodeLink {
   }
 
   inspect(names: Names | undefined): Promise<Inspection> {
-    if (this.ended !== null) return Promise.reject(new NodeEnded(this.ended));
+    if (this.ended !== null) return Promise.reject(this.ended);
     const id = ++this.asked;
     return new Promise((give, refuse) => {
       this.inspections.set(id, { sendBatch: give, refuse });
@@ -92,12 +86,12 @@ export class NodeLink {
     });
   }
 
-  end(error: string): void {
+  end(why: FailureText): void {
     if (this.ended !== null) return;
-    this.ended = error;
+    const error = (this.ended = new SystemFailure(why));
     this.port.close();
-    this.notReady(new NodeEnded(error));
-    for (const { refuse } of this.inspections.values()) refuse(new NodeEnded(error));
+    this.notReady(error);
+    for (const { refuse } of this.inspections.values()) refuse(error);
     this.inspections.clear();
     this.onEnded(error);
     this.done(null);
@@ -122,7 +116,7 @@ export class NodeLink {
         this.inspections.delete(message.id);
         return;
       case 'failed':
-        return this.end(message.error);
+        return this.end(message.failure);
     }
   }
 
@@ -137,11 +131,6 @@ export class NodeLink {
     this.mailbox.sendAway();
     this.port.postMessage(message, transfer);
   }
-}
-
-/** The reason is truncated to fit in a `died` command. */
-export function reasonOf(link: NodeLink | undefined): string {
-  return (link?.ended ?? 'the thread is gone').slice(0, 2000);
 }
 
 export function keyOf(about: { readonly node: NodeId; readonly incarnation: number }): string {

@@ -1,12 +1,16 @@
 /** A node's thread: runs the router's batches, and syncs their saves before returning the output. */
+import { access } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import { idOf, type AnyProtocol } from '#kit/protocol.ts';
 import { NodeRunner } from '#simulator/runner/runner.ts';
 import { withNames } from '#util/names.ts';
 import { LevelStorage } from '../storage/level.ts';
 import { NodeMailbox } from './mailbox.ts';
 import type { FromNode, NodeWorkerData, ToNode } from './messages.ts';
+import { storageFailure, threadFailure } from '../computer-failures.ts';
+import { systemCode } from '../system-errors.ts';
 
 /** How long a node waits at the mailbox for the next batch before it returns to its event loop. */
 const PARK_MS = 10;
@@ -27,16 +31,22 @@ export async function serveNode(
   const { port, setup } = data;
   const post = (message: FromNode): void => port.postMessage(message);
   const fail = (error: unknown): void => {
-    post({ type: 'failed', error: error instanceof Error ? `${error.name}: ${error.message}` : String(error) });
-    // Also end the thread with this error: the main thread's report of the exit may reach the router first.
-    setImmediate(() => {
-      throw error;
-    });
+    // Errors of the system and of LevelDB have a code, and a damaged record is no JSON.
+    const isOfStorage = systemCode(error) !== '' || error instanceof SyntaxError;
+    const failure = isOfStorage
+      ? storageFailure(error, dirname(data.directory))
+      : threadFailure(`the thread of ${idOf(setup.node)}`, `failed: ${String(error)}`);
+    post({ type: 'failed', failure: failure.text });
+    // Stay until terminated, or the news of the exit could reach the router before the reason.
+    port.ref();
   };
   try {
     const { resume } = data;
     const protocol = protocolOf(data.run);
     const contents = resume?.disk ?? data.given;
+    // A cleaner of temporary files must not erase a node's votes unnoticed.
+    if (contents === undefined && data.disk !== 'new' && data.disk !== 'erased')
+      await access(join(data.directory, 'CURRENT'));
     const storage = await (contents === undefined
       ? storages.open(data.directory, data.disk)
       : storages.restore(data.directory, contents));

@@ -25,7 +25,7 @@ export interface NodeHost {
   start?(): Promise<void>;
   /** Runs and merges a time slice, if one is given. Then starts and stops nodes as the scheduler requires. */
   execute(window: Window | null): Promise<void>;
-  /** Journals thread deaths and program output since the last call. */
+  /** Journals program output since the last call. @throws SystemFailure if a thread has failed meanwhile */
   collect?(): Promise<void>;
   /** Fetches the nodes' current views. Called once per frame rather than after every batch. */
   fetchViews(nodes: ReadonlySet<NodeId>): Promise<void>;

@@ -20,6 +20,10 @@ import type {
   ToRouter,
 } from './messages.ts';
 import type { Port, Thread } from './port.ts';
+import { SystemFailure } from '#util/system-failure.ts';
+import { isThreadFailure, threadFailure } from '../computer-failures.ts';
+
+const THREAD = "the router's thread";
 
 export interface RouterOptions {
   readonly header: RunHeader;
@@ -46,7 +50,9 @@ export class RouterClient {
    * the run advances.
    */
   onJournal: (entries: readonly JournalEntry[], mark: RunMark) => void = () => {};
-  /** Called if the router thread dies, which ends the run. */
+  /** Called if the computer fails. The threads then end, and every request is rejected with the failure. */
+  onFailure: (failure: SystemFailure) => void = () => {};
+  /** Called if a bug ends the router thread, and so the run. */
   onLost: () => void = () => {};
   protected readonly requests = new PendingRequests();
   private readonly header: RunHeader;
@@ -67,9 +73,11 @@ export class RouterClient {
       ...(resume && { resume: { checkpoint: resume.checkpoint, journal: resume.run.journal, world: resume.world } }),
       ...(replayer && { replayer }),
     });
-    this.router.on('message', (message: FromRouter) => this.onMessage(message));
-    this.router.on('error', (error: Error) => this.onRouterEnded(`the router's thread ended: ${error.message}`, error));
-    this.router.on('exit', () => this.onRouterEnded("the router's thread ended", null));
+    this.router.on('message', (message: FromRouter) => this.requests.closed || this.onMessage(message));
+    this.router.on('error', (error: Error) =>
+      isThreadFailure(error) ? this.fail(threadFailure(THREAD, error)) : this.onBug(error),
+    );
+    this.router.on('exit', (code: number) => this.fail(threadFailure(THREAD, code)));
   }
 
   /** @throws CommandError. The refused command and those after it change nothing */
@@ -158,6 +166,8 @@ export class RouterClient {
         return this.requests.reject(message.id, new CommandError(message.error));
       case 'bug':
         return this.requests.reject(message.id, new Error(message.error));
+      case 'failed':
+        return this.fail(new SystemFailure(message.failure));
       case 'frame':
         return this.onFrame(message.frame);
       case 'problem': {
@@ -186,13 +196,22 @@ export class RouterClient {
     for (const sending of queued) this.toRouter(...sending);
   }
 
-  protected onRouterEnded(reason: string, error: Error | null): void {
+  protected fail(failure: SystemFailure): void {
     if (this.requests.closed) return;
+    this.requests.close(failure);
+    void this.close();
+    this.onFailure(failure);
+  }
+
+  private onBug(error: Error): void {
+    if (this.requests.closed) return;
+    const reason = `${THREAD} ended: ${error.message}`;
     this.requests.close(new Error(reason));
+    void this.close();
     this.onLost();
     this.onProblem({
       title: 'The run has stopped',
-      detail: `${reason}. The run cannot continue; start a new one.${error?.stack ? `\n\n${error.stack}` : ''}`,
+      detail: `${reason}. The run cannot continue; start a new one.${error.stack ? `\n\n${error.stack}` : ''}`,
     });
   }
 }

@@ -4,7 +4,7 @@
  */
 import { whyAgainstRules } from '#engine/cluster/commands/challenge-rules.ts';
 import { CommandBug, CommandError } from '#engine/cluster/commands/command-error.ts';
-import { isHandCommand, type JournalEntry } from '#engine/cluster/commands/commands.ts';
+import { isHandCommand, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Playback } from '#engine/cluster/events/frames.ts';
 import { replayWindows, stepsTo, stepsToNews } from '#engine/cluster/replay.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
@@ -20,6 +20,7 @@ import type { FromRouter, RouterRequest, RouterWorkerData, RunStatus, ToRouter }
 import { ViolationPauses } from './violation-pauses.ts';
 import { listen, type Port } from './port.ts';
 import { turn } from '../turn.ts';
+import { SystemFailure } from '#util/system-failure.ts';
 
 /** Maximum wall time before the router yields to the event loop to receive messages, ms. */
 const SLICE_MS = 8;
@@ -89,9 +90,20 @@ export class RouterServer {
     }
   }
 
-  async serve(): Promise<never> {
+  /** Serves until the computer fails. */
+  async serve(): Promise<void> {
+    try {
+      await this.loop();
+    } catch (error) {
+      if (!(error instanceof SystemFailure)) throw error;
+      this.journal.reportBoundary();
+      this.post({ type: 'failed', failure: error.text });
+    }
+  }
+
+  private async loop(): Promise<never> {
     await this.nodes.start?.();
-    if (this.opensTrace) await this.playTrace();
+    if (this.opensTrace) await this.journal.asOne(() => this.playTrace());
     while (this.scheduler.slotNext <= this.headStart) {
       const window = this.scheduler.plan(HEAD_START_MAX_US, false);
       if (window === null) break;
@@ -128,7 +140,7 @@ export class RouterServer {
     return window !== null;
   }
 
-  /** Collects node deaths and output, and answers pending requests. @returns whether there were any requests */
+  /** Collects programs' output, and answers pending requests. @returns whether there were any requests */
   private async handleRequests(): Promise<boolean> {
     for (let asked = false; ; asked = true) {
       if (this.nodes.needsCollect) await this.collect();
@@ -138,6 +150,8 @@ export class RouterServer {
         this.post({ type: 'answer', id: next.id, value: await this.answer(next.request) });
       } catch (error) {
         if (!(error instanceof CommandError || error instanceof CommandBug)) throw error;
+        // The commands of a gesture before the refused one have run.
+        this.journal.report();
         this.post({ type: error instanceof CommandBug ? 'bug' : 'refusal', id: next.id, error: error.message });
       }
     }
@@ -156,22 +170,8 @@ export class RouterServer {
     const { header, journal, log } = this.scheduler;
     switch (request.type) {
       case 'command': {
-        // A fork can begin in the middle of a step.
-        await this.finishStep();
-        await this.playChallengeScript();
-        const wasByHand = this.scheduler.hand !== null;
-        // The window checks a click, but cannot foresee what the later lines of a text will do.
-        const forbidden = wasByHand ? whyAgainstRules(this.scheduler, request.command) : null;
-        if (forbidden !== null) throw new CommandError(forbidden);
-        const place = this.scheduler.command(request.command);
-        this.pauses.rearm();
-        await this.nodes.execute(null);
-        await this.finishStep();
-        await this.playChallengeScript();
-        if (wasByHand || this.scheduler.hand !== null) this.pause();
-        this.dirty = true;
+        const place = await this.journal.asOne(() => this.command(request.command, request.rest));
         this.journal.report();
-        for (const command of request.rest ?? []) await this.answer({ type: 'command', command });
         return place;
       }
       case 'playback':
@@ -225,6 +225,25 @@ export class RouterServer {
         await this.finishTrace();
         return this.scheduler.now;
     }
+  }
+
+  private async command(command: Command, rest: readonly Command[] = []): Promise<RunPlace> {
+    // A fork can begin in the middle of a step.
+    await this.finishStep();
+    await this.playChallengeScript();
+    const wasByHand = this.scheduler.hand !== null;
+    // The window checks a click, but cannot foresee what the later lines of a text will do.
+    const forbidden = wasByHand ? whyAgainstRules(this.scheduler, command) : null;
+    if (forbidden !== null) throw new CommandError(forbidden);
+    const place = this.scheduler.command(command);
+    this.pauses.rearm();
+    await this.nodes.execute(null);
+    await this.finishStep();
+    await this.playChallengeScript();
+    if (wasByHand || this.scheduler.hand !== null) this.pause();
+    this.dirty = true;
+    for (const next of rest) await this.command(next);
+    return place;
   }
 
   /** Pauses, then runs up to a virtual time, µs, or until there are more violations than `violationsMax`. */

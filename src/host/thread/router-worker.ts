@@ -6,7 +6,9 @@ import { withThreadData } from './spares.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ProgramNodes } from './program-nodes.ts';
 import { ThreadNodes } from './thread-nodes.ts';
+import { keepPulse } from './start-worker.ts';
 
+keepPulse();
 withThreadData((data: RouterWorkerData) =>
   serveRouter(parentPort!, data, protocolOf(data.header), programOf(data.header) === null ? ThreadNodes : ProgramNodes),
 );

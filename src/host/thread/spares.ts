@@ -3,6 +3,7 @@
  * lesson does at every step back. Each spare is used once, so every node gets a fresh heap.
  */
 import { parentPort, workerData, type Worker, type WorkerOptions } from 'node:worker_threads';
+import { SystemFailure } from '#util/system-failure.ts';
 
 /** Spares start this long after the last thread was taken, so that they do not delay its run, ms. */
 const REFILL_MS = 400;
@@ -53,7 +54,14 @@ export class SpareThreads {
   #refill(): void {
     for (const { idle, busy, startSpare } of this.#pools!.values()) {
       while (idle.size < busy.size) {
-        const spare = startSpare();
+        let spare: Worker;
+        try {
+          spare = startSpare();
+        } catch (error) {
+          // Spares only save time.
+          if (error instanceof SystemFailure) return;
+          throw error;
+        }
         // The thread that is started in place of a failed spare reports the same error.
         spare.on('error', () => idle.delete(spare)).unref();
         holdUntilExit(idle, spare);

@@ -4,8 +4,9 @@
  */
 import { readdirSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
-import { SHARE_ENV, Worker, type WorkerOptions } from 'node:worker_threads';
+import { SHARE_ENV, type Worker, type WorkerOptions } from 'node:worker_threads';
 import { SpareThreads } from './spares.ts';
+import { startWatchedWorker, startWorker } from './start-worker.ts';
 
 /** Ten steps of niceness give a thread a ninth of the normal CPU weight. */
 const LOWER_BY = 10;
@@ -17,10 +18,15 @@ const isBesideWindow = (process as { type?: string }).type === 'browser';
 
 export const spareThreads = new SpareThreads();
 
-export function spawnThread(entry: string, options: WorkerOptions, lowPriority = isBesideWindow): Worker {
+export function spawnThread(
+  entry: string,
+  options: WorkerOptions,
+  lowPriority = isBesideWindow,
+  create = startWorker,
+): Worker {
   const kind = JSON.stringify([entry, options.resourceLimits, lowPriority]);
   // A copy of the environment would miss the login shell's PATH, which the app adds when a program first starts.
-  return spareThreads.take(kind, options, (given) => start(entry, { ...given, env: SHARE_ENV }, lowPriority));
+  return spareThreads.take(kind, options, (given) => start(entry, { ...given, env: SHARE_ENV }, lowPriority, create));
 }
 
 export function spawnReplayer(entry: string, heapMb?: number): Worker {
@@ -28,14 +34,14 @@ export function spawnReplayer(entry: string, heapMb?: number): Worker {
     maxYoungGenerationSizeMb: YOUNG_HEAP_MB,
     ...(heapMb !== undefined && { maxOldGenerationSizeMb: heapMb }),
   };
-  return spawnThread(entry, { name: 'replayer', resourceLimits }, false);
+  return spawnThread(entry, { name: 'replayer', resourceLimits }, false, startWatchedWorker);
 }
 
-function start(entry: string, options: WorkerOptions, lowPriority: boolean): Worker {
-  if (!lowPriority) return new Worker(entry, options);
+function start(entry: string, options: WorkerOptions, lowPriority: boolean, create: typeof startWorker): Worker {
+  if (!lowPriority) return create(entry, options);
   // Set the priority from outside, because most of a thread's startup precedes its own code.
   const before = new Set(threads());
-  const worker = new Worker(entry, options);
+  const worker = create(entry, options);
   for (const thread of threads()) if (!before.has(thread)) lower(thread);
   return worker;
 }

@@ -21,6 +21,9 @@ import { programOf } from '#protocols/program/config.ts';
 import { withNames } from '#util/names.ts';
 import type { AllowedLaunch, FromRouter, NodeWorkerData, RouterWorkerData } from './messages.ts';
 import { RouterClient, type RouterOptions } from './router-client.ts';
+import { SystemFailure } from '#util/system-failure.ts';
+import { storageFailure, threadFailure } from '../computer-failures.ts';
+import { startWatchedWorker } from './start-worker.ts';
 
 export interface ThreadClusterOptions extends RouterOptions {
   /** The parent of the nodes' storage folders. It is emptied first. */
@@ -52,21 +55,21 @@ export class ThreadCluster extends RouterClient {
   private constructor(options: ThreadClusterOptions) {
     super(options, (data) => spawnRouter(options, data));
     this.options = options;
-    if (programOf(options.header) === null) this.startFirstThreads();
   }
 
-  /** @throws Error if the storage folder cannot be created */
+  /** @throws SystemFailure if the storage or a thread cannot be created */
   static async start(options: ThreadClusterOptions): Promise<ThreadCluster> {
-    // Use synchronous calls where possible: the event loop is slow while the app starts.
-    if (existsSync(options.directory)) await removeFolder(options.directory);
-    mkdirSync(options.directory, { recursive: true });
-    const { resume } = options;
-    if (resume !== undefined && programOf(options.header) === null) {
-      const up = new Set(resume.checkpoint.runners.map(([node]) => node));
-      const down = resume.checkpoint.disks.filter(([node]) => !up.has(node));
-      await Promise.all(down.map(([node, disk]) => writeDisk(directoryOf(options, node), disk)));
+    await prepareDisks(options).catch((error: unknown) => {
+      throw storageFailure(error, options.directory);
+    });
+    const cluster = new ThreadCluster(options);
+    try {
+      if (programOf(options.header) === null) cluster.startFirstThreads();
+    } catch (error) {
+      await cluster.close();
+      throw error;
     }
-    return new ThreadCluster(options);
+    return cluster;
   }
 
   override async inspect(node: NodeId): Promise<NodeInspection> {
@@ -95,7 +98,7 @@ export class ThreadCluster extends RouterClient {
       case 'terminate': {
         const thread = this.nodes.get(message.node);
         if (thread?.incarnation === message.incarnation) void thread.terminate();
-        else this.toRouter({ type: 'ended', node: message.node, incarnation: message.incarnation, error: '' });
+        else this.reportEnd(message.node, message.incarnation, 0);
         return;
       }
       default:
@@ -113,7 +116,12 @@ export class ThreadCluster extends RouterClient {
     // Wait until the previous thread, or a disk read, has closed the storage.
     await this.nodes.get(node)?.ended;
     await this.reads.get(node)?.catch(() => {});
-    if (!this.requests.closed) this.startThread(order);
+    try {
+      if (!this.requests.closed) this.startThread(order);
+    } catch (error) {
+      if (!(error instanceof SystemFailure)) throw error;
+      this.fail(error);
+    }
   }
 
   /** Starts the first node threads in parallel with the router's thread, without waiting for its request. */
@@ -153,21 +161,23 @@ export class ThreadCluster extends RouterClient {
       name: idOf(node),
       ...(nodeHeapMb === undefined ? {} : { resourceLimits: { maxOldGenerationSizeMb: nodeHeapMb } }),
     });
-    let reason = '';
-    worker.on('error', (error: Error & { code?: string }) => {
-      reason = error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'out of memory' : `${error.name}: ${error.message}`;
-    });
+    let cause: Error | undefined;
+    worker.on('error', (error: Error) => (cause = error));
     const ended = new Promise<void>((resolve) => {
       worker.on('exit', (code) => {
         resolve();
         // Remove it before notifying the router, so that a request to terminate it does not wait for another exit.
         if (this.nodes.get(node)?.worker === worker) this.nodes.delete(node);
-        const error = reason === '' ? `the thread ended with code ${code}` : reason;
-        this.toRouter({ type: 'ended', node, incarnation, error });
+        this.reportEnd(node, incarnation, cause ?? code);
       });
     });
     this.nodes.set(node, { terminate: () => terminateSafely(worker, terminationLock), incarnation, worker, ended });
     this.toRouter({ type: 'spawned', node, incarnation, port: port2 }, [port2]);
+  }
+
+  private reportEnd(node: NodeId, incarnation: number, cause: Error | number): void {
+    const failure = threadFailure(`the thread of ${idOf(node)}`, cause).text;
+    this.toRouter({ type: 'ended', node, incarnation, failure });
   }
 
   private readDisk(node: NodeId): Promise<NodeInspection['disk']> {
@@ -195,10 +205,17 @@ export class ThreadCluster extends RouterClient {
       );
     }
   }
+}
 
-  protected override onRouterEnded(reason: string, error: Error | null): void {
-    if (!this.requests.closed) for (const thread of this.nodes.values()) void thread.terminate();
-    super.onRouterEnded(reason, error);
+async function prepareDisks(options: ThreadClusterOptions): Promise<void> {
+  // Use synchronous calls where possible: the event loop is slow while the app starts.
+  if (existsSync(options.directory)) await removeFolder(options.directory);
+  mkdirSync(options.directory, { recursive: true });
+  const { resume } = options;
+  if (resume !== undefined && programOf(options.header) === null) {
+    const up = new Set(resume.checkpoint.runners.map(([node]) => node));
+    const down = resume.checkpoint.disks.filter(([node]) => !up.has(node));
+    await Promise.all(down.map(([node, disk]) => writeDisk(directoryOf(options, node), disk)));
   }
 }
 
@@ -215,7 +232,7 @@ function spawnRouter({ workers, directory, launch = null }: ThreadClusterOptions
   const transferList = replayer === undefined ? [] : [replayer as MessagePort];
   // A wall-clock program does not wait, so its router keeps normal priority.
   const lowPriority = program?.mode === 'wall-clock' ? false : undefined;
-  return spawnThread(workers.router, { workerData, name: 'router', transferList }, lowPriority);
+  return spawnThread(workers.router, { workerData, name: 'router', transferList }, lowPriority, startWatchedWorker);
 }
 
 function directoryOf({ directory }: ThreadClusterOptions, node: NodeId): string {

@@ -7,9 +7,10 @@ import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { FrameSource } from '../frames.ts';
 import { BatchExchange } from './exchange.ts';
 import type { RouterWorkerData, ToNodes } from './messages.ts';
-import { keyOf, NodeLink, reasonOf } from './node-link.ts';
+import { keyOf, NodeLink } from './node-link.ts';
 import type { NodeHost, RouterContext } from './nodes.ts';
 import { NodeWatchdog } from './watchdog.ts';
+import type { FailureText, SystemFailure } from '#util/system-failure.ts';
 
 export class ThreadNodes implements NodeHost {
   readonly scheduler: Scheduler;
@@ -18,11 +19,11 @@ export class ThreadNodes implements NodeHost {
   private readonly router: RouterContext;
   private readonly links = new Map<NodeId, NodeLink>();
   private readonly exchange: BatchExchange;
-  private readonly watchdog: NodeWatchdog;
+  private readonly watchdog = new NodeWatchdog();
   private readonly spawns = new Map<string, (link: NodeLink) => void>();
-  private readonly terminations = new Map<string, () => void>();
-  /** Nodes whose thread died unexpectedly. Their crashes are recorded before the next time slice. */
-  private readonly died: NodeLink[] = [];
+  private readonly terminations = new Map<string, (why: FailureText) => void>();
+  /** Why a thread ended unasked. The run cannot continue on these threads then. */
+  private failure: SystemFailure | null = null;
   private readonly late = (link: NodeLink): Promise<NodeOutput | null> =>
     this.watchdog.within(link, 'finish a step', link.whenDone());
 
@@ -32,19 +33,18 @@ export class ThreadNodes implements NodeHost {
     this.frames = observe ? new FrameSource(this.scheduler, run, resume?.world) : null;
     this.router = router;
     this.exchange = new BatchExchange(router.clock);
-    this.watchdog = new NodeWatchdog(router.clock);
   }
 
   get needsCollect(): boolean {
-    return this.died.length > 0;
+    return this.failure !== null;
   }
 
   onMessage(message: ToNodes): void {
     switch (message.type) {
       case 'spawned': {
         const link = new NodeLink(message.node, message.incarnation, message.port, this.exchange.bell.memory);
-        link.onEnded = () => {
-          this.died.push(link);
+        link.onEnded = (failure) => {
+          this.failure ??= failure;
           this.router.wake();
         };
         this.links.set(message.node, link);
@@ -53,10 +53,10 @@ export class ThreadNodes implements NodeHost {
         return;
       }
       case 'ended': {
-        this.terminations.get(keyOf(message))?.();
+        this.terminations.get(keyOf(message))?.(message.failure);
         this.terminations.delete(keyOf(message));
         const link = this.links.get(message.node);
-        if (link?.incarnation === message.incarnation) link.end(message.error);
+        if (link?.incarnation === message.incarnation) link.end(message.failure);
       }
     }
   }
@@ -68,16 +68,15 @@ export class ThreadNodes implements NodeHost {
   async execute(window: Window | null): Promise<void> {
     if (window !== null) {
       const outputs = await this.exchange.run(window.batches, this.links, this.late);
-      if (outputs.length < window.batches.length) this.abandon(window, outputs);
+      this.assertWorking();
       this.scheduler.merge(window, outputs);
       if (this.frames !== null) for (const output of outputs) this.frames.take(output);
-      if (this.needsCollect) await this.collect();
     }
     if (this.scheduler.operations.length > 0) await this.executeOperations();
   }
 
   async collect(): Promise<void> {
-    for (let dead = this.died.shift(); dead !== undefined; dead = this.died.shift()) await this.recordDeath(dead);
+    this.assertWorking();
   }
 
   async fetchViews(nodes: ReadonlySet<NodeId>): Promise<void> {
@@ -89,26 +88,12 @@ export class ThreadNodes implements NodeHost {
 
   async inspect(node: NodeId): Promise<NodeInspection | null> {
     const link = this.links.get(node);
-    if (!this.scheduler.stateOf(node).up || link === undefined || link.ended !== null) return null;
-    return this.watchdog.within(link, 'answer', link.inspect(this.scheduler.header.names)).then(
-      (inspection) => ({ up: true, ...inspection }),
-      () => null,
-    );
+    if (!this.scheduler.stateOf(node).up || link === undefined) return null;
+    return { up: true, ...(await this.watchdog.within(link, 'answer', link.inspect(this.scheduler.header.names))) };
   }
 
-  /** Discards the batches of nodes whose thread died, and records their crashes at the start of the time slice. */
-  private abandon(window: Window, outputs: readonly NodeOutput[]): void {
-    for (const batch of window.batches) {
-      if (outputs.some((output) => output.node === batch.node)) continue;
-      this.scheduler.command({ type: 'died', node: batch.node, error: reasonOf(this.links.get(batch.node)) });
-    }
-  }
-
-  private async recordDeath(link: NodeLink): Promise<void> {
-    const state = this.scheduler.nodes.get(link.node);
-    if (state?.up !== true || state.incarnation !== link.incarnation) return;
-    this.scheduler.command({ type: 'died', node: link.node, error: reasonOf(link) });
-    await this.executeOperations();
+  private assertWorking(): void {
+    if (this.failure !== null) throw this.failure;
   }
 
   private async executeOperations(): Promise<void> {
@@ -127,12 +112,12 @@ export class ThreadNodes implements NodeHost {
       if (this.frames?.stale.has(link.node) === true) await this.fetchViews(new Set([link.node]));
       this.links.delete(operation.node);
       link.onEnded = () => {};
-      await new Promise<void>((ended) => {
+      const why = await new Promise<FailureText>((ended) => {
         const about = { node: link.node, incarnation: link.incarnation };
         this.terminations.set(keyOf(about), ended);
         this.router.post({ type: 'terminate', ...about });
       });
-      link.end('crashed');
+      link.end(why);
       return;
     }
     const { setup, disk } = operation;
@@ -150,9 +135,8 @@ export class ThreadNodes implements NodeHost {
     return running.map(({ node, incarnation }) => this.started(node, incarnation));
   }
 
-  /** A thread that fails to start is later recorded as crashed. */
   private async started(node: NodeId, incarnation: number): Promise<void> {
     const link = await new Promise<NodeLink>((spawned) => this.spawns.set(keyOf({ node, incarnation }), spawned));
-    await this.watchdog.within(link, 'start', link.whenReady()).catch(() => {});
+    await this.watchdog.within(link, 'start', link.whenReady());
   }
 }

@@ -45,6 +45,7 @@ import { afterApply, IDLE_BACKEND, resultsDue, withResult } from './backend.ts';
 import type { RunnerData, SuspendedStep } from './data.ts';
 import { isSteady, SyncQueue } from './sync-queue.ts';
 import { textsOf, UNWATCHED, writeReport } from './report.ts';
+import { SystemFailure } from '#util/system-failure.ts';
 
 interface RunnerOptions {
   readonly protocol: AnyProtocol;
@@ -376,6 +377,7 @@ export class NodeRunner {
         effects = [...effects, ...rules!.onDurable(state)];
       }
     } catch (error) {
+      if (error instanceof SystemFailure) throw error;
       return this.crash('now', errorText(error, this.setup));
     }
     if (queue.isEmpty) return this.perform(effects, 0, before);

@@ -13,7 +13,7 @@ export const threads: RuleTable = {
     },
     {
       rule: 'a batch may take no more than 20 seconds',
-      edit: ['since >= NODE_TIMEOUT_MS', 'since >= 2 * NODE_TIMEOUT_MS'],
+      edit: ['waitedMs >= NODE_TIMEOUT_MS', 'waitedMs >= 2 * NODE_TIMEOUT_MS'],
       test: [
         'unit/host/thread/node-server.test.ts',
         'the watchdog ends a node after 20 seconds for one batch, and neither sooner nor after the batch',
@@ -30,23 +30,17 @@ export const threads: RuleTable = {
   ],
   'src/host/thread/thread-nodes.ts': [
     {
-      rule: 'a thread that ends in a batch is recorded as died',
-      edit: [
-        'if (outputs.length < window.batches.length) this.abandon(window, outputs);',
-        'window.batches.length > outputs.length && (this.died.length = 0);',
-      ],
+      rule: 'a thread that ends in a batch fails the run',
+      edit: ['this.assertWorking(); this.scheduler.merge', 'this.scheduler.merge'],
       test: [
         'unit/host/thread/router-server.test.ts',
-        'a node that times out on a batch is declared dead, and its late output is ignored',
+        'a node that times out on a batch fails the run at the moment before the batch',
       ],
     },
     {
-      rule: 'a thread that ends by itself is recorded as died',
-      edit: ['this.died.push(link);', ''],
-      test: [
-        'unit/host/thread/router-server.test.ts',
-        'a node that reports a failure dies with its error, cut to 2,000 characters',
-      ],
+      rule: 'a thread that ends by itself fails the run',
+      edit: ['this.failure ??= failure;', ''],
+      test: ['unit/host/thread/router-server.test.ts', 'a node whose thread ends while the run is idle fails the run'],
     },
   ],
   'src/host/thread/mailbox.ts': [

@@ -257,7 +257,7 @@ describe('a journal on a failing disk', () => {
       await journal.append(batchOf(third));
       await Promise.all(all);
       expect(problems).toHaveLength(1);
-      expect(problems[0]).toMatch(/: the disk (is full|reports an error)\. The run continues, and nothing is lost/);
+      expect(problems[0]).toMatch(/: the disk (is full|reports an error)\. Nothing is lost/);
       expect(recovered).toHaveBeenCalledOnce();
       expect(read(journal).branches[0]!.run.journal).toEqual([first, second, third]);
     },

@@ -57,6 +57,7 @@ import { afterCrash } from '../hand/standings.ts';
 import { stopTurn } from '../commands/stop.ts';
 
 export type { SchedulerStart, SchedulerState, Window } from './scheduler-state.ts';
+import { beat } from '#util/pulse.ts';
 
 /** Number of consecutive slices of virtual time without events after which the run counts as idle. */
 export const IDLE_WINDOWS_MAX = 100;
@@ -181,6 +182,7 @@ export class Scheduler implements Cluster {
    * @param single plan only one node step or one network event
    */
   plan(limit: number, single: boolean): Window | null {
+    beat();
     if (this.hand !== null) return this.now < limit ? (this.planByHand() ?? this.planScriptByHand()) : null;
     for (;;) {
       const at = this.nextTime();

@@ -107,15 +107,14 @@ it('an output goes by port if the router leaves while the node writes it', () =>
 
 it('the watchdog ends a node after 20 seconds for one batch, and neither sooner nor after the batch', async () => {
   let now = 0;
-  const watchdog = new NodeWatchdog(() => now);
+  const watchdog = new NodeWatchdog();
   const interval = vi.spyOn(globalThis, 'setInterval').mockReturnValueOnce({ unref() {} } as never);
   const ended: string[] = [];
-  const linkOf = (name: string) => ({ end: () => ended.push(name) }) as unknown as NodeLink;
+  const linkOf = (name: string) => ({ node: 1, end: () => ended.push(name) }) as unknown as NodeLink;
   await watchdog.within(linkOf('prompt'), 'finish a step', Promise.resolve());
   void watchdog.within(linkOf('hung'), 'finish a step', new Promise(() => {}));
   const endedAt = (ms: number) => {
-    now = ms;
-    interval.mock.calls[0]![0]();
+    for (; now + 1000 <= ms; now += 1000) interval.mock.calls[0]![0]();
     return [...ended];
   };
   expect([endedAt(19_999), endedAt(20_000)]).toEqual([[], ['hung']]);

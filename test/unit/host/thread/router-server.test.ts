@@ -72,82 +72,53 @@ describe('a node', () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval'] }));
   afterEach(() => void vi.useRealTimers());
 
-  it('a node that times out on a batch is declared dead, and its late output is ignored', async () => {
-    const cluster = new FakeCluster(header);
-    await cluster.ask({ type: 'runUntil', until: MS });
-    const { nodes } = cluster;
-    nodes.get(1)!.behaviour = 'silent';
-    await cluster.ask({ type: 'command', command: { type: 'propose', node: 1, value: puppetScript(['note', 'x']) } });
-    await cluster.ask({ type: 'command', command: { type: 'propose', node: 2, value: puppetScript(['note', 'y']) } });
-    const done = cluster.ask({ type: 'runUntil', until: 2 * MS });
-    await new Promise((resume) => setTimeout(resume, 20));
-    vi.advanceTimersByTime(1000);
-    cluster.clock.ms = 20_001;
-    vi.advanceTimersByTime(1000);
-    await done;
-    expect(await died(cluster)).toEqual([[1, 'did not finish a step within 20 s']]);
-    nodes.get(1)!.say({
-      type: 'output',
-      node: 1,
-      bytes: new Uint8Array([99]),
-      nextDue: 5,
-      blockedUntil: 0,
-      busy: false,
-      view: null,
+  async function timedOut(asked: Promise<unknown>): Promise<string> {
+    let reason = '';
+    asked.catch((error: Error) => (reason = error.message));
+    await eventually(() => {
+      vi.advanceTimersByTime(20_000);
+      expect(reason).not.toBe('');
     });
-    await cluster.ask({ type: 'command', command: { type: 'restart', node: 1, disk: 'kept' } });
-    await cluster.ask({ type: 'runUntil', until: 3 * MS });
-    expect(await cluster.ask({ type: 'inspect', node: 1 })).toMatchObject({ up: true });
-  });
+    return reason;
+  }
 
-  it('a node that reports a failure dies with its error, cut to 2,000 characters', async () => {
-    const cluster = new FakeCluster(header);
-    await cluster.ask({ type: 'runUntil', until: MS });
-    const node = cluster.nodes.get(2)!;
-    node.behaviour = 'silent';
-    await cluster.ask({ type: 'command', command: { type: 'propose', node: 2, value: puppetScript(['note', 'x']) } });
-    const done = cluster.ask({ type: 'runUntil', until: 2 * MS });
-    node.say({ type: 'failed', error: 'e'.repeat(5000) });
-    await done;
-    expect(await died(cluster)).toEqual([[2, 'e'.repeat(2000)]]);
-  });
-
-  it('a node that fails to start is down before the next request', async () => {
-    const cluster = new FakeCluster(header);
-    await cluster.ask({ type: 'runUntil', until: MS });
-    await cluster.ask({ type: 'command', command: { type: 'crash', node: 1, point: 'now' } });
-    cluster.silent.add(1);
-    const restarted = cluster.ask({ type: 'command', command: { type: 'restart', node: 1, disk: 'kept' } });
-    await eventually(() => expect(cluster.nodes.get(1)!.incarnation).toBe(2));
-    cluster.end(1, 2, 'no disk');
-    await restarted;
-    expect(await cluster.ask({ type: 'inspect', node: 1 })).toBeNull();
-    expect(await died(cluster)).toEqual([[1, 'no disk']]);
-  });
-
-  it('a node that times out while starting is declared dead', async () => {
-    const cluster = new FakeCluster(header);
-    await cluster.ask({ type: 'runUntil', until: MS });
-    await cluster.ask({ type: 'command', command: { type: 'crash', node: 1, point: 'now' } });
-    cluster.silent.add(1);
-    const restarted = cluster.ask({ type: 'command', command: { type: 'restart', node: 1, disk: 'kept' } });
-    await eventually(() => expect(cluster.nodes.get(1)!.incarnation).toBe(2));
-    cluster.clock.ms = 20_001;
-    vi.advanceTimersByTime(1000);
-    await restarted;
-    expect(await died(cluster)).toEqual([[1, 'did not start within 20 s']]);
-  });
-
-  it('a node that times out on an inspection is declared dead', async () => {
+  it('a node that times out on a batch fails the run at the moment before the batch', async () => {
     const cluster = new FakeCluster(header);
     await cluster.ask({ type: 'runUntil', until: MS });
     cluster.nodes.get(1)!.behaviour = 'silent';
-    const looked = cluster.ask({ type: 'inspect', node: 1 });
-    await new Promise((resume) => setTimeout(resume, 5));
-    cluster.clock.ms = 20_001;
-    vi.advanceTimersByTime(1000);
-    expect(await looked).toBeNull();
-    expect(await died(cluster)).toEqual([[1, 'did not answer within 20 s']]);
+    await cluster.ask({ type: 'command', command: { type: 'propose', node: 1, value: puppetScript(['note', 'x']) } });
+    const { now, events } = await cluster.status();
+    expect(await timedOut(cluster.ask({ type: 'runUntil', until: 2 * MS }))).toBe(
+      'the thread of n1 did not finish a step within 20 s',
+    );
+    expect(cluster.routerMessages.at(-2)).toMatchObject({ entries: [], end: { at: now, seq: events } });
+  });
+
+  it('a node whose thread ends while the run is idle fails the run', async () => {
+    const cluster = new FakeCluster(header);
+    await cluster.ask({ type: 'runUntil', until: MS });
+    const asked = cluster.status();
+    cluster.end(2, 1, 'worn out');
+    await expect(asked).rejects.toThrow('worn out');
+  });
+
+  it('a node that times out while starting takes back the whole gesture', async () => {
+    const cluster = new FakeCluster(header);
+    await cluster.ask({ type: 'runUntil', until: MS });
+    cluster.silent.add(1);
+    const rest = [{ type: 'restart', node: 1, disk: 'kept' }] as const;
+    const asked = cluster.ask({ type: 'command', command: { type: 'crash', node: 1, point: 'now' }, rest });
+    expect(await timedOut(asked)).toBe('the thread of n1 did not start within 20 s');
+    expect(cluster.routerMessages.flatMap((one) => (one.type === 'journal' ? one.entries : []))).toEqual([]);
+  });
+
+  it('a node that times out on an inspection fails the run', async () => {
+    const cluster = new FakeCluster(header);
+    await cluster.ask({ type: 'runUntil', until: MS });
+    cluster.nodes.get(1)!.behaviour = 'silent';
+    expect(await timedOut(cluster.ask({ type: 'inspect', node: 1 }))).toBe(
+      'the thread of n1 did not answer within 20 s',
+    );
   });
 
   it('a node survives the late exit of its previous thread', async () => {

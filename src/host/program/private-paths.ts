@@ -1,0 +1,31 @@
+import { realpathSync } from 'node:fs';
+import { dirname, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+/**
+ * Returns a function that removes this computer's folders from a program's log, such as a stack trace. The log is saved
+ * in run files, which are shared, and those folders can hold the names of the user and the computer.
+ */
+export function pathRemover(node: string, project: string, home = process.env.HOME ?? process.env.USERPROFILE) {
+  const names = new Map<string, string>();
+  for (const [folder, name] of [
+    [home, '~'],
+    [project, '.'],
+    [node, '$SYNOD_NODE_DIR'],
+  ] as const) {
+    if (!folder || folder === dirname(folder)) continue;
+    for (const path of [folder, realPath(folder)])
+      for (const form of [path, path.replaceAll(sep, '/'), pathToFileURL(path).href]) names.set(form, name);
+  }
+  const forms = [...names.keys()].sort((a, b) => b.length - a.length).map((form) => form.replace(/\W/g, '\\$&'));
+  const pattern = new RegExp(`(?<![\\w.-])(?:${forms.join('|')})(?![\\w-]|\\.\\w)`, 'g');
+  return (text: string): string => text.replace(pattern, (found) => names.get(found)!);
+}
+
+function realPath(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
+  }
+}

@@ -1,0 +1,69 @@
+/**
+ * Preloaded with --require, this makes one part of the computer fail under the built Synod. FAILURE is `PART HOW`:
+ *   node, router, job, program   a thread that `exits`, `hangs` or `cannot-start`
+ *   disk, read, write, spawn     a system call that fails with a code, such as ENOSPC
+ * `disk` is a node's storage. `read` and `write` concern the paths that contain FAILING_PATH.
+ */
+const { basename } = require('node:path');
+const threads = require('node:worker_threads');
+
+const [part, how] = process.env.FAILURE.split(' ');
+const { name = 'main', hung = new Int32Array(new SharedArrayBuffer(4)) } = threads.getEnvironmentData('failing') ?? {};
+const LEVEL_TEXTS = { ENOSPC: 'No space left on device', EIO: 'Input/output error', EMFILE: 'Too many open files' };
+
+function raise(message, code, syscall) {
+  throw Object.assign(new Error(message), { code, ...(syscall && { syscall }) });
+}
+
+function before(object, method, hook) {
+  const original = object[method];
+  object[method] = function (...args) {
+    hook(...args);
+    return original.apply(this, args);
+  };
+}
+
+/** Fails from the given call on, so that work is under way. */
+function failFrom(call) {
+  let calls = 0;
+  return () => {
+    if (++calls < call) return;
+    if (part === 'disk') raise(`IO error: 000003.log: ${LEVEL_TEXTS[how]}`, 'LEVEL_IO_ERROR');
+    if (how === 'exits') return calls === call && process.exit(3);
+    Atomics.store(hung, 0, 1);
+    Atomics.wait(hung, 0, 1);
+  };
+}
+
+/** Once a thread hangs, the time of this one races, so that the test need not wait for a timeout. */
+function hurry() {
+  const [interval, wait, now] = [setInterval, Atomics.wait, performance.now.bind(performance)];
+  let skipped = 0;
+  performance.now = () => now() + (skipped += 100 * hung[0]);
+  Atomics.wait = (cells, index, value, ms) => wait(cells, index, value, hung[0] ? 1 : ms);
+  if (part !== 'program') globalThis.setInterval = (tick) => interval(() => hung[0] && tick(), 10);
+}
+
+threads.Worker = class extends threads.Worker {
+  constructor(entry, options) {
+    const child = basename(entry, '-worker.cjs');
+    if (child === part && how === 'cannot-start') raise('EAGAIN', 'ERR_WORKER_INIT_FAILED');
+    threads.setEnvironmentData('failing', { name: child, hung });
+    super(entry, { ...options, execArgv: ['--require', __filename] });
+  }
+};
+
+if (name === 'node' && (part === 'node' || part === 'disk'))
+  before(require('classic-level').ClassicLevel.prototype, 'batch', failFrom(3));
+else if (name === part) before(threads.MessagePort.prototype, 'postMessage', failFrom(part === 'job' ? 1 : 6));
+else if (how === 'hangs' && (part !== 'node' || name === 'router')) hurry();
+
+if (part === 'spawn')
+  before(require('node:child_process'), 'spawn', (_, options) => options.cwd && raise(how, how, 'spawn'));
+
+const files = require('node:fs/promises');
+for (const method of { read: ['readFile', 'open'], write: ['open', 'writeFile'] }[part] ?? []) {
+  const original = files[method];
+  files[method] = async (path, ...rest) =>
+    String(path).includes(process.env.FAILING_PATH) ? raise(how, how, part) : original(path, ...rest);
+}
