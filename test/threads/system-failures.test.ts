@@ -12,7 +12,7 @@ import { POSIX } from '../support/system.ts';
 
 const CLI = join(outDir, 'cli', 'cli.cjs');
 const PRELOAD = join(root, 'test', 'support', 'failing-computer.cjs');
-const SCENARIO = 'synod: 1\nprotocol: raft\nnodes: 3\nclients: 1\nseed: 1\nuntil: 20 s\n';
+const SCENARIO = 'synod: 1\ntitle: No faults\nprotocol: raft\nnodes: 3\nclients: 1\nseed: 1\nuntil: 20 s\n';
 let folder: string;
 
 /** @param entry a command line, or a call of the library */

@@ -67,7 +67,7 @@ describe('a disk that cannot be opened', () => {
     const { restart, disk } = await crashed();
     rmSync(disk, { recursive: true });
     writeFileSync(disk, 'no folder');
-    await expect(restart()).rejects.toThrow(/files cannot be kept in .*in the way/);
+    await expect(restart()).rejects.toThrow(/files cannot be kept in .*not a folder/);
   });
 
   it('a locked disk fails the run', SLOW, async () => {
