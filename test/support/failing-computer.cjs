@@ -53,9 +53,14 @@ threads.Worker = class extends threads.Worker {
   }
 };
 
-if (name === 'node' && (part === 'node' || part === 'disk'))
-  before(require('classic-level').ClassicLevel.prototype, 'batch', failFrom(3));
-else if (name === part) before(threads.MessagePort.prototype, 'postMessage', failFrom(part === 'job' ? 1 : 6));
+if (name === 'node' && (part === 'node' || part === 'disk')) {
+  // LevelDB's JavaScript is bundled, so only its native module can be reached.
+  const { dlopen } = process;
+  process.dlopen = (module, ...rest) => {
+    dlopen(module, ...rest);
+    before(module.exports, 'batch_do', failFrom(3));
+  };
+} else if (name === part) before(threads.MessagePort.prototype, 'postMessage', failFrom(part === 'job' ? 1 : 12));
 else if (how === 'hangs' && (part !== 'node' || name === 'router')) hurry();
 
 if (part === 'spawn')

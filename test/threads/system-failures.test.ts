@@ -31,7 +31,8 @@ function run(entry: string, failure = 'none', path = 'failing') {
 /** Runs a command whose files really cannot grow beyond a few blocks. */
 function runLimited(entry: string, redirection = '') {
   const script = `ulimit -f 2; exec "$@" ${redirection}`;
-  const options = { cwd: folder, env: { ...process.env, TMPDIR: folder }, encoding: 'utf8' } as const;
+  // The tests' compile cache would hit the limit first.
+  const options = { cwd: folder, env: { ...process.env, NODE_OPTIONS: '', TMPDIR: folder }, encoding: 'utf8' } as const;
   return spawnSync('sh', ['-c', script, 'sh', process.execPath, ...argumentsOf(entry)], options);
 }
 

@@ -255,7 +255,7 @@ export class ResumingCluster implements ClusterHandle {
     });
     this.#threads = this.#listenTo(threads);
     if (this.#isClosed) return threads.close().then(() => this.#engine.discard(this.#options.directory));
-    await threads.status();
+    await (hasBegun || this.#playback.playing ? threads.status() : threads.step(true));
     // The replayer may have failed meanwhile too.
     await this.#replayer.overview();
   }
