@@ -66,7 +66,7 @@ const servers = computed(() => {
   const rows = table.value?.rows ?? [];
   return rows.map((row) => ({
     node: row.node,
-    text: rowText(row, logExtent(rows).applied, slotWord(run.protocol)),
+    text: rowText(row, logExtent(rows).applied, slotWord(run.protocol), run.face.isOpaque),
     style: box(table.value!.nameLeft - 8, row.y, table.value!.left - table.value!.nameLeft + 4, row.height),
   }));
 });

@@ -159,9 +159,9 @@ export function slotFactsText(
   return `${slotName} ${slot}, ${at}${what}${how}${by}${where}`;
 }
 
-export function rowText(row: TableRow, furthest: number, slotName: string): string {
+export function rowText(row: TableRow, furthest: number, slotName: string, isOpaque = false): string {
   const { node, up, leading, memberStatus, snapshot, applied, highest } = row;
-  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : faceIn(world).isOpaque ? ', down' : ', down; on its disk'}`;
+  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : isOpaque ? ', down' : ', down; on its disk'}`;
   if (row.isUnreported) return `${nameOf(node)}${up ? '' : ', down'}: no log reported`;
   if (memberStatus === null) return `${who}: highest known ${slotName} is ${highest}`;
   const state = memberStatus === 'member' ? '' : `${memberStatus}, without a vote; `;

@@ -6,7 +6,7 @@ import { messageAliases } from '../../paxos-family/message-aliases.ts';
 import type { ProgramConfig } from '../config.ts';
 import type { ProgramMessage } from '../messages.ts';
 import { ballotText } from '../paxos/ballot.ts';
-import { labelKinds, type BallotLabel } from '../paxos/label.ts';
+import { labelKinds, mainLabel } from '../paxos/label.ts';
 import { obstacles } from './obstacles.ts';
 import { outcome } from './outcome.ts';
 import { planPhase } from './phases.ts';
@@ -14,11 +14,6 @@ import { RETRY_TIMERS, whyNoProposal } from './prepare.ts';
 import { storeRequests } from './requests.ts';
 import { allSaid, labelsOn, rankMeant, voterState } from './said.ts';
 import { shownValue, shownVote } from './words.ts';
-
-/** A promise may travel with a vote, which then names the message. */
-function mainLabel({ labels = [] }: ProgramMessage): BallotLabel | undefined {
-  return labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
-}
 
 function kindNamed(typed: string): string | undefined {
   const name = matchName(typed.replace(/s$/i, ''), [...labelKinds, ...Object.keys(messageAliases)]);
@@ -44,7 +39,7 @@ const labels: LabelRules<ProgramConfig> = {
 
 const shared = {
   placeOf(message: ProgramMessage) {
-    const label = mainLabel(message);
+    const label = mainLabel(message.labels);
     // A step cannot spell a round that was taken from a clock, nor an instance that is a key.
     return {
       rank: label && label.rank.round <= STEP_ROUND_MAX ? label.rank : undefined,
@@ -52,7 +47,7 @@ const shared = {
     };
   },
   gistOf(message: ProgramMessage) {
-    const { value, vote, promised } = mainLabel(message) ?? {};
+    const { value, vote, promised } = mainLabel(message.labels) ?? {};
     if (value !== undefined) return shownValue(value);
     return vote ? shownVote(vote) : promised && `promised ${ballotText(promised)}`;
   },

@@ -52,7 +52,7 @@ export function labelIn(event: { readonly label: string }): Label {
 }
 
 /** Returns the label that gives a message its kind. A promise may travel with a vote. */
-export function mainLabel(labels: readonly BallotLabel[]): BallotLabel | undefined {
+export function mainLabel(labels: readonly BallotLabel[] = []): BallotLabel | undefined {
   return labels.find(({ is }) => is === 'accept' || is === 'accepted') ?? labels[0];
 }
 

@@ -40,7 +40,8 @@ export function say(turn: PuppetTurn, label: BallotLabel): void {
   } else if (is !== 'nack' && how !== 'saved' && chosen === null) {
     const wanted = paxos.open.find((open) => open.slot === slot)?.value ?? '';
     const fresh = { ballot: rank, wanted, promises: [], accepts: [], overtaken: proposing?.overtaken ?? 0 };
-    const base: OwnProposing = proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
+    const base: Omit<OwnProposing, 'phase' | 'value'> =
+      proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
     // The views take a value other than the wanted one as forced, which only a reported vote can show.
     const isForced = wanted !== '' && value === base.reportedValue;
     change(paxos, slot, { proposing: { ...base, phase: is, value, wanted: isForced ? wanted : (value ?? wanted) } });
