@@ -48,18 +48,19 @@ export function foreignKind(bytes: Buffer): string | undefined {
  */
 export function decode(bytes: Buffer): { readonly text: string; readonly warnings: readonly string[] } {
   try {
-    return { text: withoutFences(fileText(bytes)), warnings: [] };
+    return { text: withoutPastedMarks(fileText(bytes)), warnings: [] };
   } catch (error) {
     if (!(error instanceof EncodingError) || error.line === null) throw error;
     // Unless it streams, the decoder of some versions of Node reads Latin-1, which has no curly quotes or dashes.
     const text = new TextDecoder('windows-1252').decode(bytes, { stream: true });
     return {
-      text: withoutFences(text),
+      text: withoutPastedMarks(text),
       warnings: [`line ${error.line} is not UTF-8, so the file was read as Windows-1252`],
     };
   }
 }
 
-function withoutFences(text: string): string {
-  return text.replace(/^(?:```|~~~)\w*[ \t]*$/gm, '');
+/** Removes the colour codes of a terminal, and the code fences of a web page. */
+function withoutPastedMarks(text: string): string {
+  return text.replace(/\p{Cc}(?<!\s)\[[\d;]*m/gu, '').replace(/^(?:```|~~~)\w*[ \t]*$/gm, '');
 }

@@ -61,6 +61,7 @@ test('a solution is graded whatever its name and encoding', async () => {
     'run.synod.txt': RUN,
     'run.zip': RUN,
     '.hidden/run': RUN,
+    'coloured.txt': `\x1B[32m${STEP}\x1B[0m`,
     'steps.synod': STEP,
     'fenced.md': `\`\`\`text\r\n${STEP}\`\`\`\r\n`,
     'ansi.txt': Buffer.from(`\xDCbung 5\n\n\x95 ${STEP}`, 'latin1'),

@@ -114,7 +114,7 @@ describe('a typed answer', () => {
     'Thanks!',
     '学生 5',
     '***',
-  ])('%j is prose', (line) => {
+  ])('%j is prose', SLOW, (line) => {
     for (const { row, text } of around(line))
       expect(readAnswer(raft, text, 'a')).toMatchObject({
         lines: { length: 3 },
@@ -149,6 +149,11 @@ describe('a typed answer', () => {
     'a clinet asks B to put x = 2',
     'put x = 2',
     'hael',
+    '"B is asked to put x = 2"',
+    '`B crashes`',
+    '<li>_B crashes_</li>',
+    '| 3 | B crashes |',
+    'And after a long while B is asked to put x',
     'al talk',
     'all tlak',
     'and C',
@@ -156,7 +161,7 @@ describe('a typed answer', () => {
     'let it rnu',
     'wiat',
     '{ type: crsh }',
-  ])('%j looks like a step, and is never skipped', (line) => {
+  ])('%j looks like a step, and is never skipped', SLOW, (line) => {
     for (const { row, text } of around(line))
       expect(() => readAnswer(raft, `Student 5\n${text}`, 'a')).toThrow(`line ${row + 1}: `);
   });

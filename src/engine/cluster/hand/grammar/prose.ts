@@ -22,6 +22,8 @@ const STATIVE =
 const MORE_VERBS = ['becomes', 'asked', 'asks', 'puts', 'writes', 'reads', 'appends', 'chosen'];
 /** A wrong or doubled name. `a`, `I` and `Q1` have other uses. */
 const NAME_LIKE = /^(?![aIiQ])([A-Za-z])\1?\d{0,2}$/;
+/** Quotes, tags, emphasis, table borders and colour codes, none of which must hide a step. */
+const MARKUP = /<\/?[a-z]+\/?>|\\[a-z]+|\p{Cc}(?:\[[\d;]*m)?|["“”„‘«»`*_$\\]|^\s*['|]|['’|]\s*$/gu;
 const LIST_MARK = /^\s*(?:step\s*\d|\(?\d{1,3}[.):]\s|[-*•–]\s)/i;
 /** A step's verb is among its first words, and few steps are longer than this. */
 const [VERB_REACH, REPAIR_WORDS_MAX] = [4, 14];
@@ -66,7 +68,11 @@ export class ProseFinder {
   }
 
   #wordsIn(row: string): Word[] {
-    const [bare] = withoutLabel(row.slice(0, STEP_LENGTH_MAX), (word) => this.#roster.node(word) !== null);
+    const plain = row
+      .slice(0, STEP_LENGTH_MAX)
+      .replace(/\p{Cf}/gu, '')
+      .replace(MARKUP, ' ');
+    const [bare] = withoutLabel(plain, (word) => this.#roster.node(word) !== null);
     const words = wordsOf(bare!);
     return LEAD_INS.includes(words[0]?.key ?? '') ? words.slice(1) : words;
   }
@@ -147,8 +153,12 @@ export class ProseFinder {
       nodes.length > 0 ||
       clause.some(({ key, text }) => NAME_LIKE.test(text) || this.#roster.role(key) || this.#roster.kind(key));
     if (hasVerb && hasActor) return true;
+    const verbAfter = (at: number): string => clause.slice(at + 1).find(({ key }) => key !== 'is')?.key ?? '';
     // As in `In the very end, B crashes`.
-    return clause.some((word, at) => this.#isNode(word) && this.#isNearStep(clause.slice(at)));
+    return clause.some(
+      (word, at) =>
+        this.#isNode(word) && (this.#nodeVerbs.includes(verbAfter(at)) || this.#isNearStep(clause.slice(at))),
+    );
   }
 }
 
