@@ -137,6 +137,8 @@ export interface TestOptions extends ProgramOptions, Strictness {
   /** Real time for the whole test; by default 60. */
   readonly seconds?: number;
   readonly nodes?: number;
+  /** For a program that proposes by itself: committing a value then counts as serving. */
+  readonly clients?: 0;
   /** The seed of the faults; by default 1. */
   readonly seed?: number;
   /** Further faults, as `synod help test` names them. */

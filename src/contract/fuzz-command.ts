@@ -30,11 +30,12 @@ export function commandLineOf(
   ].join(' ');
 }
 
-function optionsOf({ command, firstName, faults, transport }: ProgramTarget, windows: boolean) {
+function optionsOf({ command, firstName, clients, faults, transport }: ProgramTarget, windows: boolean) {
   return {
     program: shellWord(command, windows),
     'first-name': firstName === 0 ? 'n0' : null,
     transport,
+    clients,
     without: usualFaults.filter((fault) => !faults.includes(fault)).join(',') || null,
     with: extraFaults.filter((fault) => faults.includes(fault)).join(',') || null,
   };

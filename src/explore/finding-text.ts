@@ -34,7 +34,9 @@ export function findingText(
   const machine = protocolNamed(protocol);
   const { deed, rule } = tellViolations(machine, [{ check, text: first.replace(/\.$/, '') }]);
   const headline = headlines[check] ?? breachHeadline(machine, { check, slot, text });
-  return { headline, deed, rule: rule === null ? '' : ruleSentence(rule), details };
+  const sentence = rule === null ? '' : ruleSentence(rule);
+  // A program's explanation may state the rule itself.
+  return { headline, deed, rule: sentence, details: details[0] === sentence ? details.slice(1) : details };
 }
 
 /** The one sentence that names the checks, as `--only` and `expect` take them. */

@@ -11,6 +11,8 @@ from synod_paxos import Paxos, run
 
 VARIANT = next((word[10:] for word in sys.argv if word.startswith("--variant=")), "plain")
 NUMBERED = VARIANT in ("ballot-shared", "numbered-from-zero")
+# As in the paper, these report the highest vote below the ballot. A proposer's own vote then does not hide its reuse.
+KEEPS_VOTES = VARIANT in ("keeps-all-votes", "ballot-reused-after-timeout")
 
 
 class Variant(Paxos):
@@ -85,7 +87,7 @@ class Variant(Paxos):
     def on_prepare(self, body, proposer):
         if self.refuses(body, proposer) or (VARIANT == "vote-without-prepare" and self.random.random() < 0.1):
             return
-        votes = [vote for vote in self.votes if VARIANT != "keeps-all-votes" or vote["ballot"] < body["ballot"]]
+        votes = [vote for vote in self.votes if not KEEPS_VOTES or vote["ballot"] < body["ballot"]]
         vote = max(votes, key=lambda vote: vote["ballot"], default=None)
         if vote and VARIANT == "reports-promised-ballot":
             vote = {**vote, "ballot": self.promised}
@@ -97,7 +99,7 @@ class Variant(Paxos):
         if VARIANT != "promise-not-compared" and self.refuses(body, proposer):
             return
         ballot, vote = body["ballot"], {"ballot": body["ballot"], "value": body["value"]}
-        self.votes = (self.votes if VARIANT == "keeps-all-votes" else []) + [vote]
+        self.votes = (self.votes if KEEPS_VOTES else []) + [vote]
         if VARIANT == "promise-with-vote":
             self.promised = [ballot[0] + 1, ballot[1]]
         elif VARIANT not in ("lower-vote-overwrites", "keeps-all-votes"):

@@ -24,6 +24,8 @@ async function open(finding: LabFinding): Promise<void> {
 function name({ headline, seed }: LabFinding): string {
   return `${headline}${seed === null ? '' : `, seed ${seed}`}`;
 }
+/** The rows of a table in an explanation, whose columns need a fixed-width font. */
+const TABLE = /\n((?: {2}\S+ +\| .*\n){2,})/;
 const isWindows = navigator.platform.startsWith('Win');
 </script>
 
@@ -36,7 +38,10 @@ const isWindows = navigator.platform.startsWith('Win');
           >seed {{ finding.seed }}</span
         >
       </p>
-      <p class="text selectable">{{ withMoments(finding.violation.text) }}</p>
+      <template v-for="(part, i) in withMoments(finding.violation.text).split(TABLE)" :key="i">
+        <pre v-if="i % 2 === 1" class="table mono selectable" tabindex="0">{{ part }}</pre>
+        <p v-else class="text selectable">{{ part }}</p>
+      </template>
       <p class="size small-print flex-row flex-wrap">
         <span v-if="finding.before !== null"><span class="sr-only">was: </span>{{ sizeText(finding.before) }}</span>
         <ArrowRight v-if="finding.before !== null" class="arrow" role="img" aria-label="shrunk to:" />
@@ -103,6 +108,12 @@ li {
 .text {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
+}
+
+.table {
+  margin: 0;
+  overflow-x: auto;
+  font-size: var(--size-s);
 }
 
 .size {

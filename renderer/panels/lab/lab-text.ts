@@ -1,6 +1,6 @@
 import { failedChecksText } from '#explore/finding-text.ts';
 import type { LabUpdate, LabRequest } from '#contract/index.ts';
-import { uncheckedInJob } from '#explore/fuzz/program/target.ts';
+import { requestNoun, uncheckedInJob } from '#explore/fuzz/program/target.ts';
 import type { RunSize } from '#explore/job.ts';
 import { coverageText as reachedText } from '#explore/test/coverage.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
@@ -89,8 +89,12 @@ function programText({ request, progress, sometimes }: LabJobState): string {
   if (request.type !== 'fuzz' || !request.program) return '';
   const count = (wanted: string): number => progress.counts.find(({ name }) => name === wanted)?.value ?? 0;
   const percent = Math.floor((100 * count('answered')) / (count('operations') || 1));
-  const unchecked = uncheckedInJob((wanted) => sometimes.some(({ name, seen }) => seen && name === wanted));
-  return [` ${percent} % of the operations were answered.`, ...unchecked].join(' ');
+  const unchecked = uncheckedInJob(
+    request.program,
+    Object.fromEntries(sometimes.map(({ name, seen }) => [name, seen])),
+  );
+  const noun = requestNoun(request.program);
+  return [noun ? ` ${percent} % of the ${noun}s were answered.` : '', ...unchecked].join(' ');
 }
 
 function searchVerdict(job: LabJobState, { here, statesMax }: LabRequest & { readonly type: 'explore' }): LabVerdict {

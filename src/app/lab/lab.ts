@@ -110,10 +110,14 @@ export class Lab {
     const faults = (config.mode === 'lock-step' ? programFaults : wallClockFaults).filter(
       (fault) => wanted.includes(fault) && !(tcp && fault === 'duplication'),
     );
-    const program = { command: launch.command, firstName: config.firstName, faults, ...tcp };
+    const { instances, mode } = config;
+    // A lab's election finding has no clients either, but its test needs them.
+    const isAlone = header.clients === 0 && mode === 'lock-step' && goLabOf(launch.command) === null;
+    const workload = instances === undefined ? isAlone && ({ clients: 0 } as const) : { instances };
+    const program = { command: launch.command, firstName: config.firstName, faults, ...workload, ...tcp };
     // A program that was started with one server may not support a larger cluster.
     const size = header.nodes.length === 1 && { nodes: 1 };
-    return { target: { protocol: PROGRAM, mutant: null, ...size, program }, mode: config.mode, launch };
+    return { target: { protocol: PROGRAM, mutant: null, ...size, program }, mode, launch };
   }
 
   /**

@@ -7,7 +7,7 @@ import { whyUnavailable } from '#protocols/program/availability.ts';
 import { Refusal } from '#util/refusal.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
-import type { FuzzOptions, ListMutantsOptions, MergeOptions } from './options.ts';
+import { assertChecksApply, type FuzzOptions, type ListMutantsOptions, type MergeOptions } from './options.ts';
 import {
   describeFinding,
   describeProgress,
@@ -20,6 +20,7 @@ import {
 } from './report.ts';
 import { fuzzShards, mergedSummary, optionsForResume, shardRequestOf } from './shard.ts';
 import { warn, write } from '../output.ts';
+import { withTraits } from '#headless/options/faults.ts';
 import { withProgram } from '#headless/program/launch.ts';
 import { loadResume, type Resume } from '../jobs/resume.ts';
 import { readShards } from '../jobs/shards.ts';
@@ -38,10 +39,12 @@ export async function fuzz(given: FuzzOptions): Promise<number> {
   return withProgram(
     launch,
     { nodes, firstName: program.firstName, signal },
-    ({ traits: { mode }, start }) => {
-      const why = whyUnavailable({ protocol, config: { mode } }, 'fuzz');
+    ({ traits, start }) => {
+      const why = whyUnavailable({ protocol, config: traits }, 'fuzz');
       if (why !== null) throw new Refusal(`${program.command}: ${why}. synod test gives it timed random faults`);
-      return runAll(options, { ...request, launch: start }, resume, signal);
+      const target = withTraits(program, traits);
+      assertChecksApply(target, request.only);
+      return runAll({ ...options, program: target }, { ...request, program: target, launch: start }, resume, signal);
     },
     printedNotices,
   );

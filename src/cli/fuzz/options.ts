@@ -1,23 +1,25 @@
 import { LINEARIZABILITY } from '#check/linearizability/check.ts';
 import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION, RECOVERY } from '#explore/fuzz/checks.ts';
 import { SEED_MAX } from '#explore/fuzz/fuzz-job.ts';
-import { PROGRAM_RUNS, PROGRAM_RUNS_BASIC } from '#explore/fuzz/program/target.ts';
+import { hasClients, PROGRAM_RUNS, PROGRAM_RUNS_BASIC, type ProgramTarget } from '#explore/fuzz/program/target.ts';
 import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '#explore/job.ts';
 import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
 import { protocolNamed } from '#protocols/kits.ts';
+import { checksOfSort } from '#protocols/program/checks/unchecked.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
 import { checkNames, fuzzProfileOf } from '#protocols/proofs.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { asOption, choice, count, folder, UsageError } from '#headless/options/values.ts';
 import { flag, flagOf, option, type RequestOf } from '#headless/options/declare.ts';
 import { checks, clusterOptions, mutant, mutantOf, programOptions, threadsOf } from '#headless/options/shared.ts';
-import { faultOptions, faultsOf, overTransport } from '#headless/options/faults.ts';
+import { clientsOption, faultOptions, faultsOf, overTransport } from '#headless/options/faults.ts';
 import { declareCommand } from '../parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '../job-options.ts';
 
-const FOR_PROGRAMS = ['firstName', 'with', 'without', 'transport'] as const;
+const FOR_PROGRAMS = ['firstName', 'clients', 'with', 'without', 'transport'] as const;
 /** Options that `--program` excludes. `--resume` is one because it cannot detect edits to the program. */
 const FOR_PROTOCOLS = ['protocol', 'mutant', 'resume'] as const;
+const DECIDING: readonly string[] = checksOfSort('decides').map(({ name }) => name);
 
 export const fuzzCommand = declareCommand(
   {
@@ -57,7 +59,19 @@ export const fuzzCommand = declareCommand(
     ],
   },
   (
-    { listMutants, merge, noShrink, only, program: command, firstName, with: added, without, transport, ...values },
+    {
+      listMutants,
+      merge,
+      noShrink,
+      only,
+      program: command,
+      firstName,
+      with: added,
+      without,
+      clients,
+      transport,
+      ...values
+    },
     files,
     isGiven,
   ) => {
@@ -80,7 +94,10 @@ export const fuzzCommand = declareCommand(
       type: 'fuzz',
       ...values,
       ...(command !== null && {
-        program: overTransport({ command, firstName: firstName ?? 1, faults: faultsOf(added, without) }, transport),
+        program: overTransport(
+          { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
+          transport,
+        ),
       }),
       runs,
       protocol,
@@ -108,7 +125,13 @@ export function checksOf(protocol: string, plan: FuzzPlanName, given: readonly s
       ? [LIVENESS]
       : fuzzerChecks.filter((check) => membership || check !== JOIN_TIME);
   const known = [...checkNames(protocol), ...(clients > 0 ? [LINEARIZABILITY] : []), ...own];
-  if (protocol === PROGRAM) known.push(NO_EXCEPTION, ...(plan === 'full' ? [RECOVERY] : []));
+  // Only the program's answer to `init` tells whether it decides values; see `assertChecksApply`.
+  if (protocol === PROGRAM)
+    known.push(
+      ...DECIDING.filter((name) => !known.includes(name)),
+      NO_EXCEPTION,
+      ...(plan === 'full' ? [RECOVERY] : []),
+    );
   const names = given.map((name) => matchName(name, known) ?? name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown === undefined) return names;
@@ -117,4 +140,13 @@ export function checksOf(protocol: string, plan: FuzzPlanName, given: readonly s
       ? `a program has no check "${unknown}"`
       : `the ${plan} plan has no check "${unknown}" for ${protocol}`;
   throw new UsageError(`--only: ${lack}; it has ${known.join(', ')}${didYouMean(unknown, known)}`);
+}
+
+/** @throws UsageError if `--only` names a check that this kind of program cannot fail */
+export function assertChecksApply(program: ProgramTarget, only: readonly string[] = []): void {
+  const live = program.instances === undefined ? checkNames(PROGRAM) : DECIDING;
+  const known = [...live, LIVENESS, NO_EXCEPTION, ...(hasClients(program) ? [LINEARIZABILITY, RECOVERY] : [])];
+  const unfit = only.find((name) => !known.includes(name));
+  const kind = hasClients(program) ? 'a key-value store' : 'a program without clients';
+  if (unfit) throw new UsageError(`--only: ${kind} has no check "${unfit}"; it has ${known.join(', ')}`);
 }

@@ -12,7 +12,7 @@ import {
   VIOLATIONS,
   WARNED,
 } from '#explore/fuzz/tally.ts';
-import { TRAFFIC_READ, uncheckedInJob } from '#explore/fuzz/program/target.ts';
+import { hasClients, requestNoun, uncheckedInJob } from '#explore/fuzz/program/target.ts';
 import { commandLineOf } from '#contract/fuzz-command.ts';
 import { failedChecksText, findingText } from '#explore/finding-text.ts';
 import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#explore/job.ts';
@@ -57,6 +57,8 @@ export const summarySchema = z.object({
     .object({
       command: z.string(),
       firstName: z.int(),
+      clients: z.literal(0).optional(),
+      instances: z.int().optional(),
       faults: z.array(z.string()).readonly(),
       transport: z.literal('tcp').optional(),
     })
@@ -179,20 +181,25 @@ export function describeSummary(summary: FuzzSummary): string {
     summary;
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   const runsText = (value: number): string => `${count(value)} ${value === 1 ? 'run' : 'runs'}`;
+  const noun = program && requestNoun(program);
   const others = liveness.met < runs ? ' The others ended early, or were promised no progress.' : '';
   const lines = [
     `${runsText(runs)}${complete ? '' : `, of ${count(summary.asked)} asked for`}, ${count(events)} events, ` +
       (summary.resumed === true
         ? 'resumed from earlier work'
         : `in ${seconds.toFixed(1)} s: ${perSecond.runs < 10 ? perSecond.runs.toFixed(1) : count(perSecond.runs)} runs and ${count(perSecond.events)} events a second`),
-    ...(summary.only === undefined ? [] : [`Only these checks counted: ${summary.only.join(', ')}.`]),
+    ...(summary.only === undefined ? [] : [onlyText(summary.only, summary.violation)]),
     violations === 0 ? 'No check has failed.' : `A check has failed in ${count(violations)} of them.`,
     ...(summary.findings.length === 0 ? [] : [failedChecksText(summary.findings.map(({ check }) => check))]),
     ...(program && operations
       ? [
           ...(violations > 0 ? ['Fuzzing stopped at the first finding.'] : []),
-          `Faults${program.transport ? ' over TCP' : ''}: ${program.faults.join(', ') || 'none'}. After healing, ${runsText(liveness.met)} answered again.`,
-          `${count(operations.answered)} of ${count(operations.invoked)} operations were answered (${Math.floor(100 * operations.share)} %).`,
+          `Faults${program.transport ? ' over TCP' : ''}: ${program.faults.join(', ') || 'none'}. After healing, ${runsText(liveness.met)} ${hasClients(program) ? 'answered again' : 'decided'}.`,
+          ...(noun
+            ? [
+                `${count(operations.answered)} of ${count(operations.invoked)} ${noun}s were answered (${Math.floor(100 * operations.share)} %).`,
+              ]
+            : []),
           ...(summary.warned
             ? [
                 `Warning: in ${runsText(summary.warned)}, the program printed invalid lines or messages. synod run quotes such lines.`,
@@ -207,12 +214,20 @@ export function describeSummary(summary: FuzzSummary): string {
         ]),
     ...(program && !complete ? ['Fuzzing ended early, so some checks may not have run.'] : []),
     ...(program && complete
-      ? uncheckedInJob((name) => violations > 0 || (summary.sometimes[name] ?? name === TRAFFIC_READ))
+      ? violations > 0
+        ? []
+        : uncheckedInJob(program, summary.sometimes)
       : Object.entries(summary.sometimes).flatMap(([name, seen]) =>
           seen ? [] : [`Never happened: ${eventLabel(name)}.`],
         )),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+function onlyText(only: readonly string[], finding: FuzzFinding | null): string {
+  return finding === null || only.includes(finding.check)
+    ? `Only these checks counted: ${only.join(', ')}.`
+    : `Nothing was fuzzed for ${only.join(', ')}: even with --only, a first run without faults must pass ${finding.check}.`;
 }
 
 export function rounded(value: number): number {

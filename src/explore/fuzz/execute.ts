@@ -12,6 +12,7 @@ import type { ClientHistory, HistoryRecorder } from '#check/linearizability/hist
 import { InlineCluster, type InlineOptions } from '#simulator/inline.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { Coverage } from '#protocols/program/checks/facts.ts';
+import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import type { Recovery } from '../judge/doubts.ts';
 import { LIVENESS, MESSAGE_COST } from './checks.ts';
 import { Driver } from './deep/driver.ts';
@@ -59,6 +60,7 @@ export interface ExecutedRun {
   readonly healedAt?: number;
   /** The checks that the program's reports allowed. */
   readonly checked?: readonly string[];
+  readonly sort?: ProgramSort;
   readonly coverage?: Coverage;
   /** Whether every server of the program recovered; absent if the run did not get to ask. */
   readonly recovery?: Recovery;

@@ -2,7 +2,7 @@ import type { Finding, RunSize } from '../job.ts';
 import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
 import type { Violation } from '#kit/proofs/checker.ts';
 import { mutantNamed } from '#protocols/kits.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
+import { isProgram } from '#protocols/program/config.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { fuzzerChecks } from './checks.ts';
 import type { ExecutedRun } from './execute.ts';
@@ -30,7 +30,7 @@ export function findingOf(
     before,
     scenario: scenarioOf(executed, violation),
   };
-  return run.header.protocol === PROGRAM ? { ...finding, about: aboutOf(violation.text) } : finding;
+  return isProgram(run.header.protocol) ? { ...finding, about: aboutOf(violation.text) } : finding;
 }
 
 function aboutOf(text: string): string {
@@ -56,7 +56,7 @@ export function sizeOf({ run, end, events }: ExecutedRun): RunSize {
 function scenarioOf(executed: ExecutedRun, { check, text }: Violation): string | null {
   const { run, end } = executed;
   const { protocol, mutant } = run.header;
-  if (protocol === PROGRAM) {
+  if (isProgram(protocol)) {
     const about = aboutOf(text);
     const retry = retryOf(executed);
     return toScenario(retry.run, { title: `Retry of the ${check} finding`, about, until: retry.until });

@@ -4,6 +4,7 @@ import type { InlineCluster } from '#simulator/inline.ts';
 import type { FuzzRequest } from '../job.ts';
 import type { Driver, Pace } from './deep/driver.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
+import type { Turn } from './program/phases/turns.ts';
 import type { ProgramFault } from './program/target.ts';
 
 export interface FuzzRun {
@@ -19,6 +20,11 @@ export interface FuzzRun {
   readonly steering?: { readonly pace: Pace; start(driver: Driver): void };
   /** A program's steering: returns a driver whose tasks have started. They may finish before `until`. */
   readonly aim?: (cluster: InlineCluster) => Driver;
+  /** The turns that `aim` plays, if it aims at the phases of ballots. The shrinker edits them. */
+  readonly contest?: {
+    readonly turns: readonly Turn[];
+    readonly aimOf: (turns: readonly Turn[]) => (cluster: InlineCluster) => Driver;
+  };
   /** Replaces an expensive `aim` when the shrinker tries other seeds. */
   readonly cheaperAim?: (cluster: InlineCluster) => Driver;
   /** Lets no message between a program's servers overtake another. @default false */

@@ -1,7 +1,7 @@
-import { reportChecks } from '#protocols/program/checks/unchecked.ts';
+import { checksOfSort, programSort, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import type { FuzzRequest, JobProgress, JobResult } from '../job.ts';
 import type { ExecutedRun } from './execute.ts';
-import { coverageName, successes, TRAFFIC_READ } from './program/target.ts';
+import { coverageName, hasClients, successes, TRAFFIC_READ, type ProgramTarget } from './program/target.ts';
 
 export const RUNS = 'runs';
 export const EVENTS = 'events';
@@ -41,30 +41,37 @@ const sometimes: readonly { readonly name: string; readonly meaning: string; rea
 ];
 
 /** For a program, the checks that its reports allowed, and the kinds of request that succeeded. */
-const programSometimes: typeof sometimes = [
-  ...reportChecks.map(({ name }) => ({
+const programSometimes = (program: ProgramTarget, sort: ProgramSort): typeof sometimes => [
+  ...checksOfSort(sort).map(({ name }) => ({
     name: coverageName(name),
     meaning: `The program's reports allow the check of ${name}.`,
     types: [],
   })),
-  ...successes.map(({ kind, name }) => ({ name, meaning: `A ${kind} request succeeds.`, types: [] })),
+  ...(hasClients(program) ? successes : []).map(({ kind, name }) => ({
+    name,
+    meaning: `A ${kind} request succeeds.`,
+    types: [],
+  })),
   { name: TRAFFIC_READ, meaning: 'The messages differ enough for the plan to aim its faults.', types: [] },
 ];
 
 export class FuzzTally {
   private readonly counters: FuzzCounters;
-  private readonly sometimes: typeof sometimes;
+  private readonly program: ProgramTarget | undefined;
+  private sometimes: typeof sometimes;
   private readonly counts: number[];
   private readonly seen = new Set([TRAFFIC_READ]);
 
   constructor({ program }: Pick<FuzzRequest, 'program'> = {}) {
     this.counters = program ? programCounters : counters;
-    this.sometimes = program ? programSometimes : sometimes;
+    this.program = program;
+    this.sometimes = program ? programSometimes(program, programSort(program, { checked: [] })) : sometimes;
     this.counts = this.counters.map(() => 0);
   }
 
   add(executed: ExecutedRun): void {
     this.counters.forEach(({ of }, index) => (this.counts[index]! += of(executed)));
+    if (executed.sort && executed.sort !== 'store') this.sometimes = programSometimes(this.program!, executed.sort);
     for (const check of executed.checked ?? []) this.seen.add(coverageName(check));
     for (const { kind, name } of successes) if (executed.unserved?.includes(kind) === false) this.seen.add(name);
     const missing = this.sometimes.filter(({ name, types }) => types.length > 0 && !this.seen.has(name));
@@ -105,7 +112,9 @@ export function countIn({ counts }: JobProgress, name: string): number {
 }
 
 export function mergedSometimes(results: readonly JobResult[]): JobResult['sometimes'] {
-  return results[0]!.sometimes.map(({ name, meaning }) => {
+  // A program's list grows once a run has shown its labels.
+  const longest = results.reduce((a, b) => (b.sometimes.length > a.sometimes.length ? b : a));
+  return longest.sometimes.map(({ name, meaning }) => {
     const seen = results.some((result) => result.sometimes.some((one) => one.name === name && one.seen));
     return { name, meaning, seen };
   });

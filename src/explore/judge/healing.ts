@@ -23,6 +23,7 @@ export function repairsOf(run: Run): Command[] {
 
 /** Returns the command that starts the usual clients, unless they run. An aimed run's are idle or impatient. */
 export function usualClients(run: Run): Command[] {
+  if (run.header.clients === 0) return [];
   const { load, clientTimeout } = programOf(run.header)!;
   const areUsual = load.sessions > 0 && clientTimeout === CLIENT_TIMEOUT_US;
   if (areUsual || run.journal.some(({ command }) => command.type === 'configure')) return [];

@@ -12,6 +12,7 @@ import { InlineCluster, type InlineOptions } from '#simulator/inline.ts';
 import type { ProgramWarning } from '#simulator/program/link.ts';
 import type { Violation } from '#kit/proofs/checker.ts';
 import type { NodeId } from '#kit/protocol.ts';
+import { programSort } from '#protocols/program/checks/unchecked.ts';
 import { programOf, type ProgramConfig } from '#protocols/program/config.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { Reader } from '#util/codec.ts';
@@ -148,6 +149,7 @@ export abstract class JudgedRun {
       answered: countAnswers(calls),
       unserved: unservedKinds(calls).map(({ name }) => name),
       checked: cluster.checked,
+      sort: programSort(this.config, cluster.reported!),
       coverage: cluster.reported!.coverage,
       warnings: cluster.warnings.filter((one) => !isHint(one)).map(({ text }) => text),
       firstSuccessAt: calls.find(isSuccess)?.at?.returned ?? 0,

@@ -9,6 +9,7 @@ import { removals, withScript } from './commands.ts';
 import { simplerScript } from './settings.ts';
 import { simplifying, type ShrinkBudget } from './shrink.ts';
 import { timed } from './times.ts';
+import { contestSteps } from './turns.ts';
 
 const EXECUTIONS_MAX = 150;
 const OTHER_SEEDS = 12;
@@ -23,7 +24,9 @@ export function* shrinkingProgram(
 ): Generator<void, FailingRun> {
   // Events are not limited, because removing a fault lets more operations complete.
   const budget = { left: EXECUTIONS_MAX, events: Infinity, ...how };
-  const found = given.fuzzed.aim ? scripted(yield* shortestAimed(given, how)) : given;
+  const { aim, contest } = given.fuzzed;
+  const aiming = () => (contest ? simplifying(given, contestSteps, { ...budget }) : shortestAimed(given, how));
+  const found = aim ? scripted(yield* aiming()) : given;
   return yield* simplifying(
     found,
     [truncation, removals, fewerServers, otherSeeds, simplerScript, shorterGaps],
@@ -78,7 +81,10 @@ function* truncation({ fuzzed, executed: { end } }: FailingRun): Candidates {
 /** Removes a server but keeps one client per server, so that the leader always gets requests. */
 function withoutServer(fuzzed: FuzzRun, node: number): FuzzRun {
   const smaller = withoutServerCandidates(fuzzed, node).at(-1)!;
-  return { ...smaller, header: { ...smaller.header, clients: programClients(smaller.header.nodes.length) } };
+  return {
+    ...smaller,
+    header: { ...smaller.header, clients: smaller.header.clients && programClients(smaller.header.nodes.length) },
+  };
 }
 
 function* fewerServers({ fuzzed }: FailingRun): Candidates {

@@ -44,6 +44,7 @@ export function* lockStepRound(
       warnings: executed.warnings!,
       coverage: executed.coverage!,
       recovery: executed.recovery,
+      sort: executed.sort!,
     };
     const { violation } = executed;
     if (violation !== null && timing !== null) {
@@ -66,7 +67,7 @@ export function* lockStepRound(
     const measured =
       timing ?? (yield* until(fuzzer.measuring(request, timingOf(executed)), () => clock.now() >= deadline));
     if (measured === null) return { state: 'late' };
-    const isDecided = executed.live === true && executed.history === 'judged';
+    const isDecided = executed.live === true && executed.history !== 'unknown';
     const [rare] = timing === null ? executed.unserved! : [];
     const text = rare === undefined ? '' : `no ${rare} succeeded, but too few were tried to be sure`;
     return { state: isDecided ? 'passed' : 'undecided', text, timing: measured, ...facts };

@@ -3,6 +3,7 @@ import { mix } from '#util/random.ts';
 import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import { programFaults } from '../fuzz/program/target.ts';
 import type { JobProgress, JobResult, JobUpdate } from '../job.ts';
+import { RESTARTS } from './stages.ts';
 import { TestTally, type StageTally } from './tally.ts';
 import type { RoundResult, TestRequest, TestRound } from './test.ts';
 
@@ -44,8 +45,13 @@ export class TestPlan {
     }
     const stage = stages[this.index];
     if (stage === undefined) return null;
-    // A stage starts with its own faults alone, so that even a short test tries them. A lying disk needs crashes.
-    const isAlone = stage.started === 0 && stage.faults.length > 0 && !stage.faults.includes('lying-disk');
+    // A stage starts with its own faults alone, so that even a short test tries them. A lying disk needs crashes,
+    // and a crash between the phases of a ballot needs late messages.
+    const isAlone =
+      stage.started === 0 &&
+      !(this.tally.aimsAtPhases && stage.name === RESTARTS) &&
+      stage.faults.length > 0 &&
+      !stage.faults.includes('lying-disk');
     const mixed = isAlone ? stage.faults : stages.slice(0, this.index + 1).flatMap(({ faults }) => faults);
     const own = stage.faults.length > 0 ? stage.faults : mixed;
     const allowed = isLockStep ? mixed : [own[stage.started % own.length]];
@@ -95,7 +101,9 @@ export class TestPlan {
   }
 
   private wantsRound(index: number): boolean {
-    const { passed, started, running } = this.stages[index]!;
+    const { passed, started, running, phaseRounds = Infinity } = this.stages[index]!;
+    const isBrief = this.tally.aimsAtPhases && index < this.stages.length - 1;
+    if (isBrief && started >= phaseRounds && passed + running > 0) return false;
     return this.now() < this.endOf(index) || (passed === 0 && running === 0 && started < ATTEMPTS);
   }
 

@@ -16,6 +16,11 @@ export interface TestStage {
   readonly weight: number;
   /** Replaces `weight` for a wall-clock program. */
   readonly wallClockWeight?: number;
+  /**
+   * Faults that are aimed at the phases of ballots need few rounds, and work best together. The stage then ends after
+   * this many, unless it is the last.
+   */
+  readonly phaseRounds?: number;
   readonly hasNoClients?: true;
   /** Replaces the program's command in this stage. */
   readonly command?: string;
@@ -28,14 +33,22 @@ export const RESTARTS = 'crashes and restarts';
 export const HEALING = 'healing';
 
 export const testStages: readonly TestStage[] = [
-  { name: HEALTHY, faults: [], commands: [], weight: 0.3, wallClockWeight: 1 },
-  { name: PARTITIONS, faults: ['partition', 'cut'], commands: ['partition', 'cut'], weight: 2, wallClockWeight: 14 },
+  { name: HEALTHY, faults: [], commands: [], weight: 0.3, wallClockWeight: 1, phaseRounds: 2 },
+  {
+    name: PARTITIONS,
+    faults: ['partition', 'cut'],
+    commands: ['partition', 'cut'],
+    weight: 2,
+    wallClockWeight: 14,
+    phaseRounds: 2,
+  },
   {
     name: 'loss and delay',
     faults: ['loss', 'latency', 'duplication'],
     commands: ['network', 'link', 'packet'],
     weight: 1.5,
     wallClockWeight: 7,
+    phaseRounds: 2,
   },
   { name: RESTARTS, faults: ['crash'], commands: ['crash'], weight: 16, wallClockWeight: 10 },
   {

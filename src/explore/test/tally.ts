@@ -1,8 +1,8 @@
 /** Adds up the rounds of a test, and words its report. */
-import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { programSort, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../fuzz/checks.ts';
-import { programFaults, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
+import { hasClients, programFaults, requestNoun, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 import type { Finding } from '../job.ts';
 import { CoverageTally } from './coverage.ts';
 import { LabTally } from './go-lab.ts';
@@ -27,6 +27,12 @@ const verdictTexts: Record<TestVerdict, string> = {
   incomplete: INCOMPLETE,
 };
 
+const clientlessTexts: typeof verdictTexts = {
+  ...verdictTexts,
+  passed: 'Passed: no violation was found, and the program decides. This is a test, not a proof.',
+  'no-service': 'Failed: the program does not decide.',
+};
+
 export interface StageTally extends TestStage {
   /** Why the stage is skipped; empty if it is not. */
   readonly skipped: string;
@@ -44,6 +50,10 @@ export class TestTally {
   readonly stages: readonly StageTally[];
   /** Without a finding, the program is not deterministic, and `text` says where. */
   failure: { readonly stage: StageTally; readonly finding?: Finding; readonly text?: string } | null = null;
+  /** Whether the rounds aim at the phases of ballots. A store shows that in its first round. */
+  aimsAtPhases: boolean;
+  private readonly isStore: boolean;
+  private sort: ProgramSort;
   private readonly request: TestRequest;
   private readonly lab: LabTally | null;
   private readonly checked = new Set<string>();
@@ -53,6 +63,9 @@ export class TestTally {
 
   constructor(request: TestRequest) {
     this.request = request;
+    this.isStore = hasClients(request.program);
+    this.aimsAtPhases = !this.isStore;
+    this.sort = programSort(request.program, { checked: [] });
     this.lab = LabTally.of(request.program.command);
     this.stages = (this.lab?.stages ?? testStages).flatMap((stage) => {
       const faults = stage.faults.filter((fault) => request.program.faults.includes(fault));
@@ -75,6 +88,8 @@ export class TestTally {
     stage.invoked += operations?.invoked ?? 0;
     stage.answered += operations?.answered ?? 0;
     this.lab?.add(result);
+    this.aimsAtPhases ||= result.timing?.traffic.isLabelled === true;
+    if (this.sort === 'store') this.sort = result.sort ?? 'store';
     for (const check of checked) this.checked.add(check);
     for (const warning of warnings) if (this.warnings.size < WARNINGS_MAX) this.warnings.add(warning);
   }
@@ -112,9 +127,9 @@ export class TestTally {
       operations: { invoked, answered },
       text,
     });
-    const served = stage.hasNoClients
-      ? ' without clients'
-      : `, ${answered} of ${plural(invoked, 'operation')} answered`;
+    const noun = requestNoun(this.request.program);
+    const served =
+      stage.hasNoClients || noun === null ? ' without clients' : `, ${answered} of ${plural(invoked, noun)} answered`;
     const counts = plural(rounds, 'round') + served;
     if (skipped) return line('skipped', skipped);
     if (failure?.stage === stage) return line('failed', failure.finding?.violation.check ?? 'not deterministic');
@@ -139,10 +154,10 @@ export class TestTally {
     if (faulty.length === 0) return line('skipped', 'there are no faults');
     if (isRunning) return line('waiting');
     if (this.failure?.finding?.violation.check === LIVENESS && faulty.some(({ state }) => state === 'failed'))
-      return line('failed', 'service did not return');
+      return line('failed', this.isStore ? 'service did not return' : 'no decision followed');
     if (this.failure?.finding?.violation.check === RECOVERY)
       return line('failed', this.namesLaggard ? 'a server did not catch up' : 'the cluster did not recover');
-    const text = `service returned after ${plural(rounds, 'round')} of faults`;
+    const text = `${this.isStore ? 'service returned' : 'a value was decided'} after ${plural(rounds, 'round')} of faults`;
     if (faulty.every(({ state }) => state === 'passed')) return line('passed', text);
     return rounds === 0 ? line('not run') : line('undecided', `${text}, but not every stage finished`);
   }
@@ -156,21 +171,22 @@ export class TestTally {
   }
 
   private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
+    const texts = this.isStore ? verdictTexts : clientlessTexts;
     if (verdict === 'incomplete' && !isCancelled)
       return `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? 'Allow more seconds.'}`;
-    if (this.failure === null)
-      return isCancelled ? 'Interrupted: no violation was found so far.' : verdictTexts[verdict];
+    if (this.failure === null) return isCancelled ? 'Interrupted: no violation was found so far.' : texts[verdict];
     const { stage, finding, text = '' } = this.failure;
     if (finding?.violation.check === RECOVERY)
       return this.namesLaggard ? 'Failed: a server does not catch up.' : 'Failed: the cluster does not recover.';
     const needsRestart =
       this.lab === null &&
+      !this.aimsAtPhases &&
       stage.name === RESTARTS &&
       stages.slice(0, this.stages.indexOf(stage)).every(isFine) &&
       finding?.run.journal.some(({ command, refused }) => command.type === 'restart' && !refused);
     // Synod sees a lock-step program's saves, and its finding says so if there are none.
     const advice = this.request.mode === 'wall-clock' ? MAY_FORGET : '';
-    return `${verdictTexts[verdict]} ${needsRestart ? `${ONLY_RESTARTS} ${advice}` : text}`.trim();
+    return `${texts[verdict]} ${needsRestart ? `${ONLY_RESTARTS} ${advice}` : text}`.trim();
   }
 
   private notChecked(): string[] {
@@ -179,8 +195,8 @@ export class TestTally {
     const rounds = this.stages.reduce((sum, { passed }) => sum + passed, 0);
     const untried = possible.filter((fault) => !this.tried.has(fault));
     return [
-      ...uncheckedReports([...this.checked]),
-      ...this.coverage.notChecked(),
+      ...uncheckedReports([...this.checked], this.sort),
+      ...(this.isStore ? this.coverage.notChecked() : []),
       ...(untried.length > 0 ? [`These faults were not tried: ${untried.join(', ')}.`] : []),
       ...(this.request.program.transport ? ['Over TCP, no message overtook another on its link.'] : []),
       ...(mode === 'wall-clock' ? ['Aimed faults, clock faults and unsynced writes need a lock-step program.'] : []),

@@ -1,6 +1,7 @@
 /** The types of `synod test`, which runs a user's program through stages of faults within a limit of real time. */
 import type { Command } from '#engine/cluster/commands/commands.ts';
 import type { Coverage } from '#protocols/program/checks/facts.ts';
+import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import type { ProgramFault, ProgramTarget } from '../fuzz/program/target.ts';
@@ -47,6 +48,7 @@ export interface RoundResult {
   readonly operations?: { readonly invoked: number; readonly answered: number };
   /** The checks that the program's reports allowed. */
   readonly checked?: readonly string[];
+  readonly sort?: ProgramSort;
   /** What a lab has exercised; see `milestonesIn`. */
   readonly reached?: readonly string[];
   /** By topic; see `labWarningsIn`. */

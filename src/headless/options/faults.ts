@@ -6,11 +6,17 @@ import {
   type ProgramFault,
   type ProgramTarget,
 } from '#explore/fuzz/program/target.ts';
+import { CLIENTS_MAX } from '#kit/protocol.ts';
+import type { ProgramTraits } from '#protocols/program/config.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
-import { choice, list, UsageError } from './values.ts';
+import { choice, count, list, UsageError } from './values.ts';
 import { option } from './declare.ts';
 
 export const faultOptions = {
+  clients: option(
+    count(0, CLIENTS_MAX),
+    '0 for a program that proposes by itself: committing a value then counts as serving',
+  ),
   without: option(list(choice(usualFaults)), 'faults that a program is spared'),
   with: option(list(choice(extraFaults)), 'further faults for a program'),
   transport: option(choice(transports), 'tcp keeps each link of a program in order, and resends lost packets'),
@@ -24,6 +30,23 @@ export function overTransport(target: ProgramTarget, transport: Transport | null
   if (target.faults.includes('duplication'))
     throw new UsageError('--with duplication has no effect over TCP, which discards duplicates');
   return { ...target, transport };
+}
+
+/** @throws UsageError unless the option is absent or 0 */
+export function clientsOption(command: string, clients: number | null): Pick<ProgramTarget, 'clients'> {
+  if (clients === null) return {};
+  if (clients !== 0)
+    throw new UsageError(`--clients must be 0, not ${clients}. Leave it out to give each server of a store one client`);
+  if (goLabOf(command))
+    throw new UsageError('--clients 0 does not go with a Go lab, which commits only what it is sent');
+  return { clients };
+}
+
+/** Adds what the program has said of itself. @throws UsageError if the options do not go with it */
+export function withTraits(target: ProgramTarget, { mode, instances }: ProgramTraits): ProgramTarget {
+  if (target.clients === 0 && mode === 'wall-clock')
+    throw new UsageError('--clients 0 needs a lock-step program; this one uses its own clock and files');
+  return instances === undefined ? target : { ...target, instances };
 }
 
 export function faultsOf(

@@ -1,5 +1,6 @@
 import { LIVENESS, RECOVERY } from '#explore/fuzz/checks.ts';
 import { programOf } from '#protocols/program/config.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { shellWord } from '#util/shell-word.ts';
 import type { SavedFinding } from '../files/finding-files.ts';
 
@@ -9,8 +10,11 @@ export function followUpOf(
   synod = 'synod',
 ): Record<'watch' | 'repeat', string | null> {
   const word = (text: string) => shellWord(text, process.platform === 'win32');
-  const program = `--program ${word(programOf(finding.run.header)!.command)}`;
-  const isAboutService = finding.violation.check === LIVENESS || finding.run.header.clients === 0;
+  const { command } = programOf(finding.run.header)!;
+  const program = `--program ${word(command)}`;
+  // Without clients, `synod run` demands a decision anyway. Only a lab must be told to demand a leader.
+  const isAboutService =
+    finding.run.header.clients === 0 ? goLabOf(command) !== null : finding.violation.check === LIVENESS;
   const demand =
     finding.violation.check === RECOVERY ? ' --require-recovery' : isAboutService ? ' --require-service' : '';
   const options = `--only checks${demand}`;

@@ -1,7 +1,7 @@
 import { TEST_SECONDS } from '#explore/test/stages.ts';
 import { folder, seconds, UsageError } from '../options/values.ts';
 import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
-import { faultOptions, faultsOf, overTransport } from '../options/faults.ts';
+import { clientsOption, faultOptions, faultsOf, overTransport } from '../options/faults.ts';
 import { clusterOptions, programOptions, seedValue, strict, threads, threadsOf } from '../options/shared.ts';
 
 export const testDefinition = defineCommand(
@@ -26,12 +26,15 @@ export const testDefinition = defineCommand(
       'synod test --program ./server --without crash --seconds 120 --out found',
     ],
   },
-  ({ program: command, firstName, with: added, without, transport, ...values }) => {
+  ({ program: command, firstName, with: added, without, clients, transport, ...values }) => {
     if (command === null) throw new UsageError('--program is missing, as in: synod test --program "python3 node.py"');
     const { min, max } = TEST_SECONDS;
     if (values.seconds < min || values.seconds > max)
       throw new UsageError(`--seconds must be from ${min} to ${max}, not ${values.seconds}`);
-    const program = overTransport({ command, firstName: firstName ?? 1, faults: faultsOf(added, without) }, transport);
+    const program = overTransport(
+      { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
+      transport,
+    );
     return { type: 'test', ...values, program, threads: threadsOf(values.threads) };
   },
 );

@@ -17,6 +17,7 @@ import {
 import { PROGRAM, type ProgramMode } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runJob } from '#host/jobs/run-job.ts';
+import { withTraits } from '../options/faults.ts';
 import { UsageError } from '../options/values.ts';
 import { FindingFiles, TEMPORARY, type SavedFinding, type FindingNotices } from '../files/finding-files.ts';
 import { noticesInto, withProgram, type ProgramNotices } from '../program/launch.ts';
@@ -63,7 +64,9 @@ export async function runTest(
     const code = await withProgram(
       launch,
       cluster,
-      ({ traits: { mode }, start }) => {
+      ({ traits, start }) => {
+        const { mode } = traits;
+        const target = withTraits(program, traits);
         const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
         if (unfit)
           throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);
@@ -72,7 +75,7 @@ export async function runTest(
           type: 'test',
           protocol: PROGRAM,
           mutant: null,
-          program,
+          program: target,
           mode,
           seed,
           seconds,

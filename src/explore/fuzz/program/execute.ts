@@ -4,6 +4,7 @@
  */
 import type { InlineOptions } from '#simulator/inline.ts';
 import { lateAgreement, lateLastEntry } from '../../judge/agreement.ts';
+import { DecisionWatch } from '../../judge/decisions.ts';
 import { JudgedRun } from '../../judge/judged-run.ts';
 import {
   briefWait,
@@ -32,6 +33,7 @@ const STEPS_MAX = 100_000;
 /** The time between the last fault and healing, µs. */
 const HEALING_GAP_US = 1000;
 const TURNS_PER_YIELD = 50;
+const CLIENTLESS_SLICE_US = 1_000_000;
 
 type Outcome = Pick<ExecutedRun, 'live' | 'healedAt' | 'recovery'>;
 
@@ -45,15 +47,18 @@ export function* executingProgram(fuzzed: FuzzRun, options: InlineOptions): Gene
       outcome = { ...outcome, recovery: 'needed' };
     }
   }
-  return { ...run.judged(), ...outcome };
+  return { ...run.judged(), ...run.decisions?.outcome(), ...outcome };
 }
 
 class LockStepRun extends JudgedRun {
+  /** Takes the place of the clients, if there are none. */
+  readonly decisions: DecisionWatch | null;
   private readonly fuzzed: FuzzRun;
 
   constructor(fuzzed: FuzzRun, options: InlineOptions) {
     super(fuzzed.header, { ...options, only: fuzzed.only, statesMax: STATES_MAX });
     this.fuzzed = fuzzed;
+    this.decisions = fuzzed.header.clients === 0 ? new DecisionWatch(this) : null;
   }
 
   *closingAfter<T>(steps: Generator<void, T>): Generator<void, T> {
@@ -71,8 +76,9 @@ class LockStepRun extends JudgedRun {
     const healedAt = fuzzed.aim
       ? cluster.now + HEALING_GAP_US
       : Math.max(fuzzed.until, ...script.map((one) => ('at' in one ? one.at + HEALING_GAP_US : 0)));
+    const slice = this.decisions ? CLIENTLESS_SLICE_US : this.config.load.pause;
     while (cluster.now < healedAt)
-      if (!(yield* this.advance(Math.min(healedAt - cluster.now, this.config.load.pause)))) return { live: null };
+      if (!(yield* this.advance(Math.min(healedAt - cluster.now, slice)))) return { live: null };
     return this.hasWrongReply() ? { live: null } : { healedAt, ...(yield* this.healing()) };
   }
 
@@ -89,6 +95,10 @@ class LockStepRun extends JudgedRun {
   }
 
   private *healing(): Generator<void, Outcome> {
+    if (this.decisions) {
+      this.heal();
+      return { live: yield* this.decisions.awaiting() };
+    }
     const { command, load } = this.config;
     const recovery = this.counts(RECOVERY) ? this.fuzzed.recovery : undefined;
     const { agreement } = rulesOf(command);

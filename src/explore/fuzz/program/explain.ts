@@ -5,14 +5,17 @@ import { wrongReplyIn } from '#check/incident/wrong-reply.ts';
 import { checkHistory, LINEARIZABILITY } from '#check/linearizability/check.ts';
 import { HistoryRecorder, type Call, type ClientHistory } from '#check/linearizability/history.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
+import { breachOf, ruleSentence } from '#engine/cluster/violations/telling.ts';
 import type { Violation } from '#kit/proofs/checker.ts';
 import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
 import { faultSteps } from './account/faults.ts';
+import { brokenRuleAccount, proposalSteps, undecidedAccount } from './account/labels.ts';
+import { quorumAccount } from './account/quorums.ts';
 import { FindingRecording, type RecordedStep } from './account/recording.ts';
-import { isElection, reportSteps, stepLines } from './account/steps.ts';
+import { isElection, reportSteps, stepLines, type Account, type TitledStep } from './account/steps.ts';
 
 /** Keeps the account of a run that could not be shrunk within a file's `about`. */
 const STORY_MAX = 100;
@@ -36,8 +39,6 @@ class RepliesTrail extends Trail {
   }
 }
 
-type TitledStep = readonly [title: string, step: RecordedStep | undefined];
-
 /** Rewrites a violation's text as a headline, a line for each event that led to it, and the steps that went wrong. */
 export function explained(violation: Violation, executed: ExecutedRun): Violation {
   const { check, text, slot, events } = violation;
@@ -51,16 +52,22 @@ export function explained(violation: Violation, executed: ExecutedRun): Violatio
         : null;
   const recording = new FindingRecording(executed, slot, events);
   const wrong = verdict && history.calls.find(({ returned }) => returned === incident?.seq);
-  const story = [...faultSteps(recording), ...reportSteps(recording)].sort((a, b) => a.seq - b.seq);
+  const story = [...faultSteps(recording), ...reportSteps(recording), ...proposalSteps(recording)].sort(
+    (a, b) => a.seq - b.seq,
+  );
   const omitted = story.splice(0, Math.max(0, story.length - STORY_MAX)).length;
-  const steps = wrong ? replySteps(recording, wrong) : verdict ? [] : stepsOf(recording, violation);
+  const account = accountOf(recording, violation, executed);
+  const steps = wrong ? replySteps(recording, wrong) : verdict ? [] : (account?.steps ?? stepsOf(recording, violation));
+  const rule = account && breachOf({ name: executed.run.header.protocol }, check)?.rule;
   const lines = [
     incident ? `${incident.headline}.` : headlineOf(recording, violation),
+    ...(rule ? [ruleSentence(rule)] : []),
     ...text.split('\n').slice(1),
     ...(omitted > 0 ? [`(${plural(omitted, 'earlier line')} left out; the scenario has every fault.)`] : []),
     ...[...story, ...(incident?.steps ?? [])].sort((a, b) => a.seq - b.seq).map((step) => step.text),
     ...(wrong ? repeatedEntries(recording, wrong) : []),
     ...(incident ? [] : [`The check failed at ${secondsText(executed.end.at)}.`]),
+    ...(account?.lines ?? []),
     ...steps.flatMap(([title, step], i) =>
       step && !isClient(step.node) && steps.findIndex(([, other]) => other === step) === i
         ? stepLines(recording, title, step, check !== NO_EXCEPTION || i > 0)
@@ -70,8 +77,16 @@ export function explained(violation: Violation, executed: ExecutedRun): Violatio
   return { ...violation, text: withClientNames(recording, lines.join('\n')) };
 }
 
+/** Returns null unless the finding is best told by ballots or quorums. */
+function accountOf(recording: FindingRecording, violation: Violation, { checked }: ExecutedRun): Account | null {
+  const { check, slot, events } = violation;
+  if (check === LIVENESS) return slot > 0 ? undecidedAccount(recording, violation) : null;
+  const isLeaderless = check === 'Agreement' && !checked?.includes('ElectionSafety');
+  return brokenRuleAccount(recording, violation) ?? (isLeaderless ? quorumAccount(recording, events) : null);
+}
+
 function headlineOf(recording: FindingRecording, { check, text, slot, events }: Violation): string {
-  if (check !== 'Agreement') return text.split('\n')[0]!;
+  if (check !== 'Agreement' || recording.events[events[0]!]!.type !== 'decided') return text.split('\n')[0]!;
   const [first, second] = events.map((seq) => {
     const { node, value } = recording.events[seq] as Extract<RunEvent, { type: 'decided' }>;
     const { entryTerm, after } = recording.stepAt(seq)!;

@@ -2,6 +2,8 @@
 import { programExactness, type ProgramDifference } from '#engine/cluster/program.ts';
 import type { JobPrograms } from '#kit/programs.ts';
 import { nameOf } from '#kit/protocol.ts';
+import { programOf } from '#protocols/program/config.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { messagesToSynod } from '#protocols/program/journal.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Finding, FuzzRequest, Job, JobUpdate, RunSize } from '../../job.ts';
@@ -24,6 +26,8 @@ const NOT_REPEATED =
   'the program did not repeat a run. If it answers init with "reset": true, a later init must clear all of its state, global variables included. Time and randomness must come from Synod’s messages.';
 const NOTHING_SAVED =
   'The program sent no save, so a restart loses its memory. If that is intended, leave out crashes (--without crash).';
+const NO_STORE =
+  'The program commits a value without any client. If it proposes by itself and is no key-value store, add --clients 0.';
 
 export class NotDeterministic extends Refusal {}
 
@@ -74,10 +78,23 @@ export class ProgramFuzzer {
   /** Executes the fault-free run, and checks that both a second process and a reset process repeat it. */
   *executingTrial(fuzzed: FuzzRun): Generator<void, ExecutedRun> {
     const executed = yield* this.executing(fuzzed, 'reused', true);
-    if (executed.violation !== null) return executed;
+    const { violation } = executed;
+    if (violation !== null) {
+      const hint = (yield* this.proposesByItself(fuzzed, executed)) ? `\n${NO_STORE}` : '';
+      return { ...executed, violation: { ...violation, text: violation.text + hint } };
+    }
     const again = yield* this.executing(fuzzed, 'reused', false);
     if (answersIn(again) !== answersIn(executed)) throw new NotDeterministic(NOT_REPEATED);
     return executed;
+  }
+
+  /** Whether a program that has answered no client commits a value without any, and elects no leader. */
+  private *proposesByItself(trial: FuzzRun, { answered, checked }: ExecutedRun): Generator<void, boolean> {
+    const { header } = trial;
+    if (header.clients === 0 || answered!.answered > 0 || this.programs.hasHung()) return false;
+    if (checked!.includes('ElectionSafety') || goLabOf(programOf(header)!.command)) return false;
+    const alone = yield* this.executing({ ...trial, header: { ...header, clients: 0 } }, 'reused', false);
+    return alone.checked!.includes('Agreement') && !alone.checked!.includes('ElectionSafety');
   }
 
   /** Adds to the timing of a trial run when the program compacts its log. */

@@ -2,19 +2,22 @@
 import type { Run } from '#engine/cluster/run.ts';
 import { RTO_MAX_US } from '#engine/network/tcp/stream.ts';
 import { programOf } from '#protocols/program/config.ts';
+import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { commandsOf, repairsOf, usualClients } from '../../judge/healing.ts';
 import type { ExecutedRun } from '../execute.ts';
 
 const SECOND = 1_000_000;
 /** An aimed run's clients pause for a quarter of a timeout, so this allows for several elections. */
 const HEALED_PAUSES = 24;
+/** Several retries of a proposer whose timer takes seconds. */
+const DECISION_S = 50;
 /** The course allows 5 s for a lab's election. A solution that waits for each lost call needs longer. */
 export const ELECTION_PATIENCE_S = 15;
 
 /**
  * Returns the run and its end, µs. It lasts a few seconds longer, because an edit shifts the timing. An aimed run may
  * have no request left, and could never pass, so it also heals and gets clients. A run without clients heals, and
- * gets the time for an election.
+ * gets the time for an election or a decision.
  */
 export function retryOf({ run, end }: ExecutedRun): { run: Run; until: number } {
   const { header, journal } = run;
@@ -27,10 +30,14 @@ export function retryOf({ run, end }: ExecutedRun): { run: Run; until: number } 
     const last = given.findLast((one) => (one.type === 'crash' || one.type === 'restart') && one.node === node);
     if (last?.type === 'crash') repairs.push({ type: 'restart', node, disk: 'kept' });
   }
+  // A proposal dies with its server, so the run may have none left.
+  const asked = given.findLast((one) => one.type === 'propose');
+  if (asked) clients.push({ ...asked, value: 'again' });
   const healing = [...repairs, ...clients].map((command) => ({ at, seq: end.seq, command }));
-  const seconds = header.clients === 0 ? ELECTION_PATIENCE_S : 3;
+  const seconds = header.clients > 0 ? 3 : goLabOf(config.command) ? ELECTION_PATIENCE_S : DECISION_S;
+  const pause = header.clients > 0 ? config.load.pause : 0;
   // A healed connection can stay silent for as long as it was cut.
   const silence = header.transport === 'tcp' && repairs.length > 0 ? Math.min(at, RTO_MAX_US) : 0;
-  const until = at + silence + Math.max(seconds * SECOND, HEALED_PAUSES * config.load.pause);
+  const until = at + silence + Math.max(seconds * SECOND, HEALED_PAUSES * pause);
   return { run: { header, journal: [...journal, ...healing] }, until };
 }

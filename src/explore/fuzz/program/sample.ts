@@ -1,11 +1,11 @@
 /** Draws a program's fuzz runs. Its timeouts are unknown, so faults are timed from a fault-free trial run. */
 import { countAnswers } from '#check/linearizability/answered.ts';
 import { historyOf } from '#check/linearizability/history.ts';
-import { programHeader } from '#engine/cluster/program.ts';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
 import { messagesToSynod } from '#protocols/program/journal.ts';
 import { createRandom, nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import type { FuzzRequest } from '../../job.ts';
+import { proposedValue } from '../../judge/decisions.ts';
 import { withScript } from '../../shrink/commands.ts';
 import { LIVENESS, NO_EXCEPTION } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
@@ -14,6 +14,9 @@ import { sampleAimedRun } from './aimed/sample.ts';
 import { sampleFocusedRun } from './aimed/focused.ts';
 import { profileOf } from './aimed/traffic.ts';
 import { repairOf, strikes } from './faults.ts';
+import { lockStepHeader } from './header.ts';
+import { sampleContest } from './phases/sample.ts';
+import { hasClients } from './target.ts';
 import type { MeasuredTiming } from './timing.ts';
 
 export const PROGRAM_NODES_DEFAULT = 3;
@@ -21,6 +24,8 @@ const SEED_FUZZ = 0xf023;
 const SEED_AIMED = 0xa13e;
 /** The share of an aimed plan's runs that strike at random. */
 const BASIC_SHARE = 0.08;
+/** One run in so many is not aimed at the phases. A store also has bugs that only its replies show. */
+const OTHER_EVERY = { store: 2, clientless: 15 };
 const FAULTS_MAX = 6;
 const SECOND = 1_000_000;
 /**
@@ -33,9 +38,8 @@ const ROUND_TRIPS_US = [10_000, 30_000, 100_000, 300_000, SECOND];
 
 /** The fault-free run. It always checks liveness and exceptions: a program that fails here is not worth fuzzing. */
 export function trialRun({ program, nodes = PROGRAM_NODES_DEFAULT, only, plan }: FuzzRequest): FuzzRun {
-  const { command, firstName, transport = 'packets' } = program!;
   return {
-    header: programHeader({ command, firstName, transport, mode: 'lock-step', nodes, seed: 1 }),
+    header: lockStepHeader(program!, { nodes, seed: 1 }),
     until: 0,
     ...(plan === 'full' && { recovery: { faults: [] } }),
     liveness: null,
@@ -61,8 +65,22 @@ export function timingOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Meas
 
 /** Draws a seed's run. @param turn counts the runs, if their seeds do not */
 export function sampleProgramRun(request: FuzzRequest, timing: MeasuredTiming, seed: number, turn = seed): FuzzRun {
-  const fuzzed = sampleFocusedRun(request, timing, seed, turn) ?? sampleFaults(request, timing, seed);
+  const fuzzed =
+    sampleFocusedRun(request, timing, seed, turn) ??
+    samplePhases(request, timing, seed, turn) ??
+    sampleFaults(request, timing, seed);
   return request.plan === 'full' ? { ...fuzzed, recovery: { faults: request.program!.faults } } : fuzzed;
+}
+
+/** Returns null if this turn belongs to the schedules of a store. */
+function samplePhases(request: FuzzRequest, timing: MeasuredTiming, seed: number, turn: number): FuzzRun | null {
+  const { plan = 'basic', program } = request;
+  const isStore = hasClients(program!);
+  const every = OTHER_EVERY[isStore ? 'store' : 'clientless'];
+  const fits = !isStore || (timing.traffic.isLabelled && program!.faults.length > 0);
+  if (plan !== 'basic' && fits && (turn + 1) % every > 0)
+    return sampleContest(request, timing, seed, turn - Math.floor(turn / every));
+  return isStore ? null : sampleBasicRun(request, timing, seed);
 }
 
 function sampleFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
@@ -78,20 +96,12 @@ function sampleFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number
 
 /** Draws a run with a few, possibly overlapping faults. Its `until` is the end of the last fault. */
 function sampleBasicRun({ program, nodes: given, only }: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
-  const { command, firstName, faults, transport = 'packets' } = program!;
+  const { faults, instances = 0 } = program!;
   const random = createRandom(seed, SEED_FUZZ);
   const pace = nextFloat(random) < 0.75 ? timing.usual : timing.slow;
   const count = nextFloat(random) < 0.8 ? PROGRAM_NODES_DEFAULT : 5;
   const load = { pause: pace / nextItem(random, [2, 5, 10]), keys: nextInteger(random, 1, 3) };
-  const header = programHeader({
-    command,
-    firstName,
-    transport,
-    mode: 'lock-step',
-    nodes: given ?? count,
-    seed,
-    config: { load },
-  });
+  const header = lockStepHeader(program!, { nodes: given ?? count, seed, config: { load } });
   const { nodes } = header;
   // Swarm testing, as in the basic plan.
   const swarm = faults.filter(() => nextFloat(random) < 0.5);
@@ -106,6 +116,14 @@ function sampleBasicRun({ program, nodes: given, only }: FuzzRequest, timing: Me
       const repair = repairOf(one, nodes);
       script.push({ at, command: one }, ...(repair === null ? [] : [{ at: end, command: repair }]));
     }
+  }
+  // Rivals propose around each fault and repair, some of them a few messages ahead of it.
+  for (const [i, time] of (instances > 0 ? [at, ...script.map((one) => one.at)] : [])
+    .flatMap((one) => [one, one])
+    .entries()) {
+    const [node, slot] = [nextItem(random, nodes), Math.min(instances, 1 + Math.floor(i / 6))];
+    const early = nextInteger(random, -timing.roundTrip, 2 * timing.roundTrip);
+    script.push({ at: Math.max(0, time - early), command: { type: 'propose', node, slot, value: proposedValue(i) } });
   }
   script.sort((a, b) => a.at - b.at);
   return withScript({ header, until: script.at(-1)?.at ?? 4 * pace, liveness: null, ...(only && { only }) }, script);

@@ -1,4 +1,4 @@
-import { reportChecks, uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { checksOfSort, programSort, uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import { requestTypes } from '#protocols/program/lin-kv.ts';
 import { OPAQUE_TRAFFIC } from './timing.ts';
 
@@ -26,19 +26,41 @@ export const successes = Object.values(requestTypes).map((kind) => ({ kind, name
 
 /**
  * Returns a sentence for each check that no run of a job allowed, and each kind of request that never succeeded.
- * @param isSeen looks a name up in `sometimes`
  */
-export function uncheckedInJob(isSeen: (name: string) => boolean): string[] {
+export function uncheckedInJob(target: Workload, sometimes: Readonly<Record<string, boolean>>): string[] {
+  // A job lists the checks of labels only for a program that should have them.
+  const sort = programSort(target, { checked: Object.keys(sometimes) });
+  const checked = checksOfSort(sort).flatMap(({ name }) => (sometimes[coverageName(name)] ? name : []));
+  const unserved = hasClients(target) ? successes.filter(({ name }) => !sometimes[name]) : [];
   return [
-    ...uncheckedReports(reportChecks.map(({ name }) => name).filter((name) => isSeen(coverageName(name)))),
-    ...successes.flatMap(({ kind, name }) => (isSeen(name) ? [] : `Warning: no ${kind} ever succeeded.`)),
-    ...(isSeen(TRAFFIC_READ) ? [] : [OPAQUE_TRAFFIC]),
+    ...uncheckedReports(checked, sort),
+    ...unserved.map(({ kind }) => `Warning: no ${kind} ever succeeded.`),
+    ...(sometimes[TRAFFIC_READ] === false ? [OPAQUE_TRAFFIC] : []),
   ];
+}
+
+interface Workload {
+  readonly clients?: 0 | undefined;
+  readonly instances?: number | undefined;
+}
+
+/** Whether the program is tested as a store. Otherwise it serves by deciding values. */
+export function hasClients({ clients, instances }: Workload): boolean {
+  return clients !== 0 && instances === undefined;
+}
+
+/** What the program is asked for; null if it takes no requests. */
+export function requestNoun(target: Workload): string | null {
+  return hasClients(target) ? 'operation' : target.instances ? 'proposal' : null;
 }
 
 export interface ProgramTarget {
   readonly command: string;
   readonly firstName: 0 | 1;
+  /** Set by the user for a program that proposes by itself. */
+  readonly clients?: 0;
+  /** From the answer to `init` of a program that decides values; see `ProgramTraits`. */
+  readonly instances?: number;
   readonly faults: readonly ProgramFault[];
   /** Absent for single packets. */
   readonly transport?: 'tcp';

@@ -19,6 +19,8 @@ export interface TrafficProfile {
   readonly isOpaque: boolean;
   /** The kinds of message between healthy servers. */
   readonly kinds: readonly string[];
+  /** Whether labels say which messages are a ballot's prepare and accept. */
+  readonly isLabelled: boolean;
   readonly reportsLeaders: boolean;
   /** The kinds of message that only the leader broadcasts; none in a leaderless program. */
   readonly leaderKinds: readonly string[];

@@ -33,6 +33,20 @@ export type ReportCheck = (typeof reportChecks)[number]['name'] | LabelCheck;
 /** Which checks are expected: `decides` for a program that decides values, `paxos` for a store that reports Paxos. */
 export type ProgramSort = 'store' | 'paxos' | 'decides';
 
+/** Returns the sort that a run's reports and labels have shown. */
+export function programSort(
+  { instances }: { readonly instances?: number | undefined },
+  { protocol, checked }: { readonly protocol?: string | null; readonly checked: readonly string[] },
+): ProgramSort {
+  if (instances !== undefined) return 'decides';
+  return protocol === 'paxos' || labelChecks.some(({ name }) => checked.includes(name)) ? 'paxos' : 'store';
+}
+
+/** The live checks that a program of this sort can fail. */
+export function checksOfSort(sort: ProgramSort): readonly { readonly name: ReportCheck }[] {
+  return sort === 'store' ? reportChecks : [...(sort === 'decides' ? decisionChecks : reportChecks), ...labelChecks];
+}
+
 /** Returns a sentence for each check that is not among those that the reports allowed. */
 export function uncheckedReports(checked: readonly string[], sort: ProgramSort = 'store'): string[] {
   const isPaxos = sort === 'paxos' || labelChecks.some(({ name }) => checked.includes(name));

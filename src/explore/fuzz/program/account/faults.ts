@@ -47,12 +47,15 @@ function harmOf(settings: NetworkSettings, healthy: NetworkSettings): string {
     .join(' and ');
 }
 
-function packetSteps({ events, run, packets }: FindingRecording): IncidentStep[] {
+function packetSteps({ events, run, packets, isCompact }: FindingRecording): IncidentStep[] {
   const arrivals = new Map(
     events.flatMap((event) => (event.type === 'deliver' ? [[event.packet, event.at] as const] : [])),
   );
   const steps: IncidentStep[] = [];
-  const alike = new Map<string, { seq: number; at: number; what: string; fate: string; times: string[] }>();
+  const alike = new Map<
+    string,
+    { seq: number; at: number; what: string; fate: string; times: string[]; receivers: Set<string> }
+  >();
   for (const { seq, at, command, refused } of run.journal) {
     if (refused) continue;
     if (command.type === 'fire')
@@ -66,11 +69,14 @@ function packetSteps({ events, run, packets }: FindingRecording): IncidentStep[]
     const arrival = arrivals.get(command.packet);
     const held = arrival === undefined ? 'held, and did not arrive' : `held until ${secondsText(arrival)}`;
     const fate = command.action === 'drop' ? 'dropped' : command.action === 'duplicate' ? 'duplicated' : held;
-    const what = `${nameOf(step.node)}’s ${type} to ${nameOf(to)}`;
-    if (!alike.has(what + fate)) alike.set(what + fate, { seq, at, what, fate, times: [] });
-    alike.get(what + fate)!.times.push(secondsText(step.event.at));
+    const what = `${nameOf(step.node)}’s ${type}`;
+    const key = `${what} ${isCompact ? step.event.seq : to} ${fate}`;
+    const line = alike.get(key) ?? { seq, at, what, fate, times: [], receivers: new Set() };
+    alike.set(key, line);
+    if (!isCompact || line.times.length === 0) line.times.push(secondsText(step.event.at));
+    line.receivers.add(nameOf(to));
   }
-  for (const { seq, at, what, fate, times } of alike.values())
-    steps.push({ seq, at, text: `${what}, sent at ${times.join(', ')}, was ${fate}.` });
+  for (const { seq, at, what, fate, times, receivers } of alike.values())
+    steps.push({ seq, at, text: `${what} to ${[...receivers].join(', ')}, sent at ${times.join(', ')}, was ${fate}.` });
   return steps;
 }

@@ -34,9 +34,12 @@ export class FindingRecording {
   readonly events: readonly RunEvent[];
   readonly steps: RecordedStep[] = [];
   readonly packets = new Map<number, SentPacket>();
+  /** Whether a broadcast takes one line, and an unchanged state none. Ballots consist of little else. */
+  readonly isCompact: boolean;
 
-  constructor({ run, end, events }: ExecutedRun, slot: number, named: readonly number[]) {
+  constructor({ run, end, events, sort = 'store' }: ExecutedRun, slot: number, named: readonly number[]) {
     this.run = run;
+    this.isCompact = sort !== 'store';
     this.events = [...events()].filter(({ seq }) => seq < end.seq);
     for (const event of this.events) this.take(event);
     const cluster = new InlineCluster(run.header, { unwatched: true });
@@ -47,6 +50,8 @@ export class FindingRecording {
       cluster.executeWindow(window);
       for (; (this.steps[next]?.event.seq ?? Infinity) < cluster.scheduler.log.seq; next++) {
         const step = this.steps[next]!;
+        // A program that decides values has no role or log to tell.
+        if (sort === 'decides') continue;
         [step.before, step.after] = [states.get(step.node), cluster.reported!.servers.get(step.node)];
         states.set(step.node, step.after);
         const report =

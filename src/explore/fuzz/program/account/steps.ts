@@ -7,12 +7,21 @@ import type { ReportedState } from '#protocols/program/checks/facts.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { excerpt } from '#protocols/program/json-text.ts';
 import { program } from '#protocols/program/machine.ts';
+import { groupBy } from '#util/group-by.ts';
 import type { FindingRecording, RecordedStep, SentPacket } from './recording.ts';
 
 const LEADERS_MAX = 6;
 const SENT_MAX = 4;
 const STDERR_MAX = 6;
 const QUOTE_LENGTH = 360;
+
+export type TitledStep = readonly [title: string, step: RecordedStep | undefined];
+
+/** The end of an explanation: some lines, and the steps to quote after them. */
+export interface Account {
+  readonly lines: readonly string[];
+  readonly steps: readonly TitledStep[];
+}
 
 export const isElection = ({ before, after }: RecordedStep): boolean =>
   after?.role === 'leader' && (before?.role !== 'leader' || before.term !== after.term);
@@ -56,7 +65,7 @@ export function reportSteps({ steps, run }: FindingRecording): IncidentStep[] {
 
 /** @param quotesStderr false if the finding already quotes the server's last lines */
 export function stepLines(
-  { run, steps }: FindingRecording,
+  { run, steps, isCompact }: FindingRecording,
   title: string,
   step: RecordedStep,
   quotesStderr: boolean,
@@ -80,14 +89,21 @@ export function stepLines(
     records.map(({ key, value }) => (value === null ? `${key} deleted` : `${key} = ${withoutBinary(value as string)}`)),
   );
   const [was, is] = [before && stateText(before, run), after && stateText(after, run)];
+  const copies = isCompact ? [...groupBy(sent, ({ body }) => body).values()] : sent.map((packet) => [packet]);
   const rows = [
     ['input', cause && `${isLockStep ? '' : '(the latest) '}${inputText(cause)}`],
     ['cause', isLockStep ? causeText(step) : ''],
-    ['before', was],
-    ['after', is && is === was ? 'the same' : is],
+    ...(isCompact && is === was
+      ? []
+      : [
+          ['before', was],
+          ['after', is && is === was ? 'the same' : is],
+        ]),
     ['saved', abridged(saved.join(', '))],
-    ...sent.slice(0, SENT_MAX).map((packet) => ['sent', `to ${nameOf(packet.to)}: ${bodyText(packet)}`]),
-    ['sent', sent.length > SENT_MAX ? `${sent.length - SENT_MAX} more` : ''],
+    ...copies
+      .slice(0, SENT_MAX)
+      .map((all) => ['sent', `to ${all.map(({ to }) => nameOf(to)).join(', ')}: ${bodyText(all[0]!)}`]),
+    ['sent', copies.length > SENT_MAX ? `${copies.slice(SENT_MAX).flat().length} more` : ''],
     ...stderr.slice(-STDERR_MAX).map((line) => ['stderr', excerpt(line)]),
   ];
   return [
@@ -109,6 +125,7 @@ function listed(keys: readonly string[]): string {
 function inputText({ event, input }: RecordedStep): string {
   if (input)
     return `from ${nameOf(input.step.node)}, sent ${secondsText(event.at - input.step.event.at)} earlier: ${bodyText(input)}`;
+  if (event.type === 'request') return abridged(event.body);
   return event.type === 'timer'
     ? `the timer ${excerpt(event.name)}`
     : event.type === 'start'

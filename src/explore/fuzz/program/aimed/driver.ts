@@ -10,7 +10,7 @@ import type { ProgramFault } from '../target.ts';
 import { Compactions } from './compactions.ts';
 import { broadcastIn, messageKind, StepReader, type ServerStep } from './traffic.ts';
 
-const ALSO_WATCHED = [...eventTypes.filter(isStep), 'save', 'decided'] as const;
+const ALSO_WATCHED = [...eventTypes.filter(isStep), 'save', 'decided', 'label'] as const;
 const WITH_TIMERS = [...ALSO_WATCHED, 'setTimer'] as const;
 
 export class ProgramDriver extends Driver {

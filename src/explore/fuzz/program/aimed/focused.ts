@@ -5,6 +5,7 @@ import type { FuzzRequest } from '#explore/job.ts';
 import { rulesOf } from '#explore/judge/rules.ts';
 import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
+import { hasClients } from '../target.ts';
 import { hasLeaders, type MeasuredTiming } from '../timing.ts';
 import { divergence, staleConfirmations } from './deposed.ts';
 import { sampleAimedRun } from './sample.ts';
@@ -88,8 +89,8 @@ export function compactionTrial(
   });
 }
 
-function canFocus({ plan, nodes = SERVERS_MIN }: FuzzRequest, { traffic }: MeasuredTiming): boolean {
-  return plan === 'full' && nodes >= SERVERS_MIN && hasLeaders(traffic);
+function canFocus({ plan, program, nodes = SERVERS_MIN }: FuzzRequest, { traffic }: MeasuredTiming): boolean {
+  return plan === 'full' && nodes >= SERVERS_MIN && hasLeaders(traffic) && hasClients(program!);
 }
 
 function focusedRun(

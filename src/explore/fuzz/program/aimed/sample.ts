@@ -1,9 +1,9 @@
 /** Draws a run whose faults the driver aims. */
-import { programHeader } from '#engine/cluster/program.ts';
 import { nextFloat, nextItem, type Random } from '#util/random.ts';
 import type { FuzzRequest } from '#explore/job.ts';
 import type { Pace, Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
+import { lockStepHeader } from '../header.ts';
 import type { TrafficProfile } from '../timing.ts';
 import { ProgramDriver } from './driver.ts';
 import { ProgramNemesis } from './nemesis.ts';
@@ -20,7 +20,7 @@ export function sampleAimedRun(
   seed: number,
   focus?: (nemesis: ProgramNemesis) => Task,
 ): FuzzRun {
-  const { command, firstName, faults, transport = 'packets' } = program!;
+  const { faults } = program!;
   const { timeout } = pace;
   const size = nextItem(random, [3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5]);
   // Leaderless programs often agree on each key separately, so only requests for one key race.
@@ -33,11 +33,7 @@ export function sampleAimedRun(
     load: { sessions: Number(isLoaded), pause: timeout / 4, keys },
   };
   return {
-    header: programHeader({
-      command,
-      firstName,
-      transport,
-      mode: 'lock-step',
+    header: lockStepHeader(program!, {
       nodes: nodes ?? (focus && nextFloat(random) < 0.7 ? 3 : size),
       seed,
       config,

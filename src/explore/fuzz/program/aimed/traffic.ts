@@ -1,6 +1,7 @@
 /** Recognises elections in a program's traffic by its pattern, because the names of its messages are unknown. */
 import { isStep, type RunEvent } from '#engine/cluster/events/events.ts';
 import { isClient, type NodeId } from '#kit/protocol.ts';
+import { messageLabels } from '#protocols/program/label-account.ts';
 import { decode, labelOf } from '#protocols/program/messages.ts';
 import { Reader } from '#util/codec.ts';
 import type { SendEvent } from '../../deep/driver.ts';
@@ -80,9 +81,12 @@ export function profileOf(events: readonly RunEvent[], servers: number, settledA
   );
   const broadcasts = new Set(steps.flatMap((step) => broadcastIn(step, servers, isWrapped) ?? []));
   const speakers = new Set(packets.flatMap(({ node, kind }) => (broadcasts.has(kind) ? node : [])));
+  const labels = messageLabels(events.filter((event) => event.type === 'label'));
+  const isLabelled = ['prepare', 'accept'].every((is) => labels.some(({ label }) => label.is === is));
   return {
     isWrapped,
-    isOpaque: !reportsLeaders && broadcasts.size === 1 && speakers.size > 1,
+    isLabelled,
+    isOpaque: !isLabelled && !reportsLeaders && broadcasts.size === 1 && speakers.size > 1,
     kinds: [...new Set(packets.map(({ kind }) => kind))],
     reportsLeaders,
     leaderKinds: [...senders].flatMap(([kind, nodes]) => (nodes.size === 1 ? kind : [])),

@@ -20,6 +20,8 @@ EMPTY = {"promised": NO_BALLOT, "accepted": NO_BALLOT, "state": {"value": None, 
 
 
 class Paxos(Node):
+    register = True  # Tells Synod that a ballot may change the value.
+
     def start(self, stored):
         self.round = stored.pop("round", 0)
         self.registers = stored
@@ -29,9 +31,10 @@ class Paxos(Node):
     def tell(self, node, body):
         """Every node is both proposer and acceptor, and needs no network to talk to itself."""
         if node == self.id:
+            self.label(label_of(body))
             getattr(self, "on_" + body["type"])(body, node)
         else:
-            self.send(node, body)
+            self.send(node, body, paxos=[label_of(body)])
 
     # The acceptor
 
@@ -41,7 +44,7 @@ class Paxos(Node):
         self.round = max(self.round, ballot[0])
         register = self.registers.get(key, EMPTY)
         if ballot < register["promised"]:
-            self.tell(proposer, {"type": "nack", "ballot": ballot, "promised": register["promised"]})
+            self.tell(proposer, {"type": "nack", "key": key, "ballot": ballot, "promised": register["promised"]})
             return None
         register = self.registers[key] = {**register, "promised": ballot, **changes}
         self.save({key: register})
@@ -51,11 +54,11 @@ class Paxos(Node):
         register = self.update(body, proposer, {})
         if register:
             vote = {"accepted": register["accepted"], "state": register["state"]}
-            self.tell(proposer, {"type": "promise", "ballot": body["ballot"], **vote})
+            self.tell(proposer, {"type": "promise", "key": body["key"], "ballot": body["ballot"], **vote})
 
     def on_accept(self, body, proposer):
         if self.update(body, proposer, {"accepted": body["ballot"], "state": body["state"]}):
-            self.tell(proposer, {"type": "accepted", "ballot": body["ballot"]})
+            self.tell(proposer, {"type": "accepted", "key": body["key"], "ballot": body["ballot"]})
 
     # The proposer
 
@@ -121,6 +124,16 @@ class Paxos(Node):
         if body["ballot"] == self.ballot:
             # A random pause lets one of two duelling proposers finish.
             self.set_timer("retry", self.random.randint(1, BACKOFF_MS))
+
+
+def label_of(body):
+    """Says what a message means, so that Synod can check the rules of Paxos at every step."""
+    label = {"is": body["type"], "instance": body["key"], "ballot": body["ballot"]}
+    if body["type"] == "promise" and body["accepted"] != NO_BALLOT:
+        label["vote"] = {"ballot": body["accepted"], "value": body["state"]}
+    if body["type"] == "accept":
+        label["value"] = body["state"]
+    return label
 
 
 def execute(request, value):

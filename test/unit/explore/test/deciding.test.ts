@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { readArguments } from '#cli/arguments.ts';
+import { assertChecksApply } from '#cli/fuzz/options.ts';
+import { commandLineOf } from '#contract/fuzz-command.ts';
+import { findingText } from '#explore/finding-text.ts';
+import { usualFaults } from '#explore/fuzz/program/target.ts';
+import { withTraits } from '#headless/options/faults.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
+import { breadth, sample } from '../../../support/breadth.ts';
+import { countedTest } from '../../../support/counted-test.ts';
+import { decreeMistakes, decreePrograms, decreeStyles, WITHOUT_RETRY } from '../../../support/decree-edits.ts';
+import type { Edit } from '../../../support/program-bugs.ts';
+import { SLOW } from '../../../support/tiers.ts';
+
+const ONE = { instances: 1 };
+const MANY = { instances: 1000 };
+const mistake = (name: string) => decreePrograms(decreeMistakes[name]!.slice(1) as Edit[]);
+
+describe.each(sample(Object.entries(decreeStyles), 0))('the test of a deciding program with %s', SLOW, (_, style) => {
+  it.each(Object.entries(decreeMistakes))('finds %s within 20 runs', (_name, [check, ...edits]) => {
+    for (let seed = 1; seed <= breadth(1, 4); seed++) {
+      const { finding } = countedTest(decreePrograms([...style, ...edits]), seed % 2 ? ONE : MANY, { seed });
+      expect(finding?.violation.check).toBe(check);
+    }
+  });
+
+  it.each([ONE, MANY, { ...ONE, transport: 'tcp' } as const])('passes it when correct: %j', (target) => {
+    const { report, finding } = countedTest(decreePrograms(style), target, { limit: breadth(9, 30) });
+    expect(finding?.violation.text).toBeUndefined();
+    expect(report.text).toMatch(/^Passed: .* the program decides/);
+    expect(report.stages[0]!.text).toMatch(/^2 rounds, (\d+) of \1 proposals answered$/);
+    expect(report.unchecked.join()).not.toMatch(/not checked|log|limit/);
+  });
+});
+
+describe('a finding in a deciding program', () => {
+  it('shows the rule, the ballots and the step, and replays after shrinking', () => {
+    const { finding } = countedTest(mistake('the proposer’s own value'), ONE, { shrinks: true });
+    const { violation, run, end, size, before } = finding!;
+    expect(violation.text).toMatch(/^n\d proposed .*\nThat breaks the rule that a proposer needs/);
+    expect(violation.text).toMatch(/ballot \| proposal +\| n1 +\| n2 +\| n3\n.*"red".* V.*\n.*"blue"!.*P\(1\.\d\)/);
+    expect(violation.text).toMatch(/The step that broke the rule, on n\d .*\n {2}input .*"promise"/);
+    expect(findingText(run.header.protocol, violation).details.join()).not.toContain('That breaks');
+    expect(size.commands).toBeLessThan(before!.commands);
+    expect(finish(replayTo(new InlineCluster(run.header), run.journal, end))).toBeNull();
+  });
+
+  it('quotes the step that overwrote a vote', SLOW, () => {
+    const { text } = countedTest(mistake('an overwritten vote'), ONE).finding!.violation;
+    expect(text).toMatch(/The step that overwrote that vote, .*\n {2}input .*"accept"/);
+  });
+
+  it.each<[string, Edit[], string?]>([
+    ['no acceptor answered a prepare', [], 'decree-skeleton.mjs'],
+    ['but the proposer sent no accept', [['size < this.majority', 'size']]],
+    ['no accept got the votes', [["this.broadcast({ type: 'accepted', ballot, value });", '']]],
+    ['The learner must count these votes', [['this.learn(value);', '']]],
+  ])('says where an unfinished program stops: %s', (text, edits, file) => {
+    const { finding, report, runs } = countedTest(decreePrograms(edits, file), ONE);
+    expect([runs, report.text]).toEqual([1, 'Failed: the program does not decide.']);
+    expect(finding!.violation.text).toContain(text);
+  });
+
+  it('blames a proposer that does not retry after the faults have ended', SLOW, () => {
+    const { finding, runs } = countedTest(decreePrograms([WITHOUT_RETRY]), ONE, { limit: 60 });
+    expect(runs).toBeGreaterThan(1);
+    expect(finding!.violation.text).toMatch(/did not answer in \d+ s without a fault.*must retry/s);
+  });
+});
+
+describe('the options for a program without clients', () => {
+  const program = { command: './node', firstName: 1, faults: usualFaults } as const;
+  const alone = { ...program, clients: 0 } as const;
+
+  it('repeats --clients 0 in the command of a finding', () => {
+    expect(commandLineOf({ protocol: 'program', mutant: null, shrink: true, program: alone }, 1, false)).toContain(
+      '--clients 0',
+    );
+  });
+
+  it('refuses other numbers of clients, and a wall-clock program', () => {
+    expect(() => readArguments(['test', '--program', './node', '--clients', '2'])).toThrow('must be 0, not 2');
+    expect(() => withTraits(alone, { mode: 'wall-clock' })).toThrow('needs a lock-step program');
+  });
+
+  it('refuses --only with a check that the program cannot fail', () => {
+    expect(() => assertChecksApply(alone, ['Linearizability'])).toThrow('without clients has no check');
+    expect(() => assertChecksApply(program, ['Validity'])).toThrow('store has no check');
+    expect(() => assertChecksApply({ ...program, ...ONE }, ['Validity', 'PromiseKept'])).not.toThrow();
+  });
+});
