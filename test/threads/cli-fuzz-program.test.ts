@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
 import { jsonLines, synod } from '../released/released.ts';
+import { PYTHON } from '../support/system.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'synod-fuzz-'));
@@ -76,4 +77,31 @@ test('synod test prints its stages, and keeps a finding although --out cannot be
   expect(lines.map(({ state }) => state)).toEqual(['failed', 'skipped', 'not run', 'not run', 'not run']);
   expect(errors).toMatch(/^synod: warning: the finding could not be saved in exits.mjs\/found: .*\n$/);
   expect((await run(`replay ${finding.file}`)).code).toBe(8);
+});
+
+test('a finding of a deciding program fails again from its scenario, and passes once fixed', SLOW, async () => {
+  await run('new decree --paxos --example --language javascript');
+  const found = await run('fuzz --nodes 3 --threads 1 --out found --json', 'decree/decree.mjs --bug');
+  const { violation } = jsonLines(found.output).at(-1);
+  expect([found.code, violation.check]).toEqual([6, 'ProposalSafe']);
+  expect((await run(`run ${violation.scenario}`, 'decree/decree.mjs --bug')).code).toBe(6);
+  expect((await run(`run ${violation.scenario}`, 'decree/decree.mjs')).code).toBe(0);
+});
+
+test('a program that proposes by itself is fuzzed with --clients 0, and told by its quorums', SLOW, async () => {
+  const fuzz = (options: string, bug = ' --bug') =>
+    synod(
+      ['fuzz', ...`--nodes 3 --threads 1 ${options}`.split(' '), '--program', `${PYTHON} self-proposing.py${bug}`],
+      {
+        cwd: join(root, 'test', 'programs'),
+      },
+    );
+  expect((await fuzz('--only Agreement')).output).toMatch(/add --clients 0.*Nothing was fuzzed for Agreement/s);
+  expect((await fuzz('--only Agreement --clients 0 --no-shrink')).output).toMatch(
+    /with promise by .*with accepted by .*(n\d) is in both quorums.*’s prepare, on \1 .*proposed the second value/s,
+  );
+  expect(await fuzz('--clients 0 --runs 2', '')).toMatchObject({
+    code: 0,
+    output: expect.stringMatching(/2 runs decided\.\nPromiseKept was not checked/),
+  });
 });

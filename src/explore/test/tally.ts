@@ -154,7 +154,7 @@ export class TestTally {
     if (faulty.length === 0) return line('skipped', 'there are no faults');
     if (isRunning) return line('waiting');
     if (this.failure?.finding?.violation.check === LIVENESS && faulty.some(({ state }) => state === 'failed'))
-      return line('failed', this.isStore ? 'service did not return' : 'no decision followed');
+      return line('failed', this.isStore ? 'service did not return' : 'no answer or decision followed');
     if (this.failure?.finding?.violation.check === RECOVERY)
       return line('failed', this.namesLaggard ? 'a server did not catch up' : 'the cluster did not recover');
     const text = `${this.isStore ? 'service returned' : 'a value was decided'} after ${plural(rounds, 'round')} of faults`;

@@ -15,6 +15,7 @@ interface LabelEvent {
 /** Besides the ballots that prove a violation, the table has the latest ones. */
 const ROWS_MAX = 6;
 const VALUE_WIDTH = 16;
+const RETRY = 'A proposer must retry with a higher ballot.';
 
 /** Identifies a ballot of an instance. */
 export const attemptOf = ({ instance, ballot }: BallotLabel): string => `${instance} ${ballot}`;
@@ -50,7 +51,7 @@ export function labelTable(
   const labels = messageLabels(events).filter(
     ({ seq, label }) => label.instance === instance && seq <= (failed?.seq ?? Infinity),
   );
-  if (labels.length === 0) return [];
+  if (labels.every(({ label }) => label.is === 'prepare')) return [];
   const all = [...new Set(labels.map(({ label }) => label.ballot))];
   const needed = labels.flatMap(({ seq, label }) => (proof.includes(seq) ? [label.ballot, label.vote?.ballot] : []));
   const shown = all
@@ -111,10 +112,11 @@ export function stuckPhase(events: readonly LabelEvent[], slot: number, servers:
   if (votes)
     return `${namesOf(votes)} accepted ballot ${ballotText(votes[0]!.label)}, so a value is chosen. The learner must count these votes, and give the answer.`;
   if (labels.length === 0) return 'No ballot began in that time. The proposer must send a prepare.';
-  if (of('accept').length > 0) return 'Phase 2 never finished: no accept got the votes of a majority.';
+  const advice = of('nack').length > 0 ? ` ${RETRY}` : '';
+  if (of('accept').length > 0) return `Phase 2 never finished: no accept got the votes of a majority.${advice}`;
   if (promises)
     return `${namesOf(promises)} promised ballot ${ballotText(promises[0]!.label)}, but the proposer sent no accept.`;
   return of('promise').length + of('nack').length === 0
     ? 'Phase 1 never finished: no acceptor answered a prepare.'
-    : 'Phase 1 never finished: no ballot got the promises of a majority. A proposer must retry with a higher ballot.';
+    : `Phase 1 never finished: no ballot got the promises of a majority. ${RETRY}`;
 }

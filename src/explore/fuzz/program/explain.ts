@@ -66,7 +66,7 @@ export function explained(violation: Violation, executed: ExecutedRun): Violatio
     ...(omitted > 0 ? [`(${plural(omitted, 'earlier line')} left out; the scenario has every fault.)`] : []),
     ...[...story, ...(incident?.steps ?? [])].sort((a, b) => a.seq - b.seq).map((step) => step.text),
     ...(wrong ? repeatedEntries(recording, wrong) : []),
-    ...(incident ? [] : [`The check failed at ${secondsText(executed.end.at)}.`]),
+    ...(incident || (account && check === LIVENESS) ? [] : [`The check failed at ${secondsText(executed.end.at)}.`]),
     ...(account?.lines ?? []),
     ...steps.flatMap(([title, step], i) =>
       step && !isClient(step.node) && steps.findIndex(([, other]) => other === step) === i

@@ -9,8 +9,8 @@ import type { ExecutedRun } from '../execute.ts';
 const SECOND = 1_000_000;
 /** An aimed run's clients pause for a quarter of a timeout, so this allows for several elections. */
 const HEALED_PAUSES = 24;
-/** Several retries of a proposer whose timer takes seconds. */
-const DECISION_S = 50;
+/** Several retries of a proposer whose timer takes seconds. `synod run` blames an open proposal only after a minute. */
+const DECISION_S = { safety: 50, liveness: 120 };
 /** The course allows 5 s for a lab's election. A solution that waits for each lost call needs longer. */
 export const ELECTION_PATIENCE_S = 15;
 
@@ -19,7 +19,7 @@ export const ELECTION_PATIENCE_S = 15;
  * have no request left, and could never pass, so it also heals and gets clients. A run without clients heals, and
  * gets the time for an election or a decision.
  */
-export function retryOf({ run, end }: ExecutedRun): { run: Run; until: number } {
+export function retryOf({ run, end, live }: ExecutedRun): { run: Run; until: number } {
   const { header, journal } = run;
   const config = programOf(header)!;
   const at = (Math.ceil(end.at / SECOND) + 3) * SECOND;
@@ -34,7 +34,8 @@ export function retryOf({ run, end }: ExecutedRun): { run: Run; until: number } 
   const asked = given.findLast((one) => one.type === 'propose');
   if (asked) clients.push({ ...asked, value: 'again' });
   const healing = [...repairs, ...clients].map((command) => ({ at, seq: end.seq, command }));
-  const seconds = header.clients > 0 ? 3 : goLabOf(config.command) ? ELECTION_PATIENCE_S : DECISION_S;
+  const decision = DECISION_S[live === false ? 'liveness' : 'safety'];
+  const seconds = header.clients > 0 ? 3 : goLabOf(config.command) ? ELECTION_PATIENCE_S : decision;
   const pause = header.clients > 0 ? config.load.pause : 0;
   // A healed connection can stay silent for as long as it was cut.
   const silence = header.transport === 'tcp' && repairs.length > 0 ? Math.min(at, RTO_MAX_US) : 0;

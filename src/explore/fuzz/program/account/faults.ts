@@ -4,7 +4,7 @@ import { restartsIn, spanText, stepOfSpan } from '#check/incident/trail.ts';
 import { faultsOf, isFaultEvent } from '#check/linearizability/faults.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import type { NetworkSettings } from '#engine/network/settings.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { directionText } from '#engine/cluster/events/fault-text.ts';
 import type { FindingRecording } from './recording.ts';
 
@@ -54,7 +54,7 @@ function packetSteps({ events, run, packets, isCompact }: FindingRecording): Inc
   const steps: IncidentStep[] = [];
   const alike = new Map<
     string,
-    { seq: number; at: number; what: string; fate: string; times: string[]; receivers: Set<string> }
+    { seq: number; at: number; what: string; fate: string; times: string[]; receivers: Set<NodeId> }
   >();
   for (const { seq, at, command, refused } of run.journal) {
     if (refused) continue;
@@ -71,12 +71,19 @@ function packetSteps({ events, run, packets, isCompact }: FindingRecording): Inc
     const fate = command.action === 'drop' ? 'dropped' : command.action === 'duplicate' ? 'duplicated' : held;
     const what = `${nameOf(step.node)}’s ${type}`;
     const key = `${what} ${isCompact ? step.event.seq : to} ${fate}`;
-    const line = alike.get(key) ?? { seq, at, what, fate, times: [], receivers: new Set() };
+    const line = alike.get(key) ?? { seq, at, what, fate, times: [], receivers: new Set<NodeId>() };
     alike.set(key, line);
     if (!isCompact || line.times.length === 0) line.times.push(secondsText(step.event.at));
-    line.receivers.add(nameOf(to));
+    line.receivers.add(to);
   }
   for (const { seq, at, what, fate, times, receivers } of alike.values())
-    steps.push({ seq, at, text: `${what} to ${[...receivers].join(', ')}, sent at ${times.join(', ')}, was ${fate}.` });
+    steps.push({
+      seq,
+      at,
+      text: `${what} to ${[...receivers]
+        .sort((a, b) => a - b)
+        .map(nameOf)
+        .join(', ')}, sent at ${times.join(', ')}, was ${fate}.`,
+    });
   return steps;
 }

@@ -43,7 +43,7 @@ export function undecidedAccount(recording: FindingRecording, { slot, events: [f
   const since = recording.steps.filter(({ event }) => event.seq >= from);
   const recent = labels.filter(({ seq }) => seq >= from);
   return {
-    lines: table.length === 0 ? [] : [...table, stuckPhase(recent, slot, nodes.length)],
+    lines: messageLabels(labels).length === 0 ? [] : [...table, stuckPhase(recent, slot, nodes.length)],
     steps: [
       ['The request arrived', since.find(({ event }) => event.type === 'request')],
       ['The last message that got no reply', since.findLast(({ input, sent }) => input && sent.length === 0)],
