@@ -125,6 +125,22 @@ test('a test finds a wrong reply, and its finding opens at that reply @long', as
   await expect(stderrOf(person)).toContainText('is ready');
 });
 
+test('a test of a Paxos shows the ballots of its finding, which opens at the broken rule @long', async ({
+  person,
+  folder,
+}) => {
+  const { app, page } = person;
+  await startPaxos(app, folder, (source) => source.replace('!BUG', 'false'));
+  await page.getByRole('heading', { level: 1 }).getByRole('button').click();
+  await page.getByRole('menuitem', { name: 'Test the program…' }).click();
+  const lab = page.getByRole('dialog', { name: 'Lab' });
+  await lab.getByRole('button', { name: 'Start test' }).click();
+  await expect(lab.getByRole('list', { name: 'Stages' })).toContainText('Failed: ProposalSafe');
+  await expect(lab.locator('pre')).toContainText('ballot | proposal');
+  await lab.getByRole('button', { name: /^Open: / }).click();
+  await expect(page.locator('.headline')).toContainText('its promises do not allow');
+});
+
 test('a wall-clock program keeps running while the past is shown, and takes faults @long', async ({
   person,
   folder,

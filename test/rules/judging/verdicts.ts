@@ -136,7 +136,7 @@ export const verdicts: RuleTable = {
     },
     {
       rule: 'a round without a verdict on its history is no pass',
-      edit: ["executed.live === true && executed.history === 'judged'", 'executed.live === true'],
+      edit: ["executed.live === true && executed.history !== 'unknown'", 'executed.live === true'],
       test: [
         'unit/explore/test/verdict.test.ts',
         'a lock-step round passes only with a verdict on its service and on its history',
@@ -157,7 +157,7 @@ export const verdicts: RuleTable = {
   'src/explore/test/wall-clock.ts': [
     {
       rule: 'a wall-clock round without a verdict on its history is no pass',
-      edit: ["if (executed.history === 'judged')", 'if (true)'],
+      edit: ["if (executed.history !== 'unknown')", 'if (true)'],
       test: ['unit/explore/test/verdict.test.ts', 'an undecided history leaves the round undecided'],
     },
     {
