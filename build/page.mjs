@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
 import { build as rolldown } from 'rolldown';
 import { build as vite } from 'vite';
 import { rawText } from './bundle.mjs';
@@ -11,6 +12,21 @@ import { root } from './setup/paths.mjs';
 import { rendererConfig } from './vite.renderer.mjs';
 
 const BROWSERS = ['chrome120', 'firefox128', 'safari17.4'];
+
+/** Halves the room that the manual takes, since a page has a size limit. */
+const packedManual = {
+  name: 'packed-manual',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\.md\?raw$/ },
+    handler(id) {
+      const packed = deflateRawSync(readFileSync(id.replace(/\?raw$/, ''))).toString('base64');
+      const code = `import { inflateSync, strFromU8, strToU8 } from 'fflate/browser';
+        export default strFromU8(inflateSync(strToU8(atob('${packed}'), true)));`;
+      return { code, moduleType: 'js' };
+    },
+  },
+};
 
 /** @param {string} file */
 export async function writePageTemplate(file) {
@@ -65,6 +81,7 @@ async function windowBundle() {
   const config = rendererConfig();
   const [{ output }] = await vite({
     ...config,
+    plugins: [packedManual, ...config.plugins],
     define: { ...config.define, 'process.env.NODE_ENV': '"production"' },
     build: {
       ...config.build,

@@ -195,13 +195,14 @@ test('workers that die are reported, and the run is restored @page', async ({ pe
   await person.expectUp(1, false);
 });
 
-test('a page offers nothing that needs the desktop, and shows its licences @page', async ({ person }) => {
+test('a page offers nothing that needs the desktop, and shows its manual and licences @page', async ({ person }) => {
   const { app, page } = person;
   const dialog = page.getByRole('dialog');
   await person.begin({ seed: 1 });
   for (const [menu, item, has, lacks] of [
     [app.runMenu, 'New run…', 'Raft', /program/i],
     [app.runMenu, 'Export…', 'Handout', /Live page|Copy as command/],
+    ['Window and help', 'Manual', 'Hand out a live page', /\uFFFD/],
     ['Window and help', 'Keyboard shortcuts', 'Undo', /New run|Save as…|thread/],
     [
       'Window and help',
