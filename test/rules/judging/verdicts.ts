@@ -157,7 +157,7 @@ export const verdicts: RuleTable = {
   'src/explore/test/wall-clock.ts': [
     {
       rule: 'a wall-clock round without a verdict on its history is no pass',
-      edit: ["if (executed.history !== 'unknown')", 'if (true)'],
+      edit: ["if (executed.history === 'judged')", 'if (true)'],
       test: ['unit/explore/test/verdict.test.ts', 'an undecided history leaves the round undecided'],
     },
     {
