@@ -75,7 +75,7 @@ const MATRIX: readonly (readonly [failures: string[], entries: string[]])[] = [
     READ,
     [
       'grade fewest-cuts failing',
-      ...['replay', 'check', 'why', 'explore --from', 'export --format page --out a.html'].map(
+      ...['replay', 'check', 'why --elections', 'explore --from', 'export --format page --out a.html'].map(
         (one) => `${one} failing/a.synod`,
       ),
       ...['run', 'compare', 'sweep'].map((one) => `${one} failing/a.yaml`),

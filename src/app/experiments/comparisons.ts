@@ -41,6 +41,7 @@ import { applyPresets } from '#engine/cluster/presets.ts';
 import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
 import { summariseRepeats } from '#experiments/compare/summary.ts';
 import type { JournalStore } from '../files/journal-store.ts';
+import { isThreadFailure, threadFailure } from '#host/computer-failures.ts';
 
 export interface ComparisonDeps {
   readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setPlayback' | 'document' | 'dialogHold'>;
@@ -54,10 +55,10 @@ export interface ComparisonDeps {
   report(error: unknown): void;
 }
 
-const THREAD_LOST_PROBLEM: MainProblem = {
-  title: 'The comparison has ended',
-  detail: 'Its thread exited unexpectedly. Restore it from Recent runs.',
-};
+function threadLostProblem(cause: Error): MainProblem {
+  const why = isThreadFailure(cause) ? threadFailure('Its thread', cause).message : 'Its thread exited unexpectedly.';
+  return { title: 'The comparison has ended', detail: `${why} Restore it from Recent runs.` };
+}
 
 /** Cached, because *Find* asks whenever it opens, and listing parses every file. */
 let listedStories: readonly ComparisonStory[] | undefined;
@@ -139,7 +140,7 @@ export class Comparisons {
           this.#open = null;
           void this.sweeps.clear();
           this.#sendInfo();
-          service.showProblem(THREAD_LOST_PROBLEM);
+          service.showProblem(threadLostProblem(reason));
           void open.interrupt().then(this.onEnd);
         },
       },

@@ -265,8 +265,8 @@ export class ResumingCluster implements ClusterHandle {
     this.onProblem({ ...haltNotice(this.#failure!), resolved: true });
     this.#failure = null;
     this.#resumedAt = performance.now();
-    const detail = 'It is at the moment at which it was paused, and nothing is lost.';
-    this.onProblem({ title: 'The run can continue', detail, hint: true, aboutRun: true });
+    const detail = 'The run continues from where it was paused. Nothing is lost.';
+    this.onProblem({ title: 'The problem is over', detail, hint: true, aboutRun: true });
     await Promise.all([
       this.pauseAt(this.#pauseAt),
       this.setPlayback(this.#playback, this.#stops),

@@ -219,9 +219,10 @@ export class RunSession {
     verdict: ReplayVerdict,
     control: TaskControl,
   ): Promise<RunSession> {
-    const { replayer, cluster } = this;
+    const { cluster } = this;
     if (cluster.failure !== null) throw cluster.failure;
     cluster.hasLentReplayer = true;
+    const { replayer } = this;
     const judge = ({ divergence, digest }: LoadResult): ReplayVerdict => {
       if (divergence !== null) throw new CommandError(`this moment cannot be replayed: ${divergence}`);
       if (wanted.digest === null || wanted.digest === digest) return verdict;
