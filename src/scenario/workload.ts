@@ -1,14 +1,13 @@
 /** Fits a scenario to the workload that its program has named at its start. */
 import { PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
-import type { ReadScenario } from './parse.ts';
 import { firstNameOf, type StartedProgram } from './program.ts';
 import type { Scenario } from './schema.ts';
 
 const STORE = 'is a key-value store, since its init_ok does not say "workload": "propose"';
 
 /** Keeps what options have changed since the file was read. @throws Refusal if the file does not fit the program */
-export function forWorkload<Read extends Scenario & Pick<ReadScenario, 'otherWorkload'>>(
+export function forWorkload<Read extends Scenario & { readonly otherWorkload?: Scenario | string }>(
   read: Read,
   { command, mode, instances }: StartedProgram,
 ): Read {

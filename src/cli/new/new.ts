@@ -7,12 +7,14 @@ import { invocation } from '../invocation.ts';
 import { write } from '../output.ts';
 import { printable } from '#util/printable.ts';
 import type { NewRequest } from './options.ts';
-import { projectOf, SCENARIO, type ProjectFile } from '#protocols/program/examples/templates.ts';
+import { projectOf, SCENARIO, traceFiles, type ProjectFile } from '#protocols/program/examples/templates.ts';
 
 /** @throws Refusal, before anything is written, if one of the files exists. */
 export async function newProject(request: NewRequest): Promise<number> {
   const { directory } = request;
-  const { command, files } = projectOf(request, process.platform === 'win32');
+  const project = projectOf({ ...request, paxos: request.paxos || request.traces }, process.platform === 'win32');
+  const { command } = project;
+  const files = request.traces ? traceFiles() : project.files;
   if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new Refusal(`${directory} is a file, not a folder. Choose another name.`);
   await makeFolder(directory);
@@ -41,13 +43,23 @@ function writeAll(directory: string, files: readonly ProjectFile[]): void {
   }
 }
 
-function nextSteps({ directory, paxos, example }: NewRequest, command: string, files: readonly ProjectFile[]): string {
+function nextSteps(
+  { directory, paxos, example, traces }: NewRequest,
+  command: string,
+  files: readonly ProjectFile[],
+): string {
   const synod = invocation();
   const cd = resolve(directory) === process.cwd() ? '' : `  cd ${quoted(directory)}\n`;
   const width = Math.max(...files.map(({ name }) => name.length));
   const hasBug = example || !paxos;
-  return `Wrote ${files.length} files to ${directory}:
-${files.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}\n`).join('')}
+  const written = `Wrote ${files.length} files to ${directory}:
+${files.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}\n`).join('')}`;
+  if (traces)
+    return `${written}
+Play one against your program:
+  ${synod} run ${quoted(join(directory, files[0]!.name))} --program ${quoted(command)}
+`;
+  return `${written}
 Run it:
 ${cd}  ${synod} run ${SCENARIO} --program ${quoted(command)}${paxos ? ' --until 30' : ''}
 Watch it, and drag it apart:

@@ -21,6 +21,7 @@ export const newCommand = declareCommand(
     options: {
       language: option(languageValue, 'the language of the node', 'python'),
       paxos: flag('write the skeleton of a single-decree Paxos, in place of a key-value store'),
+      traces: flag('write only traces, one for each classic mistake in Paxos'),
       example: flag(`write a whole protocol: ${EXAMPLES}`),
     },
     examples: [

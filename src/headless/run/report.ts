@@ -394,6 +394,7 @@ export class RunReport {
     if (this.violated && !this.violationExpected) return `Failed: ${this.#world.violations[0]!.check} was violated.`;
     if (failures.length > 0) return 'Failed: a process of the program ended or hung.';
     if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
+    if (impossibleStepText(this.#world) !== null) return `Not passed: step ${this.#world.steps.length} is impossible.`;
     if (this.broken) return 'Failed: an expectation was broken.';
     return this.unevaluated ? 'Not passed: an expectation could not be evaluated.' : null;
   }

@@ -18,7 +18,9 @@ type Missing = Way & {
   readonly slot?: number | undefined;
 };
 
-export function noPhasesText({ title }: AnyProtocol): string {
+export function noPhasesText({ name, title }: AnyProtocol): string {
+  if (kitNamed(name).hand?.requests !== undefined)
+    return 'a key-value store begins its phases by itself; use "is asked to put 1 = 3", "times out" and "deliver"';
   return `a node of ${title} begins its phases by itself; use "times out", "proposes" and "deliver"`;
 }
 

@@ -12,6 +12,7 @@ import javascriptPaxosHelper from './javascript/synod-paxos.mjs?raw';
 import pythonDecree from './python/decree.py?raw';
 import pythonSkeleton from './python/decree-skeleton.py?raw';
 import pythonPaxosHelper from './python/synod_paxos.py?raw';
+import { mistakeTraces } from './traces.ts';
 
 export const languages = ['python', 'javascript'] as const;
 export type Language = (typeof languages)[number];
@@ -80,6 +81,14 @@ export function projectOf(
   }
   const scenario = { name: SCENARIO, about: 'a scenario with a crash and a partition', text: scenarioOf(command) };
   return { command, files: [node, helper, scenario] };
+}
+
+export function traceFiles(): ProjectFile[] {
+  return Object.entries(mistakeTraces).map(([mistake, text]) => ({
+    name: `${mistake}.yaml`,
+    about: /^title: (.*)/m.exec(text)![1]!,
+    text,
+  }));
 }
 
 function classroomOf(command: string): string {

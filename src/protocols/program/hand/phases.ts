@@ -4,7 +4,7 @@ import type { AcceptStep, ChosenStep, HandAction, LearnStep, PhaseStep, RepliedS
 import { majorityOf } from '#kit/votes/quorum.ts';
 import type { BallotLabel } from '../paxos/label.ts';
 import { impossible } from './obstacles.ts';
-import { isOnlyProposer, planPrepare, type Preparing } from './prepare.ts';
+import { isOnlyProposer, planPrepare, timersFor, type Preparing } from './prepare.ts';
 import {
   allSaid,
   isSameBallot,
@@ -27,7 +27,9 @@ export function planPhase(view: ProgramView, step: PhaseStep, stage: number, pro
     case 'prepare':
       return planPrepare(view, step, slot, progress as Preparing | undefined);
     case 'accept':
-      return stage === 0 ? planAccept(view, step, slot) : planOwnVote(view, step, progress as BallotLabel);
+      return progress === undefined
+        ? planAccept(view, step, slot, stage)
+        : planOwnVote(view, step, progress as BallotLabel);
     case 'learn':
       return planLearning(view, step, slot, stage);
     case 'replied':
@@ -37,7 +39,7 @@ export function planPhase(view: ProgramView, step: PhaseStep, stage: number, pro
   }
 }
 
-function planAccept(view: ProgramView, step: AcceptStep, slot: number): StepPlan {
+function planAccept(view: ProgramView, step: AcceptStep, slot: number, stage: number): StepPlan {
   const { node, round, value } = step;
   const meant = round === undefined ? undefined : rankMeant(view, { round, node }, slot);
   // What waits may have been sent before the run entered By hand.
@@ -51,8 +53,17 @@ function planAccept(view: ProgramView, step: AcceptStep, slot: number): StepPlan
   const latest = requests.at(-1);
   if (latest === undefined) return impossible('no-ballot', { node });
   const label = requests.findLast((one) => one.is === 'accept' && isSameBallot(one, latest));
-  if (label === undefined)
-    return impossible('no-accept', { node, label: latest, promisers: sendersOf(view, 'promise', latest) });
+  if (label === undefined) {
+    const promisers = sendersOf(view, 'promise', latest);
+    // A proposer may wait a while for more than a majority, on another timer than that of its retry.
+    const timer = timersFor(view, node, slot)[1];
+    if (stage > 0 || timer === undefined || promisers.length < majorityOf(view.actors.length))
+      return impossible('no-accept', { node, label: latest, promisers });
+    return [
+      { type: 'fire', node, timer },
+      { type: 'continue', step, stage: 1 },
+    ];
+  }
   if (value !== undefined && value !== label.value) return impossible('sends-other', { node, label, value });
   const actions: HandAction[] = [];
   for (const to of step.to) {

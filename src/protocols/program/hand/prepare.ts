@@ -102,7 +102,7 @@ function prompt(view: ProgramView, step: PrepareStep, slot: number, progress: Pr
 }
 
 /** Returns a node's timers, the likeliest first. A number in a name is usually its instance. */
-function timersFor(view: ProgramView, node: NodeId, slot: number): string[] {
+export function timersFor(view: ProgramView, node: NodeId, slot: number): string[] {
   const place = (name: string): number =>
     RETRY_TIMERS.findIndex((prefix) => name.startsWith(prefix)) +
     (Number(/\d+/.exec(name)?.[0] ?? slot) === slot ? 0 : RETRY_TIMERS.length);

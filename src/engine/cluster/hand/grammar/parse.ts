@@ -83,7 +83,9 @@ function usualForms(roster: Roster): Form[] {
 function unavailableText(form: Form, found: Found, roster: Roster): string {
   if (form.needs === 'phases' && roster.log === undefined) return noPhasesText(roster.protocol);
   const problem = `${roster.protocol.title} has no such step`;
-  return withForms(problem, usualForms(roster), found, roster);
+  const isProposal = form.isRequest && roster.protocol.labelOf !== undefined;
+  const forms = isProposal ? FORMS.filter(({ syntax }) => syntax === 'NODE proposes VALUE') : usualForms(roster);
+  return withForms(problem, forms, found, roster);
 }
 
 /** Explains a line such as `B votes for A`, which tells a result. */

@@ -1,0 +1,28 @@
+import ballotReusedAfterRestart from './traces/ballot-reused-after-restart.yaml?raw';
+import ballotReusedAfterTimeout from './traces/ballot-reused-after-timeout.yaml?raw';
+import ballotShared from './traces/ballot-shared.yaml?raw';
+import firstVote from './traces/first-vote.yaml?raw';
+import lowerVoteOverwrites from './traces/lower-vote-overwrites.yaml?raw';
+import oldPromises from './traces/old-promises.yaml?raw';
+import ownValue from './traces/own-value.yaml?raw';
+import promiseNotCompared from './traces/promise-not-compared.yaml?raw';
+import promiseNotSaved from './traces/promise-not-saved.yaml?raw';
+import reportsPromisedBallot from './traces/reports-promised-ballot.yaml?raw';
+import voteNotSaved from './traces/vote-not-saved.yaml?raw';
+import votesAddedUp from './traces/votes-added-up.yaml?raw';
+
+/** For each classic mistake in Paxos, a trace that provokes it. */
+export const mistakeTraces: { readonly [mistake: string]: string } = {
+  'promise-not-saved': promiseNotSaved,
+  'promise-not-compared': promiseNotCompared,
+  'vote-not-saved': voteNotSaved,
+  'lower-vote-overwrites': lowerVoteOverwrites,
+  'reports-promised-ballot': reportsPromisedBallot,
+  'ballot-shared': ballotShared,
+  'ballot-reused-after-timeout': ballotReusedAfterTimeout,
+  'ballot-reused-after-restart': ballotReusedAfterRestart,
+  'own-value': ownValue,
+  'first-vote': firstVote,
+  'old-promises': oldPromises,
+  'votes-added-up': votesAddedUp,
+};
