@@ -1,6 +1,6 @@
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { whyNotChecked } from '#protocols/program/checks/unchecked.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
+import { isProgram, PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { LINEARIZABILITY } from '#check/linearizability/check.ts';
 import { CALLS_MAX } from '#check/linearizability/history.ts';
 import { createRecheck, violationKey, type Recheck, type RecheckState } from '#check/recheck.ts';
@@ -281,7 +281,7 @@ export class ExpectationJudge {
   /** A check of a program's reports that found nothing meets an expectation only if it had something to check. */
   private stateOf({ expectation: { text, subject }, state, why, occurred, remark }: ExpectationCase): ExpectationState {
     const check = subject.type === 'occurs' && subject.pattern.type === 'violated' ? subject.pattern.check : null;
-    const isSilent = this.protocol === PROGRAM && state === 'met' && occurred === 0;
+    const isSilent = isProgram(this.protocol) && state === 'met' && occurred === 0;
     const lack = isSilent ? whyNotChecked(check, this.reportChecks) : null;
     return lack === null ? { text, state, why, ...remark } : { text, state: 'not-evaluated', why: lack };
   }
@@ -365,6 +365,14 @@ export class ExpectationJudge {
       const why = whyUnchecked({ protocol: this.protocol, chosenCount: this.chosen.size });
       if (why !== null && ['violated', 'conflict'].includes(pattern.type))
         return this.decide(one, 'not-evaluated', why);
+    }
+    if (this.protocol === PAXOS_PROGRAM && subject.type === 'occurs' && one.occurred === 0) {
+      const { pattern } = subject;
+      const isAboutAgreement =
+        pattern.type === 'conflict' || (pattern.type === 'violated' && pattern.check === 'Agreement');
+      const isIdle = isAboutAgreement || (isAboutAnyCheck(one.expectation) && this.reportChecks?.length === 0);
+      const why = isIdle ? whyUnchecked({ protocol: this.protocol, chosenCount: this.chosen.size }) : null;
+      if (why !== null) return this.decide(one, 'not-evaluated', why);
     }
     const { min } = boundsOf(subject);
     const end =

@@ -19,6 +19,7 @@ import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
 import { DecisionJudge } from './decision-judge.ts';
 import { reportsPaxos } from '#protocols/program/journal.ts';
+import { endsByHand } from '#scenario/hand/lines.ts';
 
 interface ServerFailure {
   readonly node: NodeId;
@@ -53,6 +54,14 @@ export interface ProgramOutcome {
 /** False if the run only records that the program failed to start. */
 export function hasStarted({ journal }: Run): boolean {
   return !(journal.length === 1 && journal[0]!.at === 0 && journal[0]!.command.type === 'died');
+}
+
+/** In a trace, the steps say what arrives, so the program owes no answer. But some check must have had work to do. */
+function traceVerdict(served: ProgramVerdict, isChecked: boolean, isDeciding: boolean): ProgramVerdict {
+  if (isDeciding && !isChecked)
+    return { state: 'unanswered', text: 'Not passed: the steps gave no check anything to judge.' };
+  if (served.state !== 'unanswered' || !isChecked) return served;
+  return { state: 'passed', text: 'Only reports and labels were checked, because the steps complete no write.' };
 }
 
 export class ProgramJudge {
@@ -92,9 +101,11 @@ export class ProgramJudge {
     const { calls, verdict: found, answered: operations, full } = evidence;
     this.#isDeciding =
       instances !== undefined || (run.header.clients === 0 && this.#decisions.hasDecided && reportsPaxos(run));
-    const { state, text } = this.#isDeciding
+    const served = this.#isDeciding
       ? this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq))
       : programVerdict(evidence);
+    const isTrace = this.#end.at === 0 && endsByHand(run.journal);
+    const { state, text } = isTrace ? traceVerdict(served, checked.length > 0, this.#isDeciding) : served;
     const incident =
       found.type === 'violation'
         ? wrongReplyIn(calls, found.failure, this.#trail)

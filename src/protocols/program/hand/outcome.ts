@@ -38,6 +38,7 @@ export function outcome(
   const sentences = [...groups.values()].map(
     ({ verb, rest, nodes }) => `${listText([...nodes].map(view.name))} ${verb}${nodes.size === 1 ? 's' : ''} ${rest}.`,
   );
+  if (sentences.length === 0 && (step.type === 'replied' || step.type === 'chosen')) return ['That is so.'];
   if (sentences.length <= SENTENCES_MAX) return sentences.length === 0 ? null : sentences;
   return [...sentences.slice(0, SENTENCES_MAX / 2), '…', ...sentences.slice(-SENTENCES_MAX / 2)];
 }
