@@ -20,7 +20,7 @@ const FAULTY_STEPS = {
   'reports-promised-ballot': 4,
   'ballot-shared': 2,
   'ballot-reused-after-timeout': 6,
-  'ballot-reused-after-restart': 8,
+  'ballot-reused-after-restart': 9,
   'own-value': 3,
   'first-vote': 5,
   'old-promises': 6,

@@ -48,15 +48,16 @@ export class Roster {
     this.name = namer(scope.names);
     this.actors = actorsOf(scope);
     this.servers = foundersOf(scope);
-    this.voters =
-      labels?.phases?.voters(scope.config) ||
-      (phases && this.protocol.votes?.voters(scope.config, this.servers)) ||
-      this.servers;
+    const listed = labels?.phases?.voters(scope.config);
+    this.voters = listed || (phases && this.protocol.votes?.voters(scope.config, this.servers)) || this.servers;
     this.proposers = this.protocol.proposers(scope.config, scope.nodes);
     this.kinds = this.protocol.messages.map(({ name }) => name);
     const { words, roles, rolesAt } = faceOf(this.protocol);
     const holdersOf = (role: string) => scope.nodes.filter((node) => rolesAt(scope.config, node - 1).includes(role));
-    this.learners = words.learner === undefined || labels ? scope.nodes : holdersOf(words.learner);
+    this.learners =
+      words.learner === undefined || labels
+        ? scope.nodes.filter((node) => !listed?.includes(node))
+        : holdersOf(words.learner);
     for (const name of ['node', 'server', 'replica', words.voter, words.proposer, words.learner ?? 'node']) {
       const holders = name in roles || name === words.proposer ? holdersOf(name) : scope.nodes;
       const isGeneral = holders.length === scope.nodes.length;

@@ -10,6 +10,7 @@ trace:
   - deliver prepare from n1 to n2, n3
   - duplicate promise from n2, n3 to n1
   - deliver promise from n2, n3 to n1
+  - n1 sends accept to n2
   - n1 crashes
   - n1 restarts
   - n1 proposes blue

@@ -11,4 +11,4 @@ trace:
   - n3 sends accept to n2, n3
   - n1 sends accept to n2
   - n1 prepares 3 with n1, n2
-  - n1 sends accept to n1, n2
+  - n1, n2 talk
