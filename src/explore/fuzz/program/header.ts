@@ -4,9 +4,9 @@ import type { ProgramTarget } from './target.ts';
 
 /** Creates the header of a fuzzed run. Only the fuzzer asks for proposals, so the built-in client is off. */
 export function lockStepHeader(
-  { faults: _, transport = 'packets', ...target }: ProgramTarget,
+  { faults: _, ...target }: ProgramTarget,
   choices: { readonly nodes: number; readonly seed: number; readonly config?: object },
 ): RunHeader {
   const client = target.instances !== undefined && { client: { enabled: false } };
-  return programHeader({ ...target, ...client, ...choices, transport, mode: 'lock-step' });
+  return programHeader({ ...target, ...client, ...choices, mode: 'lock-step' });
 }
