@@ -4,7 +4,7 @@ import { computed, useTemplateRef, watchPostEffect } from 'vue';
 import { groupsOfChecks, type CheckGroup } from '#contract/index.ts';
 import { VIOLATIONS_KEPT_MAX } from '#engine/cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
-import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { sortSending, uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import { checkedIn } from '#protocols/program/report.ts';
 import { expectationsText } from '../../actions/status-actions.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
@@ -39,9 +39,8 @@ const allowed = computed(() => {
   return [...checkedIn(run.world.nodes.values()), ...failed, ...(run.world.chosenCount > 0 ? ['Agreement'] : [])];
 });
 const sort = computed(() => {
-  if (!run.hidesVotes) return 'decides';
   const sent = run.protocol.messages.filter((_, kind) => run.world?.counters.byKind[kind]);
-  return sent.some(({ within }) => within !== undefined) ? 'paxos' : 'store';
+  return sortSending(run.program ?? {}, sent);
 });
 const states = computed(() => checks.states.filter(({ name }) => allowed.value?.includes(name) ?? true));
 const total = computed(() => states.value.length);

@@ -41,7 +41,7 @@ export function purposeOf({ family, ofClients }: MessageKind): Purpose {
 }
 
 export function packetCountsOf(world: World, { messages }: Pick<AnyProtocol, 'messages'>): PacketCounts {
-  // The kinds of a user's store cover both Raft and Paxos.
+  // The kinds of a user's store cover several protocols.
   const omitsUnsent = hidesVotes(faceIn(world));
   const base = world.termBase;
   const recentlyChosen = world.chosenCount - (base?.chosen ?? 0);

@@ -25,7 +25,7 @@ export function unlabelledLine(world: World): FaceHeadline | null {
   return { what: say`${nameOf(asked.node)} is asked to propose ${value}.`, why };
 }
 
-/** Says that a proposer's timeout is too short for the network, which would otherwise look like a bug of Paxos. */
+/** Says that a proposer's timeout is too short for the network, which would otherwise look like a wrong rule. */
 export function hasteHint(world: World, slot: number): Statement | null {
   const { words, isOpaque } = faceIn(world);
   if (!isOpaque || world.attempts === null || world.byHand || world.chosen.has(slot)) return null;

@@ -42,6 +42,14 @@ export function programSort(
   return protocol === 'paxos' || labelChecks.some(({ name }) => checked.includes(name)) ? 'paxos' : 'store';
 }
 
+/** Returns the sort of a program that has sent these kinds of message. The window does not see its reports. */
+export function sortSending(
+  config: Parameters<typeof programSort>[0],
+  sent: readonly { readonly name: string }[],
+): ProgramSort {
+  return programSort(config, { protocol: sent.some(({ name }) => name === 'prepare') ? 'paxos' : null, checked: [] });
+}
+
 /** The live checks that a program of this sort can fail. */
 export function checksOfSort(sort: ProgramSort): readonly { readonly name: ReportCheck }[] {
   return sort === 'store' ? reportChecks : [...(sort === 'decides' ? decisionChecks : reportChecks), ...labelChecks];
