@@ -67,7 +67,7 @@ test('a Paxos of one’s own shows its ballots across a partition, and the step 
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why).toContainText('reported no earlier vote');
   await expect(why).not.toContainText('still change');
-  await why.getByRole('button', { name: 'Back' }).click();
+  await why.getByRole('button').filter({ hasText: 'Story' }).click();
 
   await person.dragOntoIsland(5, 1);
   await person.propose(5, 'blue');

@@ -90,8 +90,12 @@ function attemptsOf(cluster: FaceCluster, slot: number): ProposerAttempt[] {
     const isBidding = proposing.phase !== 'waiting' && !cluster.isChosen(slot);
     return [{ node, proposing, chance: isBidding ? cluster.chance(bidOf(slot, proposing)) : null }];
   });
-  const prospect = ({ proposing, chance }: ProposerAttempt): number =>
-    proposing.phase === 'waiting' ? -1 : PROSPECTS.indexOf(chance?.state ?? 'open');
+  // The chances of a user's program are unknown, so a proposer on the side of the majority goes first.
+  const isCutOff = (node: NodeId): boolean =>
+    !cluster.isChosen(slot) &&
+    2 * cluster.voters.filter((one) => cluster.isSameIsland(node, one)).length <= cluster.voters.length;
+  const prospect = ({ node, proposing, chance }: ProposerAttempt): number =>
+    proposing.phase === 'waiting' ? -1 : PROSPECTS.indexOf(chance?.state ?? (isCutOff(node) ? 'short' : 'open'));
   return attempts.sort((a, b) => prospect(b) - prospect(a) || compareBallots(b.proposing.ballot, a.proposing.ballot));
 }
 

@@ -9,7 +9,7 @@ import { shownRank } from './shown-rank.ts';
 
 type Step = NodeStep<ProgramMessage>;
 
-const VALUE_SHOWN_MAX = 60;
+const VALUE_SHOWN_MAX = 28;
 
 const ballotOf = (own: OwnBallot): string => formatRank(shownRank(own));
 const keyOf = ({ is, instance, ballot, value }: BallotLabel): string => JSON.stringify([is, instance, ballot, value]);

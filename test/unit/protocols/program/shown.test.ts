@@ -122,6 +122,12 @@ describe('a program that decides values', () => {
     expect(shown(ballots).headline).not.toContain('Lower the latency');
   });
 
+  it('the headline follows the highest ballot on the side of the majority', () => {
+    const rivals = [[3, prepare(1)], [1, prepare(2)]];
+    expect(shown(rivals).headline).toMatch(/^n1 /);
+    expect(shown([...rivals, { type: 'partition', groups: [[1], [2, 3]] }]).headline).toMatch(/^n3 /);
+  });
+
   it('Results count a promise that needed no message', () => {
     const [{ islands }] = shown([[3, prepare(0), own(promise(0))], [1, promise(0)]]).account.periods();
     expect(islands[0]).toMatchObject({ campaigns: 1, promises: { most: 2 } });
