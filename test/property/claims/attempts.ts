@@ -129,8 +129,9 @@ function checkCell(column, phase: number, voter: number): void {
   const claim = (kind: string, isTrue: boolean): void =>
     scene.recordClaim(`cell: ${kind}`, isTrue, { slot, rank: facts.rank, phase, voter, cell });
   const { events } = scene.ledger;
-  /** The request whose step sent a message: the last that the voter took before it. */
-  const causeOf = ({ seq }) => events.findLast((one) => one.seq < seq && one.type === 'deliver' && one.node === voter);
+  /** The request whose step sent a message: the last that the voter took, or made to itself, before it. */
+  const causeOf = ({ seq, type }) =>
+    events.findLast((one) => one.seq < seq && one.type === (type === 'label' ? type : 'deliver') && one.node === voter);
   const nacks = own.filter(
     (one) => one.name === 'nack' && one.node === voter && requests.some(({ arrived }) => arrived === causeOf(one).seq),
   );
