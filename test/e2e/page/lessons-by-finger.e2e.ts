@@ -8,6 +8,8 @@ test.use({ hasTouch: true, isMobile: true, actionTimeout: STATE_MS });
 type Move = (finger: Finger) => Promise<void>;
 
 const C1 = 16;
+/** The card ignores the second tap of a double tap, and Next and Run it share a place. */
+const DOUBLE_TAP_MS = 500;
 
 function drag(node: number, onto?: number): Move {
   return (finger) => finger.drag(finger.person.app.node(node).locator('.disc'), onto);
@@ -117,6 +119,7 @@ for (const [number, moves] of Object.entries(LESSONS)) {
         await expect(card).toHaveAttribute('data-phase', 'task');
         await expect(card.locator('.say')).toBeInViewport();
         await expect(card).not.toContainText(/click|keyboard/i);
+        await page.waitForTimeout(DOUBLE_TAP_MS);
         // The last answer is the hardest to reach.
         if (moves[step] === undefined) await finger.tap(card.locator('.answer, .primary').last());
         for (const move of moves[step] ?? []) await move(finger);
@@ -125,6 +128,7 @@ for (const [number, moves] of Object.entries(LESSONS)) {
         await app.request('playback:set', { speed: 'max' });
         await expect(card).toHaveAttribute('data-phase', 'done');
         await expect(card).not.toContainText('The lesson restore');
+        await page.waitForTimeout(DOUBLE_TAP_MS);
         if (step < steps) await finger.press('Next');
       });
     }
