@@ -20,7 +20,7 @@ import { givenKitOf } from '#engine/cluster/given.ts';
 import { faultSentence } from '#engine/cluster/events/fault-text.ts';
 import { namedMembers, namedText } from '#kit/named-text.ts';
 import { usesReleasedWording, withReleasedWording } from '#util/released-wording.ts';
-import { labelIn, labelText } from '#protocols/program/paxos/label.ts';
+import { labelIn, labelText } from '#protocols/program/labels/label.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];

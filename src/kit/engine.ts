@@ -95,7 +95,7 @@ export const ENGINE_LINK_STEPS = 10;
 export const ENGINE_REPORTED_TERMS = 10;
 
 /** From this engine version on, a program can label its messages as those of Paxos, and say that it decides values. */
-export const ENGINE_PAXOS_LABELS = 10;
+export const ENGINE_LABELS = 10;
 
 /** From this engine version on, a step can ask a user's program for an operation, and the reply returns by itself. */
 export const ENGINE_PROGRAM_STEPS = 10;

@@ -10,7 +10,7 @@ import { validNamesText } from '#util/listed.ts';
 import { ProtocolError, type AnyProtocol } from '#kit/protocol.ts';
 import { multipaxosKit } from './multipaxos/kit.ts';
 import { paxosKit } from './paxos/kit.ts';
-import { paxosProgramKit, programKit } from './program/kit.ts';
+import { decidingProgramKit, programKit } from './program/kit.ts';
 import { raftKit } from './raft/kit.ts';
 import { twophaseKit } from './twophase/kit.ts';
 import { zabKit } from './zab/kit.ts';
@@ -26,7 +26,7 @@ export const kits: readonly Kit[] = [
 ];
 
 /** A user's program is not among `kits`, because it cannot run without a command. */
-export const allKits: readonly Kit[] = [...kits, programKit, paxosProgramKit];
+export const allKits: readonly Kit[] = [...kits, programKit, decidingProgramKit];
 
 export const protocols: readonly AnyProtocol[] = kits.map(({ machine }) => machine);
 

@@ -7,8 +7,8 @@ import { ProtocolError } from '#kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { multipaxosProofs } from './multipaxos/proofs/proofs.ts';
 import { paxosProofs } from './paxos/proofs/proofs.ts';
-import { isProgram, PAXOS_PROGRAM, PROGRAM } from './program/config.ts';
-import { paxosProgramProofs, programProofs } from './program/proofs.ts';
+import { isProgram, DECIDING_PROGRAM, PROGRAM } from './program/config.ts';
+import { decidingProgramProofs, programProofs } from './program/proofs.ts';
 import { raftProofs } from './raft/proofs/proofs.ts';
 import { twophaseProofs } from './twophase/proofs.ts';
 import { zabProofs } from './zab/proofs/proofs.ts';
@@ -20,7 +20,7 @@ const proofs: { readonly [protocol: string]: Proofs } = {
   zab: zabProofs,
   twophase: twophaseProofs,
   [PROGRAM]: programProofs,
-  [PAXOS_PROGRAM]: paxosProgramProofs,
+  [DECIDING_PROGRAM]: decidingProgramProofs,
 };
 
 /** The protocols that can be searched. `explorableHere` lists those that can start from the middle of a run. */

@@ -1,6 +1,6 @@
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { whyNotChecked } from '#protocols/program/checks/unchecked.ts';
-import { isProgram, PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
+import { isProgram, DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { LINEARIZABILITY } from '#check/linearizability/check.ts';
 import { CALLS_MAX } from '#check/linearizability/history.ts';
 import { createRecheck, violationKey, type Recheck, type RecheckState } from '#check/recheck.ts';
@@ -366,7 +366,7 @@ export class ExpectationJudge {
       if (why !== null && ['violated', 'conflict'].includes(pattern.type))
         return this.decide(one, 'not-evaluated', why);
     }
-    if (this.protocol === PAXOS_PROGRAM && subject.type === 'occurs' && one.occurred === 0) {
+    if (this.protocol === DECIDING_PROGRAM && subject.type === 'occurs' && one.occurred === 0) {
       const { pattern } = subject;
       const isAboutAgreement =
         pattern.type === 'conflict' || (pattern.type === 'violated' && pattern.check === 'Agreement');

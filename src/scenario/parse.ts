@@ -45,7 +45,7 @@ import { dropEmptyGroups, joinDecimalCommas, keepTexts, quoteSourceInError, with
 import { respell } from './respell.ts';
 import { systemNamed, systems } from '#protocols/systems.ts';
 import { withNames } from '#util/names.ts';
-import { PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
+import { DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 
 /** Longest scenario file, in UTF-16 code units. */
 export const SCENARIO_LENGTH_MAX = 1_000_000;
@@ -123,7 +123,7 @@ function forEachWorkload(written: ScenarioSource, fields: object): ReadScenario 
       throw error;
     }
   };
-  const [store, deciding] = [read(PROGRAM), read(PAXOS_PROGRAM)];
+  const [store, deciding] = [read(PROGRAM), read(DECIDING_PROGRAM)];
   if (!(store instanceof ScenarioError))
     return { ...store, otherWorkload: deciding instanceof ScenarioError ? deciding.message : deciding };
   if (!(deciding instanceof ScenarioError)) return { ...deciding, otherWorkload: store.message };

@@ -1,5 +1,5 @@
 /** Fits a scenario to the workload that its program has named at its start. */
-import { PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
+import { DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import { firstNameOf, type StartedProgram } from './program.ts';
 import type { Scenario } from './schema.ts';
@@ -12,7 +12,7 @@ export function forWorkload<Read extends Scenario & { readonly otherWorkload?: S
   { command, mode, instances }: StartedProgram,
 ): Read {
   const decides = instances !== undefined;
-  const own = read.protocol === (decides ? PAXOS_PROGRAM : PROGRAM) ? read : (read.otherWorkload ?? '');
+  const own = read.protocol === (decides ? DECIDING_PROGRAM : PROGRAM) ? read : (read.otherWorkload ?? '');
   const unfit = (what: string): Refusal => new Refusal(`the scenario does not fit the program, which ${what}`);
   if (typeof own === 'string') throw unfit(`${decides ? 'decides values, and has no clients' : STORE}:\n${own}`);
   const beyond = own.commands.findIndex(

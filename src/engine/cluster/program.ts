@@ -7,7 +7,7 @@ import type { Command } from './commands/commands.ts';
 import { createHeader, type Run, type RunHeader } from './run.ts';
 
 export { whyRefused } from './commands/program-commands.ts';
-import { paxosProgram } from '#protocols/program/paxos/machine.ts';
+import { decidingProgram } from '#protocols/program/labels/machine.ts';
 
 /**
  * The default network for programs. Their timeouts assume real networks, so at the usual 500 ms latency many would
@@ -28,7 +28,7 @@ type ProgramHeaderOptions = Parameters<typeof createHeader>[1] &
 /** Creates a header with defaults that suit programs. @throws ProtocolError naming the field that is wrong */
 export function programHeader({ command, mode, firstName, instances, ...choices }: ProgramHeaderOptions): RunHeader {
   if (instances !== undefined)
-    return createHeader(paxosProgram, {
+    return createHeader(decidingProgram, {
       ...choices,
       clients: 0,
       network: choices.network ?? programNetwork,

@@ -2,14 +2,14 @@
 import type { World } from '#engine/cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
-import { PAXOS_PROGRAM } from '#protocols/program/config.ts';
-import { labelChecks } from '#protocols/program/paxos/unchecked.ts';
+import { DECIDING_PROGRAM } from '#protocols/program/config.ts';
+import { labelChecks } from '#protocols/program/labels/unchecked.ts';
 
 const indented = (text: string): string => `           ${text}`;
 
 export function checkedLines(world: World, checked: readonly string[], reportsPaxos: boolean): string[] {
   const names = checked.join(', ');
-  if (world.protocol === PAXOS_PROGRAM)
+  if (world.protocol === DECIDING_PROGRAM)
     return [`  checked  ${names || 'nothing'}`, ...uncheckedReports(checked, 'decides').map(indented)];
   const why = whyUnchecked(world);
   const log =

@@ -9,7 +9,7 @@ import { challengeWarnings } from '#teaching/challenge/slips.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { programHeader } from '#engine/cluster/program.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
-import { INSTANCES_MAX, PAXOS_PROGRAM, type ProgramTraits } from '#protocols/program/config.ts';
+import { INSTANCES_MAX, DECIDING_PROGRAM, type ProgramTraits } from '#protocols/program/config.ts';
 import { firstNameOf } from '#scenario/program.ts';
 import type { ParsedRunOptions } from './definition.ts';
 import { UsageError } from '../options/values.ts';
@@ -89,7 +89,7 @@ export function programPlan(
     unstarted: (): ScenarioRun =>
       runOf(read && { ...read, commands: [], trace: undefined }, {
         mode: 'wall-clock',
-        ...(read?.protocol === PAXOS_PROGRAM && { instances: INSTANCES_MAX }),
+        ...(read?.protocol === DECIDING_PROGRAM && { instances: INSTANCES_MAX }),
       }),
   };
 }

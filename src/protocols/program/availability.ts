@@ -1,5 +1,5 @@
 /** The features that a user's program rules out. Each reason is a clause without a full stop. */
-import { PAXOS_PROGRAM, PROGRAM, programOf } from './config.ts';
+import { DECIDING_PROGRAM, PROGRAM, programOf } from './config.ts';
 
 const needLockStep = {
   fork: 'cannot be taken back to an earlier moment, so its run cannot be forked',
@@ -37,6 +37,6 @@ export function whyUnavailable(run: Parameters<typeof programOf>[0], feature: Fe
 
 /** Explains why the live checks have had nothing to check, and must not be shown as passed; otherwise `null`. */
 export function whyUnchecked(world: { readonly protocol: string; readonly chosenCount: number }): string | null {
-  if (world.protocol === PAXOS_PROGRAM) return world.chosenCount === 0 ? 'no value has been chosen' : null;
+  if (world.protocol === DECIDING_PROGRAM) return world.chosenCount === 0 ? 'no value has been chosen' : null;
   return world.protocol === PROGRAM && world.chosenCount === 0 ? 'the program has reported no committed entry' : null;
 }

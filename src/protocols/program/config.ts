@@ -7,7 +7,7 @@ import { loadSettings } from '#service/client/config.ts';
 
 export const PROGRAM = 'program';
 /** A program that decides values, in place of serving a store. */
-export const PAXOS_PROGRAM = 'program-paxos';
+export const DECIDING_PROGRAM = 'program-paxos';
 export const INSTANCES_MAX = 1_000_000_000;
 
 const programModes = ['wall-clock', 'lock-step'] as const;
@@ -97,7 +97,7 @@ export type ProgramConfig = ConfigOf<typeof programSettings> & {
 export type ProgramTraits = Pick<ProgramConfig, 'mode' | 'instances'>;
 
 export function isProgram(protocol: string): boolean {
-  return protocol === PROGRAM || protocol === PAXOS_PROGRAM;
+  return protocol === PROGRAM || protocol === DECIDING_PROGRAM;
 }
 
 export function programOf(run: { readonly protocol: string; readonly config: unknown }): ProgramConfig | null {

@@ -19,8 +19,8 @@ import { entryCells } from '../log-family/face.ts';
 import { readableEntry } from './lin-kv.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
-import { labelBreaches } from './paxos/unchecked.ts';
-import { paxosPill } from './paxos/pill.ts';
+import { labelBreaches } from './labels/unchecked.ts';
+import { paxosPill } from './labels/pill.ts';
 
 const rankOf: Face['rank'] = ({ round, node }) => ({
   text: String(round),

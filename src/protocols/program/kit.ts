@@ -2,10 +2,10 @@ import type { Kit } from '#kit/kit.ts';
 import { programFace } from './face.ts';
 import { program } from './machine.ts';
 import { programNarrator } from './narrator.ts';
-import { paxosProgramFace } from './paxos/face.ts';
-import { paxosProgram } from './paxos/machine.ts';
+import { decidingProgramFace } from './labels/face.ts';
+import { decidingProgram } from './labels/machine.ts';
 import { decidingHand, storeHand } from './hand/hand.ts';
-import { paxosProgramNarrator } from './paxos/narrator.ts';
+import { decidingProgramNarrator } from './labels/narrator.ts';
 
 export const programKit: Kit = {
   machine: program,
@@ -15,10 +15,10 @@ export const programKit: Kit = {
   mutants: [],
 };
 
-export const paxosProgramKit: Kit = {
+export const decidingProgramKit: Kit = {
   ...programKit,
-  machine: paxosProgram,
-  face: paxosProgramFace,
+  machine: decidingProgram,
+  face: decidingProgramFace,
   hand: decidingHand,
-  narrator: paxosProgramNarrator,
+  narrator: decidingProgramNarrator,
 };

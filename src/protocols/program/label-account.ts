@@ -2,9 +2,9 @@
 import { nameOf, type NodeId } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { plural } from '#util/plural.ts';
-import { ballotKey, ballotText } from './paxos/ballot.ts';
-import { instanceText, labelIn, quotedValue, type BallotLabel, type LabelAt } from './paxos/label.ts';
-import { namesOf } from './paxos/rules.ts';
+import { ballotKey, ballotText } from './labels/ballot.ts';
+import { instanceText, labelIn, quotedValue, type BallotLabel, type LabelAt } from './labels/label.ts';
+import { namesOf } from './labels/rules.ts';
 
 interface LabelEvent {
   readonly node: NodeId;

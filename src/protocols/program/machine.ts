@@ -18,7 +18,7 @@ import type { ProgramPort } from './port.ts';
 import { forkServer, initServer, memoryOfServer, OUTPUT_TIMER, OWN_TIMER, viewServer } from './server-state.ts';
 import type { ProgramServerState } from './server-state.ts';
 import { stepServer } from './server.ts';
-import type { ProposeRequest } from './paxos/proposals.ts';
+import type { ProposeRequest } from './labels/proposals.ts';
 
 type ProgramActorState = ProgramServerState | ProgramClientState;
 export type ProgramProtocol = Protocol<

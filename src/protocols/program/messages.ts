@@ -1,6 +1,6 @@
 import type { Effect, MessageKind } from '#kit/protocol.ts';
 import type { Reader, Writer } from '#util/codec.ts';
-import type { BallotLabel } from './paxos/label.ts';
+import type { BallotLabel } from './labels/label.ts';
 
 export interface ProgramMessage {
   /** The index into `messageKinds` or, for a program that decides values, into `decidingKinds`. */

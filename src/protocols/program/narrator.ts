@@ -12,7 +12,7 @@ import {
 import { excerpt } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import { OUTPUT_TIMER, OWN_TIMER } from './server-state.ts';
-import { labelClauses, labelTopic, settledTopics } from './paxos/narration.ts';
+import { labelClauses, labelTopic, settledTopics } from './labels/narration.ts';
 
 const FIELDS_SHOWN_MAX = 4;
 const KEYS_SHOWN_MAX = 3;

@@ -3,7 +3,7 @@ import type { NodeId } from '#kit/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
 import { createFacts, forkFacts, type ReportFacts } from './checks/facts.ts';
 import { createServices, forkServices, type Services } from './services.ts';
-import { createSharedLabels, type SharedLabels } from './paxos/state.ts';
+import { createSharedLabels, type SharedLabels } from './labels/state.ts';
 
 /** State that belongs to no single actor. Sharing it is deterministic because such a run advances in single steps. */
 export interface SharedProgramState {

@@ -1,4 +1,4 @@
-import { ENGINE_REPORT_CHECKS, ENGINE_PAXOS_LABELS } from '#kit/engine.ts';
+import { ENGINE_REPORT_CHECKS, ENGINE_LABELS } from '#kit/engine.ts';
 import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { reportedProtocols } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, type JsonFields } from './json-text.ts';
@@ -16,9 +16,9 @@ import type { Mistake } from './port.ts';
 import { createReport, reportProblem, applyReport } from './report.ts';
 import { OWN_TIMER } from './server-state.ts';
 import { serviceNames } from './services.ts';
-import { labelEffect, mainLabel, type BallotLabel } from './paxos/label.ts';
-import { closeProposal } from './paxos/proposals.ts';
-import { LabelError, readLabels, readLearned, readsLabels } from './paxos/read-labels.ts';
+import { labelEffect, mainLabel, type BallotLabel } from './labels/label.ts';
+import { closeProposal } from './labels/proposals.ts';
+import { LabelError, readLabels, readLearned, readsLabels } from './labels/read-labels.ts';
 import type { PuppetTurn } from './turn.ts';
 
 /** Calls to a service must take time, or a program that polls the service would stop virtual time. */
@@ -101,7 +101,7 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
   }
   const sent = { kind: kindFor(type, Boolean(fields.in_reply_to)), type, src, dest, body, isOnce: false };
   sent.isOnce = !isClient(to) && (passesOn(turn.cause, type) || looksForwarded(sent));
-  if (setup.engine >= ENGINE_PAXOS_LABELS && turn.port.shared.facts.protocol === 'paxos')
+  if (setup.engine >= ENGINE_LABELS && turn.port.shared.facts.protocol === 'paxos')
     sent.kind = guessedPaxosKind(sent);
   out.push({ type: 'send', to, message: sent });
 }

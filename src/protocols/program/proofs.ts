@@ -1,8 +1,8 @@
 import type { Proofs } from '#kit/proofs/proofs.ts';
 import { oneDecision } from '#kit/rules/proofs.ts';
 import { reportChecks } from './checks/unchecked.ts';
-import { labelChecker } from './paxos/checks.ts';
-import { decisionChecks, labelChecks } from './paxos/unchecked.ts';
+import { labelChecker } from './labels/checks.ts';
+import { decisionChecks, labelChecks } from './labels/unchecked.ts';
 
 export const programProofs: Proofs = {
   // Reports leave no events of their own, so the servers make the other checks (checks/invariants.ts).
@@ -14,7 +14,7 @@ export const programProofs: Proofs = {
   fuzz: { missing: 'A program is fuzzed with its processes, by synod fuzz --program' },
 };
 
-export const paxosProgramProofs: Proofs = {
+export const decidingProgramProofs: Proofs = {
   ...programProofs,
   checkers: [{ ...labelChecker, checks: [...decisionChecks, ...labelChecks] }],
 };

@@ -4,8 +4,8 @@ import { forkPaged } from '#util/paged.ts';
 import type { ProgramMessage } from './messages.ts';
 import { serverName, type Setup } from './names.ts';
 import { viewReport, type ProgramReport } from './report.ts';
-import { viewSlots } from './paxos/view.ts';
-import { createPaxosPuppet, type PaxosPuppet } from './paxos/state.ts';
+import { viewSlots } from './labels/view.ts';
+import { createPaxosPuppet, type PaxosPuppet } from './labels/state.ts';
 
 export const OWN_TIMER = 'synod:';
 export const OUTPUT_TIMER = `${OWN_TIMER}output`;

@@ -14,9 +14,9 @@ import { CALL_SHOWN_MAX, handlePrinted } from './printed.ts';
 import { settleReport } from './report.ts';
 import { OUTPUT_TIMER, type Envelope, type ProgramServerState } from './server-state.ts';
 import { callService } from './services.ts';
-import { openProposal, type ProposeRequest } from './paxos/proposals.ts';
-import { hear } from './paxos/slots.ts';
-import { resumeLabels, settleLabels } from './paxos/step-labels.ts';
+import { openProposal, type ProposeRequest } from './labels/proposals.ts';
+import { hear } from './labels/slots.ts';
+import { resumeLabels, settleLabels } from './labels/step-labels.ts';
 import type { PuppetTurn } from './turn.ts';
 
 const LOCK_STEP_VERSION = 1;

@@ -1,7 +1,7 @@
 /** Presents the labels of a user's Paxos as messages of the built-in one, so that the same references apply. */
 import type { RunEvent } from '#engine/cluster/events/events.ts';
 import { NO_RANK } from '#kit/votes/rank.ts';
-import { shownRank } from '#protocols/program/paxos/shown-rank.ts';
+import { shownRank } from '#protocols/program/labels/shown-rank.ts';
 import { AuditScene } from './scene.ts';
 
 export class LabelledScene extends AuditScene {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { mutantNamed, protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
-import { PAXOS_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
+import { DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '#kit/protocol.ts';
 import { completeNetwork, defaultNetwork } from '../../network/settings.ts';
 import { nodesAt } from '../../network/link-ends.ts';
@@ -58,7 +58,7 @@ const entrySchema = z.strictObject({
 
 const headerSchema = z.strictObject({
   engine: z.int().min(1),
-  protocol: z.enum([...protocols.map((protocol) => protocol.name), PROGRAM, PAXOS_PROGRAM]),
+  protocol: z.enum([...protocols.map((protocol) => protocol.name), PROGRAM, DECIDING_PROGRAM]),
   mutant: z.string().exactOptional(),
   challenge: challengeSchema.exactOptional(),
   config: z.record(z.string(), z.unknown()),

@@ -25,7 +25,7 @@ interface Inspection {
 }
 
 export function checkReport({ state: { report, setup }, port, out }: PuppetTurn): void {
-  // A program that decides values has no log to check: its committed entries count as learned (paxos/checks.ts).
+  // A program that decides values has no log to check: its committed entries count as learned (labels/checks.ts).
   if (report?.changes == null || setup.config.instances !== undefined) return;
   const { facts } = port.shared;
   const { node, incarnation, engine, config } = setup;

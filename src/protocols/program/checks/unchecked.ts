@@ -1,5 +1,5 @@
 /** The checks of a program's reports. Each needs certain fields, and must not look passed without them. */
-import { decisionChecks, labelChecks, type LabelCheck } from '../paxos/unchecked.ts';
+import { decisionChecks, labelChecks, type LabelCheck } from '../labels/unchecked.ts';
 
 const NO_COMMIT = 'the program reported no committed entry';
 

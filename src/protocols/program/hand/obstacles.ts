@@ -3,8 +3,8 @@ import { listText } from '#kit/face/listing.ts';
 import { obstaclesOf, type ObstacleWords } from '#kit/obstacle.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { plural } from '#util/plural.ts';
-import { ballotText } from '../paxos/ballot.ts';
-import { labelText, type BallotLabel, type LabelKind } from '../paxos/label.ts';
+import { ballotText } from '../labels/ballot.ts';
+import { labelText, type BallotLabel, type LabelKind } from '../labels/label.ts';
 import { shownValue, shownVote } from './words.ts';
 
 type At = { readonly node: NodeId };

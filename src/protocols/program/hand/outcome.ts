@@ -2,8 +2,8 @@
 import { listText } from '#kit/face/listing.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Reaction, Said, TraceStep } from '#kit/trace.ts';
-import { ballotText } from '../paxos/ballot.ts';
-import { instanceText, type Label } from '../paxos/label.ts';
+import { ballotText } from '../labels/ballot.ts';
+import { instanceText, type Label } from '../labels/label.ts';
 import { allSaid, labelsOn, type ProgramView } from './said.ts';
 import { shownValue, shownVote } from './words.ts';
 

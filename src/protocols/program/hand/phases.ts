@@ -2,7 +2,7 @@
 import { namesRank, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
 import type { AcceptStep, ChosenStep, HandAction, LearnStep, PhaseStep, RepliedStep, StepPlan } from '#kit/trace.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
-import type { BallotLabel } from '../paxos/label.ts';
+import type { BallotLabel } from '../labels/label.ts';
 import { impossible } from './obstacles.ts';
 import { isOnlyProposer, planPrepare, timersFor, type Preparing } from './prepare.ts';
 import {

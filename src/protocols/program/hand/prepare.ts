@@ -2,8 +2,8 @@
 import type { Obstacle } from '#kit/obstacle.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import { namesRank, type HandAction, type PrepareStep, type Said, type StepPlan } from '#kit/trace.ts';
-import { ballotKey } from '../paxos/ballot.ts';
-import type { BallotLabel } from '../paxos/label.ts';
+import { ballotKey } from '../labels/ballot.ts';
+import type { BallotLabel } from '../labels/label.ts';
 import { impossible } from './obstacles.ts';
 import {
   isSameBallot,

@@ -11,7 +11,7 @@ import {
 import { compareRanks, sameRank } from '#kit/votes/rank.ts';
 import type { ProgramConfig } from '../config.ts';
 import type { ProgramMessage } from '../messages.ts';
-import type { BallotLabel, Label, LabelKind } from '../paxos/label.ts';
+import type { BallotLabel, Label, LabelKind } from '../labels/label.ts';
 
 export type ProgramView = HandView<ProgramConfig>;
 

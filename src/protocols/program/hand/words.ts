@@ -1,6 +1,6 @@
 import { stepValueText } from '#kit/trace.ts';
 import { excerpt } from '../json-text.ts';
-import { ballotText, type OwnBallot } from '../paxos/ballot.ts';
+import { ballotText, type OwnBallot } from '../labels/ballot.ts';
 import { readableEntry } from '../lin-kv.ts';
 
 const VALUE_SHOWN_MAX = 60;

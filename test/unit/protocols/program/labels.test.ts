@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ProgramJudge } from '#headless/program/outcome.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
-import { ballotKey } from '#protocols/program/paxos/ballot.ts';
+import { ballotKey } from '#protocols/program/labels/ballot.ts';
 import { traitsOf } from '#protocols/program/traits.ts';
 import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
 import {

@@ -3,17 +3,17 @@ import { configuredBy } from '#kit/config/describe.ts';
 import { integerField, objectField, oneOfField } from '#kit/fields.ts';
 import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
 import { checkText } from '#service/check.ts';
-import { decidingSettings, INSTANCES_MAX, PAXOS_PROGRAM, type ProgramConfig } from '../config.ts';
+import { decidingSettings, INSTANCES_MAX, DECIDING_PROGRAM, type ProgramConfig } from '../config.ts';
 import { program, type ProgramProtocol } from '../machine.ts';
 import { decidingKinds } from '../messages.ts';
 import { labelText } from './label.ts';
 import { votes } from './votes.ts';
 
-export const paxosProgram: ProgramProtocol = {
+export const decidingProgram: ProgramProtocol = {
   ...program,
   // Only clients read the settings that this table lacks.
   ...(configuredBy(decidingSettings) as unknown as Pick<ProgramProtocol, 'config' | 'settingTable'>),
-  name: PAXOS_PROGRAM,
+  name: DECIDING_PROGRAM,
   title: 'Your Paxos',
   meaning: 'Each server is a process of your own program, which is asked to propose values.',
   slotName: 'instance',

@@ -1,5 +1,5 @@
 /** Validates the labels and learned values that a program prints, and completes them. */
-import { ENGINE_PAXOS_LABELS } from '#kit/engine.ts';
+import { ENGINE_LABELS } from '#kit/engine.ts';
 import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { getSorted, withSorted } from '#util/sorted-map.ts';
 import { INSTANCES_MAX } from '../config.ts';
@@ -15,7 +15,7 @@ export class LabelError extends Error {}
 
 /** A wall-clock program is killed with lines unread, so its labels would have gaps. */
 export function readsLabels({ engine, config }: Setup): boolean {
-  return engine >= ENGINE_PAXOS_LABELS && config.mode === 'lock-step';
+  return engine >= ENGINE_LABELS && config.mode === 'lock-step';
 }
 
 /**

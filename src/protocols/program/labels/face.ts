@@ -26,7 +26,7 @@ function now(cluster: FaceCluster, slot: number): FaceHeadline | null {
     : line;
 }
 
-export const paxosProgramFace: Face = {
+export const decidingProgramFace: Face = {
   // A number in a sentence need not be a round and a node.
   ...withoutRanks,
   ...instanceFace(LATEST_SHOWN),

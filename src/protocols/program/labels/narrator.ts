@@ -52,7 +52,7 @@ function acceptorState({ promised, accepted }: PaxosSlot): string | null {
   return (promised ?? accepted) && `promised ${promised ? formatRank(promised) : 'nothing'}, accepted ${vote}`;
 }
 
-export const paxosProgramNarrator: Narrator<ProgramMessage> = {
+export const decidingProgramNarrator: Narrator<ProgramMessage> = {
   ...programNarrator,
   recall: (step) => ({ role: roleOf(step) }),
   tell(step, wording) {
