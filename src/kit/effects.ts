@@ -117,7 +117,7 @@ export const recordedEffects = {
   decided: { number: 28, fields: [uint('slot'), text('value')] },
   /** A client stops waiting for an operation, whose outcome stays unknown. */
   abandon: { number: 29, fields: [uint('session'), uint('sequence'), text('why')] },
-  /** A user's program says what it does in Paxos. `label` is JSON (src/protocols/program/labels/label.ts). */
+  /** A user's program says what its message means. `label` is JSON (src/protocols/program/labels/label.ts). */
   label: { number: 30, fields: [text('label')] },
 } as const;
 

@@ -91,10 +91,10 @@ export const ENGINE_LEADERS_HISTORY = 9;
 /** From this engine version on, steps know that a one-way cut stalls TCP both ways, and the fuzzer’s steps cut links. */
 export const ENGINE_LINK_STEPS = 10;
 
-/** From this engine version on, the term of a program that reports `raft` must not fall. */
+/** From this engine version on, a program's reports are checked for a term that falls. */
 export const ENGINE_REPORTED_TERMS = 10;
 
-/** From this engine version on, a program can label its messages as those of Paxos, and say that it decides values. */
+/** From this engine version on, a program can label its messages, and say that it decides values. */
 export const ENGINE_LABELS = 10;
 
 /** From this engine version on, a step can ask a user's program for an operation, and the reply returns by itself. */

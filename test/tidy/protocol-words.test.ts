@@ -29,6 +29,7 @@ const kept: readonly (readonly [file: string, text: string, reason: string])[] =
   ['src/engine/cluster/hand/grammar/forms.ts', 'decided in ballot 1', 'an example of what users write'],
   ['src/experiments/compare/columns.ts', "id: 'ballots'", 'the name of a measure, as courses know it'],
   ['src/experiments/compare/columns.ts', 'Ballots per decision', 'its title'],
+  ['src/cli/new/options.ts', 'paxos: flag', 'the name of an option'],
   ['src/cli/explore/options.ts', "ROUNDS = 'max-ballot'", 'a released option'],
   [
     'renderer/panels/lab/lab-form.ts',

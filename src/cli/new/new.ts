@@ -7,12 +7,18 @@ import { invocation } from '../invocation.ts';
 import { write } from '../output.ts';
 import { printable } from '#util/printable.ts';
 import type { NewRequest } from './options.ts';
-import { projectOf, SCENARIO, traceFiles, type ProjectFile } from '#protocols/program/examples/templates.ts';
+import {
+  isDeciding,
+  projectOf,
+  SCENARIO,
+  traceFiles,
+  type ProjectFile,
+} from '#protocols/program/examples/templates.ts';
 
 /** @throws Refusal, before anything is written, if one of the files exists. */
 export async function newProject(request: NewRequest): Promise<number> {
   const { directory } = request;
-  const project = projectOf({ ...request, paxos: request.paxos || request.traces }, process.platform === 'win32');
+  const project = projectOf(request, process.platform === 'win32');
   const { command } = project;
   const files = request.traces ? traceFiles() : project.files;
   if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false)
@@ -43,15 +49,13 @@ function writeAll(directory: string, files: readonly ProjectFile[]): void {
   }
 }
 
-function nextSteps(
-  { directory, paxos, example, traces }: NewRequest,
-  command: string,
-  files: readonly ProjectFile[],
-): string {
+function nextSteps(request: NewRequest, command: string, files: readonly ProjectFile[]): string {
+  const { directory, example, traces } = request;
+  const decides = isDeciding(request);
   const synod = invocation();
   const cd = resolve(directory) === process.cwd() ? '' : `  cd ${quoted(directory)}\n`;
   const width = Math.max(...files.map(({ name }) => name.length));
-  const hasBug = example || !paxos;
+  const hasBug = example || !decides;
   const written = `Wrote ${files.length} files to ${directory}:
 ${files.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}\n`).join('')}`;
   if (traces)
@@ -61,7 +65,7 @@ Play one against your program:
 `;
   return `${written}
 Run it:
-${cd}  ${synod} run ${SCENARIO} --program ${quoted(command)}${paxos ? ' --until 30' : ''}
+${cd}  ${synod} run ${SCENARIO} --program ${quoted(command)}${decides ? ' --until 30' : ''}
 Watch it, and drag it apart:
   ${synod} app ${SCENARIO}
 ${hasBug ? 'Switch on its bug, and let a test find and explain it' : 'Write its handlers, and test them'}:

@@ -1,6 +1,6 @@
 import { choice, folder } from '#headless/options/values.ts';
 import { flag, option, type RequestOf } from '#headless/options/declare.ts';
-import { EXAMPLES, languages } from '#protocols/program/examples/templates.ts';
+import { DECIDING, EXAMPLES, languages } from '#protocols/program/examples/templates.ts';
 import { declareCommand } from '../parser.ts';
 
 const ALIASES = new Map([
@@ -20,12 +20,12 @@ export const newCommand = declareCommand(
     operand: { syntax: '<DIR>', value: folder, help: 'the folder to write to; created if it is missing' },
     options: {
       language: option(languageValue, 'the language of the node', 'python'),
-      paxos: flag('write the skeleton of a single-decree Paxos, in place of a key-value store'),
-      traces: flag('write only traces, one for each classic mistake in Paxos'),
+      paxos: flag(DECIDING.help),
+      traces: flag(DECIDING.tracesHelp),
       example: flag(`write a whole protocol: ${EXAMPLES}`),
     },
     examples: [
-      'synod new my-paxos --paxos',
+      DECIDING.example,
       'synod new my-node --language python',
       'synod new my-store --language javascript --example',
     ],

@@ -1,13 +1,13 @@
 /** The lines of a summary that say which checks a program's reports and labels allowed. */
 import type { World } from '#engine/cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
-import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
+import { uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import { DECIDING_PROGRAM } from '#protocols/program/config.ts';
 import { labelChecks } from '#protocols/program/labels/unchecked.ts';
 
 const indented = (text: string): string => `           ${text}`;
 
-export function checkedLines(world: World, checked: readonly string[], reportsPaxos: boolean): string[] {
+export function checkedLines(world: World, checked: readonly string[], sort: ProgramSort): string[] {
   const names = checked.join(', ');
   if (world.protocol === DECIDING_PROGRAM)
     return [`  checked  ${names || 'nothing'}`, ...uncheckedReports(checked, 'decides').map(indented)];
@@ -16,8 +16,8 @@ export function checkedLines(world: World, checked: readonly string[], reportsPa
     why === null
       ? `${world.chosenCount} committed, checked for ${names || 'Agreement'}`
       : `Agreement was not checked: ${why}${names && `. Checked: ${names}`}`;
-  const ofPaxos = uncheckedReports(checked, reportsPaxos ? 'paxos' : 'store').filter((text) =>
+  const ofLabels = uncheckedReports(checked, sort).filter((text) =>
     labelChecks.some(({ name }) => text.startsWith(name)),
   );
-  return [`  log      ${log}`, ...ofPaxos.map(indented)];
+  return [`  log      ${log}`, ...ofLabels.map(indented)];
 }

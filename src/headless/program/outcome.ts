@@ -18,7 +18,7 @@ import { lastStderr } from './stderr.ts';
 import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
 import { DecisionJudge } from './decision-judge.ts';
-import { reportsPaxos } from '#protocols/program/journal.ts';
+import { reportedSort } from '#protocols/program/journal.ts';
 import { endsByHand } from '#scenario/hand/lines.ts';
 
 interface ServerFailure {
@@ -100,7 +100,8 @@ export class ProgramJudge {
     const evidence = this.#history.evidence();
     const { calls, verdict: found, answered: operations, full } = evidence;
     this.#isDeciding =
-      instances !== undefined || (run.header.clients === 0 && this.#decisions.hasDecided && reportsPaxos(run));
+      instances !== undefined ||
+      (run.header.clients === 0 && this.#decisions.hasDecided && reportedSort(run) !== 'store');
     const served = this.#isDeciding
       ? this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq))
       : programVerdict(evidence);

@@ -46,7 +46,8 @@ import { harmIn } from '#engine/cluster/violations/telling.ts';
 import { clientHarms } from '#kit/proofs/harm.ts';
 import { violationLines } from './violation-lines.ts';
 import { checkedLines } from '../program/checked-lines.ts';
-import { reportsPaxos } from '#protocols/program/journal.ts';
+import { reportedSort } from '#protocols/program/journal.ts';
+import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
 
 /** The indent of a summary line's continuation. */
 const HANGING = 13;
@@ -98,7 +99,7 @@ export class RunReport {
   readonly #options: ReportOptions;
   readonly #judge: RunJudge;
   readonly #program: ProgramJudge | null;
-  #reportsPaxos = false;
+  #sort: ProgramSort = 'store';
   readonly #script: ScriptWarnings;
   /** The warnings that the user has been shown already. */
   readonly #warned: string[] = [];
@@ -166,7 +167,7 @@ export class RunReport {
     at?: number,
   ): ProgramOutcome | undefined {
     this.#judge.expectations.reportChecks = checked;
-    this.#reportsPaxos = this.#program !== null && reportsPaxos(run);
+    if (this.#program !== null) this.#sort = reportedSort(run);
     return this.#program?.outcome(run, warnings, checked, at);
   }
 
@@ -335,7 +336,7 @@ export class RunReport {
     const { given } = this.#header;
     for (const line of given ? givenLines(this.#header) : []) this.#line(line);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
-    if (program) for (const line of checkedLines(this.#world, program.checked, this.#reportsPaxos)) this.#line(line);
+    if (program) for (const line of checkedLines(this.#world, program.checked, this.#sort)) this.#line(line);
     else if (kept.length === 0)
       this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
     else if (values.length < kept.length)

@@ -1,5 +1,6 @@
 import { isObject, parsed, type JsonFields } from './json-text.ts';
 import { SYNOD } from './names.ts';
+import type { ProgramSort } from './checks/unchecked.ts';
 
 interface Recording {
   readonly journal: readonly {
@@ -15,9 +16,9 @@ export function* messagesToSynod({ journal }: Recording): Generator<JsonFields> 
         if (isObject(message) && message.dest === SYNOD && isObject(message.body)) yield message.body;
 }
 
-/** Whether the program's first report names Paxos. */
-export function reportsPaxos(run: Recording): boolean {
+/** Returns the sort of store that the program's first report names. */
+export function reportedSort(run: Recording): ProgramSort {
   for (const { type, protocol } of messagesToSynod(run))
-    if (type === 'report') return String(protocol).toLowerCase() === 'paxos';
-  return false;
+    if (type === 'report') return String(protocol).toLowerCase() === 'paxos' ? 'paxos' : 'store';
+  return 'store';
 }

@@ -101,8 +101,7 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
   }
   const sent = { kind: kindFor(type, Boolean(fields.in_reply_to)), type, src, dest, body, isOnce: false };
   sent.isOnce = !isClient(to) && (passesOn(turn.cause, type) || looksForwarded(sent));
-  if (setup.engine >= ENGINE_LABELS && turn.port.shared.facts.protocol === 'paxos')
-    sent.kind = guessedPaxosKind(sent);
+  if (setup.engine >= ENGINE_LABELS && turn.port.shared.facts.protocol === 'paxos') sent.kind = guessedPaxosKind(sent);
   out.push({ type: 'send', to, message: sent });
 }
 

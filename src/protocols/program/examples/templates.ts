@@ -18,6 +18,11 @@ export const languages = ['python', 'javascript'] as const;
 export type Language = (typeof languages)[number];
 
 export const EXAMPLES = 'a store on Paxos in Python or on Raft in JavaScript; with --paxos, the finished skeleton';
+export const DECIDING = {
+  help: 'write the skeleton of a single-decree Paxos, in place of a key-value store',
+  tracesHelp: 'write only traces, one for each classic mistake in Paxos',
+  example: 'synod new my-paxos --paxos',
+};
 export const SCENARIO = 'synod.yaml';
 
 export interface ProjectFile {
@@ -62,15 +67,19 @@ const paxosTemplates = {
   },
 };
 
+interface ProjectChoices {
+  readonly language: Language;
+  readonly example: boolean;
+  readonly paxos: boolean;
+  readonly traces: boolean;
+}
+
+export const isDeciding = ({ paxos, traces }: ProjectChoices): boolean => paxos || traces;
+
 /** Returns the files, and the command that starts the node from their folder. */
-export function projectOf(
-  {
-    language,
-    example,
-    paxos: decides,
-  }: { readonly language: Language; readonly example: boolean; readonly paxos: boolean },
-  onWindows: boolean,
-): { command: string; files: ProjectFile[] } {
+export function projectOf(choices: ProjectChoices, onWindows: boolean): { command: string; files: ProjectFile[] } {
+  const { language, example } = choices;
+  const decides = isDeciding(choices);
   const { interpreter, helper } = templates[language];
   const node = (decides ? paxosTemplates : templates)[language][example ? 'example' : 'starter'];
   // Python's installer for Windows provides no python3.
