@@ -89,8 +89,9 @@ export class CatchUpWatch {
   /** Starts counting anew at an act, and returns who has to catch up. */
   atAct(world: World, islands: readonly Island[]): Situation['behind'] {
     const face = faceOf(this.#protocol);
+    // A program that decides values need not tell a node what it has missed.
     const isLearner = (node: NodeId): boolean =>
-      this.#protocol.leaders || learns(face, face.rolesAt(world.config, node - 1));
+      this.#protocol.leaders || (!face.isOpaque && learns(face, face.rolesAt(world.config, node - 1)));
     const coordinator = this.#coordinatorIn(world);
     return islands.flatMap(({ nodes, down, quorum }) =>
       nodes.flatMap((node) => {

@@ -128,6 +128,12 @@ describe('a program that decides values', () => {
     expect(shown([...rivals, { type: 'partition', groups: [[1], [2, 3]] }]).headline).toMatch(/^n3 /);
   });
 
+  it('a node that has missed a decision is not expected to catch up', () => {
+    const split = (...groups) => ({ type: 'partition', groups });
+    const periods = shown([split([1, 3], [2]), ...chosen(1), split([1, 2, 3])]).account.periods();
+    expect(periods.at(-1).islands[0].catchUps).toEqual([]);
+  });
+
   it('Results count a promise that needed no message', () => {
     const [{ islands }] = shown([[3, prepare(0), own(promise(0))], [1, promise(0)]]).account.periods();
     expect(islands[0]).toMatchObject({ campaigns: 1, promises: { most: 2 } });
