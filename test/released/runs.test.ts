@@ -56,6 +56,7 @@ const SOME = [
   'given-paxos',
   'trace-impossible',
   'trace-truncated',
+  'died',
 ];
 const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
