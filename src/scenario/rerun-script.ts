@@ -25,6 +25,11 @@ export function rerunScript(run: Run, { unplayed }: Written = {}): ScriptedComma
   return [...kept, ...commands, ...timed];
 }
 
+/** Returns the instants (µs) in the middle of which the user gave a command. A script can only put it after them. */
+export function splitInstants(run: Run): number[] {
+  return [...journalledCommands(run, new Set()).split];
+}
+
 /** Returns the indices of a script's commands from each switch to By hand to the end of that moment, up to a time (µs). */
 function givenByHand(script: readonly ScriptedCommand[], until: number): Set<number> {
   const indices = new Set<number>();
@@ -40,6 +45,7 @@ function givenByHand(script: readonly ScriptedCommand[], until: number): Set<num
 /** `standsAt` is the time at which the commands leave the run By hand, µs; `null` if they do not. */
 function journalledCommands(run: Run, byHand: ReadonlySet<number>) {
   const commands: TimedCommand[] = [];
+  const split = new Set<number>();
   const last = lastGiven(run.journal);
   let standsAt: number | null = null;
   let [steppedAt, outputs] = [-1, 0];
@@ -53,9 +59,10 @@ function journalledCommands(run: Run, byHand: ReadonlySet<number>) {
     // scheduled 1 µs later. By hand, no later time ever comes, and servers start before the first step anyway.
     const isOpening = command.type === 'by-hand' && at === 0 && outputs <= run.header.nodes.length;
     const isLater = scripted === undefined && at === steppedAt && !isOpening;
+    if (isLater && standsAt === null && at > 0) split.add(at);
     const due: number = standsAt ?? Math.max(isLater ? at + 1 : at, commands.at(-1)?.at ?? 0);
     if (scripted === undefined || byHand.has(scripted)) commands.push({ at: due, command });
     if (command.type === 'by-hand' && !refused) standsAt = command.on ? due : null;
   }
-  return { commands, standsAt };
+  return { commands, standsAt, split };
 }

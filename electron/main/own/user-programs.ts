@@ -24,6 +24,8 @@ import type { ProgramHandlers } from '#app/requests.ts';
 import { isUnbuilt } from '#host/go-lab/executable.ts';
 import { endsByHand } from '#scenario/hand/lines.ts';
 import { asSentences } from '#view/model/moment-text.ts';
+import { splitInstants } from '#scenario/rerun-script.ts';
+import { momentText } from '#util/format.ts';
 
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
 
@@ -147,6 +149,11 @@ export class UserPrograms {
       speed: playback.speed === 'max' ? 1 : playback.speed,
       extras: { notes: notes.map((note) => ({ ...note, seq: 0 })) },
     });
+    const [split] = traits.mode === 'lock-step' ? splitInstants(run) : [];
+    if (split !== undefined) {
+      const detail = `What you did amid the events of ${momentText(split)} now follows them all. Steps By hand keep their order.`;
+      service.showProblem({ title: 'This rerun may end differently', detail, warning: true });
+    }
     return endsByHand(run.journal) ? this.#replaySteps(info.header) : info;
   }
 

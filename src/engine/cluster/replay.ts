@@ -31,6 +31,7 @@ export function* replayWindows(
       return scheduler.log.seq === end.seq ? null : divergedAt(end);
     }
     yield* windowsTo(scheduler, entry, stepwise);
+    yield* movesToStart(scheduler, entry);
     if (scheduler.log.seq !== entry.seq) return divergedAt(entry);
     try {
       scheduler.replayEntry(entry);
@@ -40,6 +41,13 @@ export function* replayWindows(
     }
     yield null;
   }
+}
+
+/** By hand, the move that restarts a program's server has no event, and must precede the program's first output. */
+function* movesToStart(scheduler: Scheduler, { command, seq }: JournalEntry): Generator<Window, void> {
+  if (command.type !== 'output') return;
+  while (scheduler.hand?.turn && scheduler.log.seq === seq && scheduler.nodes.get(command.node)?.up === false)
+    yield scheduler.planByHand()!;
 }
 
 /** Yields the time slices up to a position, and none beyond it. */

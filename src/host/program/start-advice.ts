@@ -1,6 +1,6 @@
 /** Says what to type when a command that may work in the user's shell does not start in a node's folder. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { isCode, wrapperFiles } from './wrapper-files.ts';
 
 const WINDOWS = process.platform === 'win32';
@@ -25,6 +25,9 @@ export function startAdvice(command: string, cwd: string, error: string): string
   const tool = buildTools.find(([pattern]) => pattern.test(command));
   if (tool !== undefined) return `\nBuild the program first: ${command.replace(...tool)}`;
   if (!NOT_FOUND.test(error)) return '';
+  const script = /^\S+ (?:-\S+ )*([\w./-]+\.(?:py|[cm]?js|rb|sh|jar))(?: |$)/.exec(command)?.[1];
+  if (script !== undefined && !existsSync(resolve(cwd, script)))
+    return `\nThere is no ${script} in ${cwd}. Correct its path, or keep the scenario beside the program.`;
   const [project, own] = ['PROGRAM', 'NODE'].map((name) => (WINDOWS ? `%SYNOD_${name}_DIR%` : `$SYNOD_${name}_DIR`));
   const mentioned = error.match(/[\w-]+(?:\.\w+)+/g)?.filter((name) => !command.includes(name)) ?? [];
   const file = [...wrapperFiles(command, cwd), ...mentioned].find(

@@ -91,7 +91,9 @@ export function campaignsOf(known: WhyContext, slot: number): Campaign[] {
     }
   }
   catchUp(world.seq);
-  for (const [node, { candidacy }] of latest) {
+  for (const [node, { candidacy, requests }] of latest) {
+    // A user's program may go on with a ballot after it has learned the value.
+    if (faceIn(world).isOpaque && requests.some((one) => isUnderWay(known, one))) continue;
     const view = world.nodes.get(node)?.view;
     // A node's view lags one step while the node waits for its disk.
     if (!world.saves.waiting.has(node) && (view == null || !reader.isStillCandidate(view, candidacy)))
@@ -100,6 +102,12 @@ export function campaignsOf(known: WhyContext, slot: number): Campaign[] {
   for (const campaign of all) endAtDefeat(known, campaign);
   const preludes = new Set(all.map(({ prelude }) => prelude));
   return all.filter((campaign) => !preludes.has(campaign));
+}
+
+/** Whether a request, or a reply to it, is in flight. */
+function isUnderWay({ world }: WhyContext, request: Flight): boolean {
+  const replies = request.takenBy?.sent.filter(({ to }) => to === request.from) ?? [];
+  return [request, ...replies].some(({ packet }) => world.packets.has(packet));
 }
 
 /** Moves the end of a failed campaign back to where the candidate gave up, since later votes did not count. */

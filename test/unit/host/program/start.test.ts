@@ -33,5 +33,6 @@ it('a failed start says what to type, if the folder may be the cause', () => {
   expect(startAdvice('go run ./cmd/kv -v', cwd, '')).toContain(
     'go build -o server ./cmd/kv, and then use --program "./server -v"',
   );
+  expect(startAdvice('python3 node.py', cwd, "can't open file")).toContain('There is no node.py in');
   expect(startAdvice('python3 node.py', cwd, 'SyntaxError')).toBe('');
 });

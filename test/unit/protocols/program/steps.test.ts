@@ -8,6 +8,9 @@ import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { memoryPrograms, primaryCopy } from '../../../support/memory-programs.ts';
 import { playProgram, startFor, wrappedPaxos } from '../../../support/program-trace.ts';
+import { splitInstants } from '#scenario/rerun-script.ts';
+import { InlineCluster } from '#simulator/inline.ts';
+import { finish, replayTo } from '#simulator/replay.ts';
 
 const HEAD = 'synod: 1\ntitle: T\nnodes: 3\n';
 const traceOf = (...steps: string[]) => `${HEAD}trace:\n${steps.map((step) => `  - ${step}\n`).join('')}`;
@@ -30,6 +33,18 @@ describe('a trace against a program that decides values', () => {
       'n3 learns red.',
     ]);
     expect(exitCode).toBe(0);
+  });
+
+  it.each([
+    [['n2 crashes', 'n2 restarts', 'all talk']],
+    [['n1, n2, n3 crash', 'n1, n2, n3 restart', 'n3 proposes blue', 'all talk']],
+    [['n1 times out', 'n3 is cut off', 'all talk', 'heal', ...ADOPTED.slice(2, 3)]],
+  ])('replays without the program after %j', (lines) => {
+    const { cluster, digest } = deciding(traceOf(PREPARED, ...lines));
+    const { header, journal } = cluster.run();
+    const again = new InlineCluster(header);
+    expect(finish(replayTo(again, journal, { at: cluster.now, seq: cluster.scheduler.log.seq }))).toBeNull();
+    expect(again.digest).toBe(digest);
   });
 
   it('names a broken rule at its step', () => {
@@ -199,6 +214,15 @@ describe('a rerun', () => {
     const edited = deciding(traceOf(PREPARED, 'n2 restarts', 'n3 crashes'));
     take(edited, ['n2 crashes']);
     expect(textsOf(rerun(edited, {}, { unplayed: 'n1 crashes\n' }))).toEqual([PREPARED, 'n2 crashes', 'n1 crashes']);
+  });
+
+  it('knows the commands that it cannot put back between two events of one instant', () => {
+    const { cluster } = deciding(`${HEAD}until: 5 ms`);
+    cluster.command({ type: 'propose', node: 1, value: 'red' });
+    expect(splitInstants(cluster.run())).toEqual([]);
+    cluster.step();
+    cluster.command({ type: 'crash', node: 1, point: 'now' });
+    expect(splitInstants(cluster.run())).toEqual([cluster.now]);
   });
 
   it('is refused if the program has changed its workload', () => {
