@@ -15,6 +15,7 @@ import AskServer from './AskServer.vue';
 import { moveFocus } from '../../lib/embedded.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { hasRequestSteps } from '#view/model/acting-server.ts';
+import { hasRivals, lastSlotOf } from '#view/model/proposal-slot.ts';
 
 const SUGGESTIONS = ['red', 'blue', 'green', 'amber', 'violet', 'white', 'black', 'pink'];
 const MESSAGE_STEPS = [
@@ -49,12 +50,13 @@ const isUp = computed(() => run.world?.nodes.get(node.value)?.up === true);
 const taken = computed(() => byHand.steps.slice(0, byHand.count).map(({ step }) => step));
 /** The slot of a new rank: the selected one, that of the latest steps, or the one that is open. Without ranks, a slot is used once. */
 const slot = computed(() => {
-  if (!byHand.hasPhases) return unusedSlot(run.world!);
-  const latest = taken.value.findLast((step) => step.type === 'prepare');
+  if (!hasRivals(run.world!)) return unusedSlot(run.world!);
+  const latest = taken.value.findLast((step) => step.type === 'prepare' || step.type === 'propose');
   const known = selection.slot ?? (latest && (latest.slot ?? 1)) ?? own.targetSlot;
   if (known !== null) return known;
   const focus = Math.max(1, slotInFocus(run.world!, null));
-  return run.world!.chosen.has(focus) ? Math.max(...run.world!.chosen.keys()) + 1 : focus;
+  const open = run.world!.chosen.has(focus) ? Math.max(...run.world!.chosen.keys()) + 1 : focus;
+  return Math.max(1, Math.min(open, lastSlotOf(run.world!)));
 });
 /** The value that the node was last asked for in this slot. */
 const wanted = computed(() => {

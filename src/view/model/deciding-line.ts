@@ -4,12 +4,13 @@ import type { World } from '#engine/cluster/world/world.ts';
 import { say, type Statement } from '#kit/face/claim.ts';
 import type { FaceHeadline } from '#kit/face/face.ts';
 import { wantedValue } from '#kit/face/phrases.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { isOfPhase, nameOf } from '#kit/protocol.ts';
 import { majorityOf } from '#kit/votes/quorum.ts';
 import { itemsOf } from '#util/shared-list.ts';
 import { faceIn } from './cluster.ts';
 import { lastSlotOf, pendingRequests } from './proposal-slot.ts';
 import { abridged } from './words.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 const VALUE_MAX = 24;
 /** One early timeout can be bad luck. */
@@ -20,6 +21,9 @@ export function unlabelledLine(world: World): FaceHeadline | null {
   const { words, phases } = faceIn(world);
   const why = say`A ${words.rank} appears when the program sends a message with the label ${phases!.requests[0]}.`;
   const asked = pendingRequests(world).findLast(({ slot }) => !world.chosen.has(slot));
+  const { messages } = protocolNamed(world.protocol);
+  if (asked === undefined && [...world.packets.values()].some(({ kind }) => isOfPhase(messages[kind])))
+    return { what: say`Messages of an earlier ${words.rank} are still on their way.`, why: say`` };
   if (asked === undefined) return lastSlotOf(world) > 0 ? null : { what: say`The program takes no requests.`, why };
   const value = wantedValue({ node: asked.node, value: asked.value }, (one) => abridged(one, VALUE_MAX));
   return { what: say`${nameOf(asked.node)} is asked to propose ${value}.`, why };

@@ -221,9 +221,9 @@ export function kind(...only: string[]): Rule {
     const isExpected = cursor.found.hasVerb || /['’]s$/.test(cursor.word(-1).key);
     if (cursor.isAtEnd) return cursor.fail(isExpected ? 'the message is missing' : undefined);
     const [{ text }, next] = [cursor.word(), cursor.word(1)];
-    // A user's program names its own messages.
+    // A user's program names its own messages, but `A cannot reach C` is about a link.
     if (roster.protocol.labelOf !== undefined && !(roster.hasPhases && only.length > 0))
-      return text !== '' && cursor.take(1, { message: text, hasVerb: true });
+      return text !== '' && !/^can(not|['’]t)?$/i.test(text) && cursor.take(1, { message: text, hasVerb: true });
     const isCompound = /^\p{L}{2}/u.test(next.key) && next.before.trim() === '';
     const joined = isCompound ? roster.kind(`${text} ${next.text}`) : undefined;
     // In `accept ed`, the second word is a value.
