@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from './fixtures.ts';
-import { copyRaft, expectProgram, startProgram } from './programs.ts';
+import { copyRaft, startProgram } from './programs.ts';
 
 // Starting another run stops the processes before their folder is removed.
 test.afterEach(({ person }) => person.app.request('session:new', { nodes: 1, seed: 1, paused: true }));
@@ -17,11 +17,13 @@ test('F6 plays the steps by hand on the edited program, and says which one is no
   writeFileSync(file, source.replace('!BUG', 'false'));
   await app.begin({ nodes: 3, seed: 1 });
   await startProgram(app, file);
-  await expectProgram(app, file);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('decree.mjs');
   await app.advance(1);
   await page.getByRole('button', { name: 'By hand', exact: true }).click();
-  await page.getByRole('button', { name: 'Start over by hand' }).click();
-  await expect(page.getByRole('button', { name: 'Start over by hand' })).toBeHidden();
+  const startOver = page.getByRole('button', { name: 'Start over by hand' });
+  await startOver.click();
+  await expect(startOver).toBeHidden();
+  await expect(page.getByRole('form', { name: 'Next step' })).toBeVisible();
   await page.getByRole('button', { name: 'Edit as text' }).click();
   const lines = [
     'n1 proposes red',
