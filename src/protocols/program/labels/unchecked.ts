@@ -78,7 +78,8 @@ export function labelChecksMade({ seen }: SharedLabels, { instances }: ProgramCo
   const made: LabelCheck[] = labelChecks.flatMap(({ name, needs }) =>
     needs.every((is) => seen.includes(is)) ? name : [],
   );
-  if (seen.includes('learned')) made.push('Agreement');
+  // In a program that decides values, the votes alone can show two chosen values.
+  if (seen.includes('learned') || (instances !== undefined && seen.includes('accepted'))) made.push('Agreement');
   if (seen.includes('learned') && instances) made.push('Validity');
   return made;
 }
