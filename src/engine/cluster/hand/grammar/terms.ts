@@ -213,9 +213,6 @@ export const ordinal = optional(optional('oldest'), (cursor) => {
 
 export const messageNoun = optional(afterSpace, MESSAGE_NOUNS.join('|'));
 
-/** `A cannot reach C` is about a link, and not about a message called "cannot". */
-const MODAL = /^can(?:not|['’]t)?$/;
-
 /** The name of a message. @param only the kinds that fit; by default all */
 export function kind(...only: string[]): Rule {
   const name: Rule = (cursor) => {
