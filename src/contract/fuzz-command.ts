@@ -1,4 +1,4 @@
-import { extraFaults, usualFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
+import { defaultFaults, extraFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
 import type { FuzzPlanName } from '#explore/job.ts';
 import { shellWord } from '#util/shell-word.ts';
 
@@ -30,13 +30,15 @@ export function commandLineOf(
   ].join(' ');
 }
 
-function optionsOf({ command, firstName, clients, faults, transport }: ProgramTarget, windows: boolean) {
+function optionsOf(target: ProgramTarget, windows: boolean) {
+  const { command, firstName, clients, faults, transport } = target;
+  const usual = defaultFaults(target);
   return {
     program: shellWord(command, windows),
     'first-name': firstName === 0 ? 'n0' : null,
     transport,
     clients,
-    without: usualFaults.filter((fault) => !faults.includes(fault)).join(',') || null,
-    with: extraFaults.filter((fault) => faults.includes(fault)).join(',') || null,
+    without: usual.filter((fault) => !faults.includes(fault)).join(',') || null,
+    with: extraFaults.filter((fault) => faults.includes(fault) && !usual.includes(fault)).join(',') || null,
   };
 }

@@ -2,7 +2,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
-import { usualFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
+import { defaultFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
 import type { Finding } from '#explore/job.ts';
 import { lockStepRound } from '#explore/test/lock-step.ts';
 import { TestPlan } from '#explore/test/plan.ts';
@@ -17,7 +17,7 @@ export function countedTest(
   target: Partial<ProgramTarget>,
   { seed = 1, limit = 20, shrinks = false } = {},
 ) {
-  const program = { command: './node', firstName: 1, faults: usualFaults, ...target } as const;
+  const program = { command: './node', firstName: 1, faults: defaultFaults(target), ...target } as const;
   const request = { type: 'test', protocol: 'program', mutant: null, mode: 'lock-step', seconds: 60 } as const;
   const plan = new TestPlan({ ...request, program, seed }, clock.now);
   const fuzzer = new ProgramFuzzer(programs);

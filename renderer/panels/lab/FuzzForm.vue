@@ -29,7 +29,13 @@ function startJob(): void {
 <template>
   <p v-if="unavailable">{{ capital(unavailable) }}. Test gives it timed random faults.</p>
   <form v-else class="grid-gap-2" :id="id" @submit.prevent="startJob">
-    <LabProgram v-if="program" v-model="faults" v-model:over-tcp="overTcp" :command="program.command" />
+    <LabProgram
+      v-if="program"
+      v-model="faults"
+      v-model:over-tcp="overTcp"
+      :command="program.command"
+      :instances="program.instances"
+    />
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
       <LabWanted v-model="wanted" :goals="goals" />

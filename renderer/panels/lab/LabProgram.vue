@@ -1,10 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { extraFaults, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import { defaultFaults, extraFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { capital } from '#util/format.ts';
 
-const props = defineProps<{ command: string; offered?: readonly ProgramFault[] | undefined }>();
+const props = defineProps<{
+  command: string;
+  instances?: number | undefined;
+  offered?: readonly ProgramFault[] | undefined;
+}>();
 const faults = defineModel<ProgramFault[]>({ required: true });
 const overTcp = defineModel<boolean>('overTcp', { required: true });
 /** The course's network loses and reorders calls, so a lab must cope with that. */
@@ -13,10 +17,14 @@ const offersTcp = computed(() => goLabOf(props.command) === null);
 const isOffered = (fault: ProgramFault): boolean =>
   (props.offered?.includes(fault) ?? true) && !(fault === 'duplication' && offersTcp.value && overTcp.value);
 
-const groups: readonly { title: string; names: readonly ProgramFault[] }[] = [
-  { title: 'Faults', names: usualFaults },
-  { title: 'Faults that can break a correct program', names: extraFaults },
-];
+const usual = computed(() => defaultFaults(props));
+const groups = computed<{ title: string; names: readonly ProgramFault[] }[]>(() => [
+  { title: 'Faults', names: usual.value },
+  {
+    title: 'Faults that can break a correct program',
+    names: extraFaults.filter((fault) => !usual.value.includes(fault)),
+  },
+]);
 </script>
 
 <template>

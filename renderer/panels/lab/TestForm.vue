@@ -20,6 +20,7 @@ function startJob(): void {
       v-model="faults"
       v-model:over-tcp="overTcp"
       :command="program.command"
+      :instances="program.instances"
       :offered="program.mode === 'wall-clock' ? wallClockFaults : undefined"
     />
     <LabNumber label="Seconds" meaning="Real time for the whole test." :field="seconds" />

@@ -1,7 +1,7 @@
 /** The state of the lab's forms. Values persist across restarts. */
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
 import { labRanges, type WindowArgument } from '#contract/index.ts';
-import { PROGRAM_RUNS, usualFaults, type ProgramFault } from '#explore/fuzz/program/target.ts';
+import { PROGRAM_RUNS, defaultFaults, type ProgramFault, type ProgramTarget } from '#explore/fuzz/program/target.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
@@ -98,6 +98,12 @@ function useWantedViolation(kind: string, protocol: () => string, checks: () => 
   return { wanted, goals, only };
 }
 
+/** The faults of the last job, unless that was of another kind of program. */
+function firstFaults(program: ReturnType<typeof programOf>, last: ProgramTarget | undefined): ProgramFault[] {
+  const instances = program?.instances;
+  return [...(last && last.instances === instances ? last.faults : defaultFaults({ instances }))];
+}
+
 export function useFuzzForm() {
   const { target, ...fields } = useTarget('fuzz', fuzzed);
   const { only, ...looked } = useWantedViolation(
@@ -109,7 +115,7 @@ export function useFuzzForm() {
   const last = useLab().jobs.fuzz?.request;
   const program = computed(() => run.session && programOf(run.session.header));
   const unavailable = computed(() => run.session && whyUnavailable(run.session.header, 'fuzz'));
-  const faults = ref<ProgramFault[]>([...((last?.type === 'fuzz' && last.program?.faults) || usualFaults)]);
+  const faults = ref<ProgramFault[]>(firstFaults(program.value, last?.type === 'fuzz' ? last.program : undefined));
   const overTcp = ref(run.session?.header.transport === 'tcp');
   useDialogDraft(['lab', 'fuzz'], { faults, overTcp });
   const runs = integerInput('runs', labRanges.runs, () => (program.value ? PROGRAM_RUNS : labRanges.runs.first));
@@ -130,7 +136,7 @@ export function useTestForm() {
   const run = useRun();
   const last = useLab().jobs.test?.request;
   const program = computed(() => run.session && programOf(run.session.header));
-  const faults = ref<ProgramFault[]>([...(last?.type === 'test' ? last.program.faults : usualFaults)]);
+  const faults = ref<ProgramFault[]>(firstFaults(program.value, last?.type === 'test' ? last.program : undefined));
   const overTcp = ref(run.session?.header.transport === 'tcp');
   useDialogDraft(['lab', 'test'], { faults, overTcp });
   const seconds = integerInput('seconds', labRanges.seconds);

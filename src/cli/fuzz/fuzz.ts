@@ -42,7 +42,7 @@ export async function fuzz(given: FuzzOptions): Promise<number> {
     ({ traits, start }) => {
       const why = whyUnavailable({ protocol, config: traits }, 'fuzz');
       if (why !== null) throw new Refusal(`${program.command}: ${why}. synod test gives it timed random faults`);
-      const target = withTraits(program, traits);
+      const target = withTraits(program, traits, options.without);
       assertChecksApply(target, request.only);
       return runAll({ ...options, program: target }, { ...request, program: target, launch: start }, resume, signal);
     },

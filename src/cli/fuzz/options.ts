@@ -99,6 +99,7 @@ export const fuzzCommand = declareCommand(
           transport,
         ),
       }),
+      ...(without && { without }),
       runs,
       protocol,
       plan,

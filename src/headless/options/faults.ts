@@ -1,5 +1,6 @@
 import { transports, type Transport } from '#engine/cluster/deployment.ts';
 import {
+  defaultFaults,
   extraFaults,
   programFaults,
   usualFaults,
@@ -17,7 +18,7 @@ export const faultOptions = {
     count(0, CLIENTS_MAX),
     '0 for a program that proposes by itself: committing a value then counts as serving',
   ),
-  without: option(list(choice(usualFaults)), 'faults that a program is spared'),
+  without: option(list(choice([...usualFaults, 'duplication'] as const)), 'faults that a program is spared'),
   with: option(list(choice(extraFaults)), 'further faults for a program'),
   transport: option(choice(transports), 'tcp keeps each link of a program in order, and resends lost packets'),
 };
@@ -43,10 +44,16 @@ export function clientsOption(command: string, clients: number | null): Pick<Pro
 }
 
 /** Adds what the program has said of itself. @throws UsageError if the options do not go with it */
-export function withTraits(target: ProgramTarget, { mode, instances }: ProgramTraits): ProgramTarget {
+export function withTraits(
+  target: ProgramTarget,
+  { mode, instances }: ProgramTraits,
+  spared: readonly ProgramFault[] = [],
+): ProgramTarget {
   if (target.clients === 0 && mode === 'wall-clock')
     throw new UsageError('--clients 0 needs a lock-step program; this one uses its own clock and files');
-  return instances === undefined ? target : { ...target, instances };
+  if (instances === undefined) return target;
+  const deciding = { ...target, instances };
+  return { ...deciding, faults: faultsOf([...target.faults, ...defaultFaults(deciding)], spared) };
 }
 
 export function faultsOf(

@@ -35,7 +35,7 @@ export const testDefinition = defineCommand(
       { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
       transport,
     );
-    return { type: 'test', ...values, program, threads: threadsOf(values.threads) };
+    return { type: 'test', ...values, program, ...(without && { without }), threads: threadsOf(values.threads) };
   },
 );
 

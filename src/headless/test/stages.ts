@@ -66,7 +66,7 @@ export async function runTest(
       cluster,
       ({ traits, start }) => {
         const { mode } = traits;
-        const target = withTraits(program, traits);
+        const target = withTraits(program, traits, options.without);
         const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
         if (unfit)
           throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { readArguments } from '#cli/arguments.ts';
 import { commandLineOf } from '#contract/fuzz-command.ts';
+import { explained } from '#explore/fuzz/program/explain.ts';
 import { executingProgram } from '#explore/fuzz/program/execute.ts';
 import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
 import { overtakingLines, overtakingsIn } from '#explore/fuzz/program/overtaking.ts';
@@ -49,13 +50,13 @@ function findingOf(programs: Programs, request: FuzzRequest) {
   return [...job].flatMap((update) => (update.type === 'finding' ? update.finding : []))[0];
 }
 
-it.each<[string, Parameters<typeof beating>[0]]>([
-  ['a late message', (number, highest) => number < highest],
-  ['an early message', (number, highest) => number > highest + 1],
-])('a program that fails on %s is told about the overtaking, and passes over TCP', (_, rejects) => {
+it.each<[string, Parameters<typeof beating>[0], string]>([
+  ['a late message', (number, highest) => number < highest, 'before its earlier beat'],
+  ['an early message', (number, highest) => number > highest + 1, 'while its earlier beat, .* was still on its way'],
+])('a program that fails on %s is told about the overtaking, and passes over TCP', (_, rejects, order) => {
   const { text } = findingOf(beating(rejects), PACKETS)!.violation;
   expect(text).toContain(NEEDS);
-  expect(text).toContain('n1’s beat reached n2 before its earlier beat');
+  expect(text).toMatch(new RegExp(`One overtaking: .* n1’s beat reached n2 ${order}`));
   expect(findingOf(beating(rejects), { ...TCP, program: { ...TCP.program!, faults: ['latency'] } })).toBeUndefined();
 });
 
@@ -67,6 +68,23 @@ it('a failure that a lost message causes is not blamed on overtaking, although T
   const executed = finish(execute(fuzzed));
   expect(overtakingsIn(executed)).not.toEqual([]);
   expect(finish(overtakingLines({ fuzzed, executed, violation: executed.violation! }, execute))).toEqual([]);
+});
+
+it.each([
+  ['hold', 'held'],
+  ['drop', 'dropped'],
+] as const)('after a %s, an explanation tells of the copy that arrived', (action, fate) => {
+  const programs = beating((number) => number === 1);
+  const execute = (run: FuzzRun) => executingProgram(run, { programs });
+  const script = (['duplicate', action] as const).map((one) => ({
+    at: 10,
+    command: { type: 'packet', packet: 1, action: one, by: 1 } as const,
+  }));
+  const fuzzed = withScript(trialRun(PACKETS), script);
+  const executed = finish(execute(fuzzed));
+  const { text } = explained(executed.violation!, executed);
+  expect(text).toContain(`was ${fate}, but a copy arrived at`);
+  expect(text).not.toMatch(/did not arrive|is a duplicate/);
 });
 
 it('the silence of a healed connection does not count against the program', SLOW, () => {

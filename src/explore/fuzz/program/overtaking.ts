@@ -51,9 +51,13 @@ export function* overtakingLines(
   execute: (fuzzed: FuzzRun) => Generator<void, ExecutedRun>,
   original = found.fuzzed,
 ): Generator<void, string[]> {
-  const last = overtakingsIn(found.executed).at(-1);
+  const events = [...found.executed.events()].filter(({ seq }) => seq < found.executed.end.seq);
+  const arrived = new Set(events.flatMap((event) => (event.type === 'deliver' ? event.packet : [])));
+  // TCP also discards copies, so the reruns could not tell which of the two the failure needs.
+  if (events.some((event) => event.type === 'duplicate' && arrived.has(event.packet))) return [];
+  const all = overtakingsIn(found.executed);
   // The course's network reorders, so a lab must cope with that.
-  if (last === undefined || goLabOf(programOf(original.header)!.command)) return [];
+  if (all.length === 0 || goLabOf(programOf(original.header)!.command)) return [];
   const { fuzzed } = scripted(found);
   const overTcp = [fuzzed, ...(original.aim ? [original] : [])].flatMap((run) =>
     Array.from({ length: TCP_SEEDS }, (_, i): FuzzRun => ({
@@ -63,11 +67,21 @@ export function* overtakingLines(
   );
   for (const run of [{ ...fuzzed, keepsOrder: true }, ...overTcp])
     if ((yield* execute(run)).violation?.check === found.violation.check) return [];
-  const { at, earlier, later } = last;
-  const typeOf = ({ kind, body }: Sent): string => decode(kind, new Reader(body)).type;
+  // Which overtaking matters is unknown. One at another server would too often be a false lead.
+  const failed = events[found.violation.events.at(-1) ?? -1];
+  const near = all.filter(({ later }) => failed && 'node' in failed && later.to === failed.node);
+  const last = near.at(-1) ?? (all.length === 1 ? all[0] : undefined);
   return [
     `This run needs a message to overtake another. The failure disappears with each link kept in order, and in ${overTcp.length} runs over TCP.`,
-    `The last overtaking: at ${secondsText(at)}, ${nameOf(later.node)}’s ${typeOf(later)} reached ${nameOf(later.to)} before its earlier ${typeOf(earlier)}, sent at ${secondsText(earlier.at)}.`,
+    ...(last ? [overtakingText(last, arrived.has(last.earlier.packet))] : []),
     'If the program runs only over TCP, test it with --transport tcp.',
   ];
+}
+
+function overtakingText({ at, earlier, later }: Overtaking, hasArrived: boolean): string {
+  const typeOf = ({ kind, body }: Sent): string => decode(kind, new Reader(body)).type;
+  const [from, to] = [nameOf(later.node), nameOf(later.to)];
+  const slow = `its earlier ${typeOf(earlier)}, sent at ${secondsText(earlier.at)}`;
+  const order = hasArrived ? `before ${slow}` : `while ${slow}, was still on its way`;
+  return `One overtaking: at ${secondsText(at)}, ${from}’s ${typeOf(later)} reached ${to} ${order}.`;
 }

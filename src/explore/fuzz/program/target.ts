@@ -4,10 +4,18 @@ import { OPAQUE_TRAFFIC } from './timing.ts';
 
 /** Faults that every correct program survives. */
 export const usualFaults = ['partition', 'cut', 'crash', 'loss', 'latency'] as const;
-/** Faults that a correct program may rule out by assumption. They are drawn only on request. */
+/** Faults that a correct program may rule out by assumption. A store gets them only on request. */
 export const extraFaults = ['duplication', 'clock', 'freeze', 'slow-disk', 'lying-disk', 'erased-disk'] as const;
 export const programFaults = [...usualFaults, ...extraFaults] as const;
 export type ProgramFault = (typeof programFaults)[number];
+
+/** Paxos allows for duplicates, so a program that decides values gets them too, unless TCP would discard them. */
+export function defaultFaults({
+  instances,
+  transport,
+}: Workload & Pick<ProgramTarget, 'transport'>): readonly ProgramFault[] {
+  return instances === undefined || transport === 'tcp' ? usualFaults : [...usualFaults, 'duplication'];
+}
 
 /** Every step crosses a pipe, so programs get fewer runs than built-in protocols. */
 export const PROGRAM_RUNS = 300;

@@ -5,6 +5,7 @@ import { commandLineOf } from '#contract/fuzz-command.ts';
 import { findingText } from '#explore/finding-text.ts';
 import { usualFaults } from '#explore/fuzz/program/target.ts';
 import { withTraits } from '#headless/options/faults.ts';
+import type { ParsedTestOptions } from '#headless/test/definition.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import { finish, replayTo } from '#simulator/replay.ts';
 import { breadth, sample } from '../../../support/breadth.ts';
@@ -46,6 +47,36 @@ describe('a finding in a deciding program', () => {
     expect(finish(replayTo(new InlineCluster(run.header), run.journal, end))).toBeNull();
   });
 
+  it.each<[string, string, Edit]>([
+    ['promise', 'ProposalSafe', ['promises.set(acceptor,', 'promises.set(this.promises.size,']],
+    ['vote', 'LearnedChosen', ['.add(acceptor)', '.add({})']],
+  ])('says that a %s which was counted twice is a duplicate, and blames no overtaking', SLOW, (_, check, edit) => {
+    const { violation } = countedTest(decreePrograms([edit]), ONE, { limit: 25, shrinks: true }).finding!;
+    expect(violation.check).toBe(check);
+    expect(violation.text).toContain('was duplicated');
+    expect(violation.text).toContain('this input is a duplicate');
+    expect(violation.text).not.toContain('overtak');
+  });
+
+  it.each(['a promise that is not saved', 'an overwritten vote'])('shows %s over TCP too', SLOW, (name) => {
+    const { finding } = countedTest(mistake(name), { ...ONE, transport: 'tcp' }, { limit: 25 });
+    expect(finding?.violation.check).toBe(decreeMistakes[name]![0]);
+  });
+
+  it('shows a reused ballot that gets a new value only once a rival has the proposer’s promise', SLOW, () => {
+    const [check, ...edits] = decreeMistakes['a round that is not saved']!;
+    const remembers: Edit = [
+      'this.wanted = value;',
+      'this.wanted = this.promised[1] === this.number ? this.first ??= value : (this.first = value); this.save({ first: this.first });',
+    ];
+    const programs = decreePrograms([
+      ...edits,
+      remembers,
+      ['this.voters = {};', 'this.voters = {}; this.first = stored.first;'],
+    ]);
+    expect(countedTest(programs, ONE, { limit: 25 }).finding?.violation.check).toBe(check);
+  });
+
   it('quotes the step that overwrote a vote', SLOW, () => {
     const { text } = countedTest(mistake('an overwritten vote'), ONE).finding!.violation;
     expect(text).toMatch(/The step that overwrote that vote, .*\n {2}input .*"accept"/);
@@ -77,6 +108,25 @@ describe('the options for a program without clients', () => {
     expect(commandLineOf({ protocol: 'program', mutant: null, shrink: true, program: alone }, 1, false)).toContain(
       '--clients 0',
     );
+  });
+
+  it.each([
+    ['', 1, true],
+    [' --without crash', 0, true],
+    [' --without duplication', 1, false],
+    [' --transport tcp', 1, false],
+    ['', undefined, false],
+    [' --with duplication', undefined, true],
+  ])('with "%s" and %s instances, duplication is %s, also in the printed command', (flags, instances, isOn) => {
+    for (const command of ['test', 'fuzz']) {
+      const options = readArguments(`${command} --program ./node${flags}`.split(' ')) as ParsedTestOptions;
+      const traits = { mode: 'lock-step', ...(instances !== undefined && { instances }) } as const;
+      const target = withTraits(options.program, traits, options.without);
+      expect(target.faults.includes('duplication')).toBe(isOn);
+      expect(commandLineOf({ protocol: 'program', mutant: null, shrink: true, program: target }, 1, false)).toContain(
+        `./node${flags} --seed`,
+      );
+    }
   });
 
   it('refuses other numbers of clients, and a wall-clock program', () => {

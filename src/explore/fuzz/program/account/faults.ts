@@ -47,7 +47,7 @@ function harmOf(settings: NetworkSettings, healthy: NetworkSettings): string {
     .join(' and ');
 }
 
-function packetSteps({ events, run, packets, isCompact }: FindingRecording): IncidentStep[] {
+function packetSteps({ events, run, packets, isCompact, steps: taken }: FindingRecording): IncidentStep[] {
   const arrivals = new Map(
     events.flatMap((event) => (event.type === 'deliver' ? [[event.packet, event.at] as const] : [])),
   );
@@ -65,10 +65,14 @@ function packetSteps({ events, run, packets, isCompact }: FindingRecording): Inc
         text: `${nameOf(command.node)}’s timer ${command.timer} fired early at ${secondsText(at)}.`,
       });
     if (command.type !== 'packet' || command.action === 'deliver' || !packets.has(command.packet)) continue;
-    const { type, step, to } = packets.get(command.packet)!;
+    const message = packets.get(command.packet)!;
+    const { type, step, to } = message;
     const arrival = arrivals.get(command.packet);
-    const held = arrival === undefined ? 'held, and did not arrive' : `held until ${secondsText(arrival)}`;
-    const fate = command.action === 'drop' ? 'dropped' : command.action === 'duplicate' ? 'duplicated' : held;
+    const first = taken.find(({ input }) => input === message)?.event.at;
+    const copy = first === arrival ? '' : `, but a copy arrived at ${secondsText(first!)}`;
+    const held =
+      arrival === undefined ? `held${copy || ', and did not arrive'}` : `held until ${secondsText(arrival)}${copy}`;
+    const fate = command.action === 'drop' ? `dropped${copy}` : command.action === 'duplicate' ? 'duplicated' : held;
     const what = `${nameOf(step.node)}’s ${type}`;
     const key = `${what} ${isCompact ? step.event.seq : to} ${fate}`;
     const line = alike.get(key) ?? { seq, at, what, fate, times: [], receivers: new Set<NodeId>() };

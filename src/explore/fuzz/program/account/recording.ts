@@ -33,6 +33,7 @@ export class FindingRecording {
   readonly run: Run;
   readonly events: readonly RunEvent[];
   readonly steps: RecordedStep[] = [];
+  /** The copies of a packet share one object. */
   readonly packets = new Map<number, SentPacket>();
   /** Whether a broadcast takes one line, and an unchanged state none. Ballots consist of little else. */
   readonly isCompact: boolean;

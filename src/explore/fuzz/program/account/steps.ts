@@ -92,6 +92,7 @@ export function stepLines(
   const copies = isCompact ? [...groupBy(sent, ({ body }) => body).values()] : sent.map((packet) => [packet]);
   const rows = [
     ['input', cause && `${isLockStep ? '' : '(the latest) '}${inputText(cause)}`],
+    ['copy', cause && copyText(steps, cause)],
     ['cause', isLockStep ? causeText(step) : ''],
     ...(isCompact && is === was
       ? []
@@ -131,6 +132,13 @@ function inputText({ event, input }: RecordedStep): string {
     : event.type === 'start'
       ? 'init'
       : 'its disk finished a save';
+}
+
+function copyText(steps: readonly RecordedStep[], step: RecordedStep): string {
+  const first = step.input && steps.find(({ input }) => input === step.input);
+  return first && first !== step
+    ? `this input is a duplicate: the message first arrived at ${secondsText(first.event.at)}`
+    : '';
 }
 
 /** A reply says little without the message that it answers. */

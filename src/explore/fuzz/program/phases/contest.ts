@@ -26,6 +26,7 @@ export class Contest {
   /** The servers that each proposer's latest prepare has reached. */
   private readonly prepared = new Map<NodeId, NodeId[]>();
   private readonly mends: (() => void)[] = [];
+  private readonly stopped = new Set<number>();
   private waiting: PhasePacket[] = [];
   private turn!: Turn;
   private hasBegun = false;
@@ -77,9 +78,10 @@ export class Contest {
     yield* this.settle();
   }
 
+  /** Duplicates are left out, because the turns aim them. */
   private strikeExtra(): void {
     const { driver, nodes } = this;
-    const allowed = extraFaults.filter((fault) => driver.allows(fault));
+    const allowed = extraFaults.filter((fault) => fault !== 'duplication' && driver.allows(fault));
     if (allowed.length === 0 || !driver.chance(0.3)) return;
     const aim = { random: driver.random, nodes, node: driver.pick(nodes), pace: driver.pace.timeout };
     for (const command of strikes[driver.pick(allowed)](aim)) driver.force(command);
@@ -134,6 +136,8 @@ export class Contest {
     for (const packet of of('accepted')) if (this.stopsVote(packet)) this.stop(packet);
     // A server that has heard of the decision may never propose again.
     for (const packet of of('decision')) this.stop(packet);
+    for (const { packet } of turn.repeats ? of(turn.repeats) : [])
+      if (!this.stopped.has(packet)) driver.attempt({ type: 'packet', packet, action: 'duplicate', by: 1 });
     // Over TCP, a message that is to arrive pushes the waiting ones of its link ahead.
     if (driver.scheduler.header.transport === 'tcp')
       for (const { from, to } of sent.filter((packet) => !this.waiting.includes(packet)))
@@ -175,6 +179,7 @@ export class Contest {
     const { driver, nemesis } = this;
     const { packet, from, to, phase } = stopped;
     if (!driver.sent.some((one) => one.packet === packet)) return;
+    this.stopped.add(packet);
     const act = (action: 'hold' | 'drop') => driver.attempt({ type: 'packet', packet, action, by: 1_000_000 });
     if ((this.turn.delays || !driver.allows('loss')) && act('hold')) this.waiting.push(stopped);
     else if (act('drop')) return;

@@ -73,3 +73,43 @@ export const openings: readonly Opening[] = [
   lateReplies,
   scatteredVotes,
 ];
+
+/** Too few promises arrive twice, and then too few votes. */
+const countedTwice: Opening = (a) => [
+  stalled(a, { prepares: 'minority', repeats: 'promise' }),
+  stalled(a, { repeats: 'accepted' }),
+];
+
+/** A restarted proposer is refused by its own acceptor, the only one that could remind it of its proposal. */
+const refusedAtHome: Opening = (a, b) => [
+  stalled(a, { accepts: 'sender' }),
+  stalled(b, { prepares: 'minority', prefers: 'voters' }),
+  stalled(a, { restarts: [a], prepares: 'all' }),
+];
+
+/** Like `lateAccept`, but the accept leaves after the restart, as it must over TCP. */
+const acceptAfterRestart: Opening = (a, b) => [
+  stalled(a, { prepares: 'all', stopsPromises: true }),
+  stalled(b, { prepares: 'sender', delays: false }),
+  stalled(a, { restarts: [b], catchesUp: [a], accepts: 'all' }),
+];
+
+/** Like `overtakenVote`, but a restart loses the prepare, so every link stays in order. */
+const prepareLostInRestart: Opening = (a, b, nodes) => {
+  const [missing = a, ...others] = nodes.filter((node) => node !== a && node !== b);
+  const order = [...new Set([...others, a, b, missing])];
+  return [
+    stalled(a, { order, stopsPromises: true }),
+    stalled(b, { order, stopsPromises: true }),
+    stalled(b, { restarts: [missing], catchesUp: [b], accepts: 'all', prepares: 'sender', stopsVotes: 'all' }),
+    stalled(b, { catchesUp: [a], accepts: 'all', prepares: 'all', stopsVotes: 'all' }),
+  ];
+};
+
+/** These need a majority without the two rivals, or a minority with more than the proposer. */
+export const openingsForFive: readonly Opening[] = [
+  countedTwice,
+  refusedAtHome,
+  acceptAfterRestart,
+  prepareLostInRestart,
+];

@@ -1,12 +1,27 @@
 import type { NodeId } from '#kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
-import { openings } from './openings.ts';
+import { openings, openingsForFive } from './openings.ts';
 import type { Reach, Turn } from './turns.ts';
 
 /** The turns of a run. A single instance settles on one value after a few of them. */
 const TURNS = { one: 10, many: 18 };
-/** After two passes through the openings, as many contests as one pass has are left to chance. */
-const FREE_EVERY = 3 * openings.length;
+const TWO_PASSES = 2 * openings.length;
+const REPEATED = ['accepted', 'promise', 'accept', 'prepare'] as const;
+
+/**
+ * A cycle has two passes through the openings, then, with labels, those for five servers. Last, as many contests as one
+ * pass has are left to chance.
+ */
+export function placeInCycle(number: number, isLabelled: boolean) {
+  const further = isLabelled ? openingsForFive : [];
+  const place = number % (TWO_PASSES + further.length + openings.length);
+  return { forFive: further[place - TWO_PASSES], isLate: place >= TWO_PASSES };
+}
+
+/** Lets each turn duplicate the messages of another phase. */
+export function withRepeats(turns: readonly Turn[], number: number): Turn[] {
+  return turns.map((turn, i) => ({ repeats: REPEATED[(number + i) % REPEATED.length], ...turn }));
+}
 
 /**
  * @param instances how many the contest may use
@@ -21,13 +36,15 @@ export function sampleTurns(
   number: number,
 ): Turn[] {
   const turns: Turn[] = [];
+  const { forFive, isLate } = placeInCycle(number, isLabelled);
   for (let instance = 1; instance <= instances && turns.length < TURNS.many; instance++) {
     const length = instances === 1 ? TURNS.one : nextInteger(random, 4, 7);
     const rivals = shuffled(random, nodes).slice(0, nextItem(random, [2, 2, 3]));
     // Within a round, the later server usually has the higher ballot.
     const [a, b = a] = rivals.slice(0, 2).sort((x, y) => x - y);
-    const isFree = number % FREE_EVERY >= 2 * openings.length || (!isLabelled && number % 2 === 0);
-    const opening = isFree ? [] : openings[(number + 2 * (instance - 1)) % openings.length]!(a!, b!, nodes);
+    const isFree = isLate || (!isLabelled && number % 2 === 0);
+    const opening =
+      (isFree ? forFive : openings[(number + 2 * (instance - 1)) % openings.length])?.(a!, b!, nodes) ?? [];
     // Without labels, late votes must be counted for a mistake to show.
     const counted = !isLabelled && ({ stopsVotes: 'none' } as const);
     const own = randomTurns(random, nodes, rivals, length, isLabelled);

@@ -9,7 +9,7 @@ import { ProgramNemesis } from '../aimed/nemesis.ts';
 import { lockStepHeader } from '../header.ts';
 import type { MeasuredTiming } from '../timing.ts';
 import { Contest } from './contest.ts';
-import { sampleTurns } from './sample-turns.ts';
+import { placeInCycle, sampleTurns, withRepeats } from './sample-turns.ts';
 import type { Turn } from './turns.ts';
 
 const SEED_PHASES = 0xba11;
@@ -30,11 +30,15 @@ export function sampleContest(
   const { faults, instances = 0 } = program!;
   const { usual, slow, roundTrip, traffic } = timing;
   const config = { clientTimeout: 60_000_000, load: { sessions: 0, pause: usual / 4, keys: STORE_KEYS } };
-  const size = SIZES[number % SIZES.length]!;
+  const checksSteps = traffic.isLabelled && !only?.includes('Agreement');
+  const { forFive, isLate } = placeInCycle(number, checksSteps);
+  const size = forFive ? 5 : SIZES[number % SIZES.length]!;
   const header = lockStepHeader(program!, { nodes: nodes ?? size, seed, config });
   const isStore = header.clients > 0;
-  const checksSteps = traffic.isLabelled && !only?.includes('Agreement');
-  const turns = sampleTurns(random, header.nodes, isStore ? STORE_KEYS : instances || 1, checksSteps, number);
+  const drawn = sampleTurns(random, header.nodes, isStore ? STORE_KEYS : instances || 1, checksSteps, number);
+  // Copies lengthen an explanation, so the openings with crashes come without them.
+  const repeats = faults.includes('duplication') && (isLate || !faults.includes('crash'));
+  const turns = repeats ? withRepeats(drawn, number) : drawn;
 
   const aimOf =
     (played: readonly Turn[]): NonNullable<FuzzRun['aim']> =>

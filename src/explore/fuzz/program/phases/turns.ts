@@ -3,6 +3,7 @@
  * packet, so the shrinker can remove one without spoiling the aim of the others.
  */
 import type { NodeId } from '#kit/protocol.ts';
+import type { Phase } from './reader.ts';
 
 /** How many servers a broadcast reaches, its sender included. `minority` is one too few for a majority. */
 export type Reach = 'sender' | 'minority' | 'majority' | 'all';
@@ -27,6 +28,8 @@ export interface Turn {
   readonly crashesProposer: boolean;
   /** `quorum` stops only a vote that would tell its receiver that the value is chosen. */
   readonly stopsVotes: 'none' | 'quorum' | 'all';
+  /** The messages of this phase arrive twice, unless they are stopped. */
+  readonly repeats?: Phase | undefined;
   /** Whether stopped messages wait for a later turn. Otherwise they are lost. */
   readonly delays: boolean;
   /** Waiting replies arrive just as the proposer begins to count those of its new ballot. */
