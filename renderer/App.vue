@@ -193,7 +193,11 @@ onUnmounted(() => {
         </div>
         <template v-if="deferred !== null">
           <component :is="deferred.LowerPanel" v-show="isInSight('lower')" class="lower" />
-          <component :is="deferred.ToastList" class="notices" />
+          <component :is="deferred.ToastList" class="notices">
+            <template v-if="files.interrupted.length > 0 && !files.recoveryPostponed" #default
+              ><RecoveryCard
+            /></template>
+          </component>
         </template>
         <div v-else class="lower blank" />
       </main>
@@ -225,7 +229,6 @@ onUnmounted(() => {
     </div>
 
     <component :is="deferred.OpenDialog" v-if="deferred !== null && ui.dialog !== null" />
-    <RecoveryCard v-if="deferred !== null && files.interrupted.length > 0 && !files.recoveryPostponed" />
     <PresentLayer v-if="ui.presenting" />
     <template v-if="deferred !== null">
       <component :is="deferred.ComparisonLayer" />

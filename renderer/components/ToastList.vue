@@ -62,8 +62,9 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div v-if="isHere" ref="list" class="toasts" role="region" aria-label="Messages">
-    <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
+  <div v-if="isHere || $slots.default" ref="list" class="toasts" role="region" aria-label="Messages">
+    <slot />
+    <TaskCard v-for="task in isHere ? files.tasks : []" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
       Close all {{ ui.toasts.length }} messages
     </button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A non-modal card that offers to restore runs that were not closed properly. */
+/** A notice that offers to restore runs that were not closed properly. */
 import { ArchiveRestore, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { RecentRun } from '#engine/cluster/timeline.ts';
@@ -37,7 +37,7 @@ async function whileBusy(work: Promise<void>): Promise<void> {
       </header>
       <ul>
         <li v-for="found in files.interrupted" :key="found.id" class="flex-row flex-wrap gap-2">
-          <div class="grow small-text">
+          <div class="grow small-text flex-row flex-wrap gap-2">
             <p class="title wrap-anywhere">{{ found.name }}</p>
             <p v-if="isReadable(found)">{{ recentText(found) }}</p>
             <p>last written {{ dateText(found.saved) }}</p>
@@ -72,20 +72,10 @@ async function whileBusy(work: Promise<void>): Promise<void> {
 
 <style scoped>
 .card {
-  position: fixed;
-  z-index: var(--layer-popover);
-  top: 60px;
-  left: 50%;
   display: flex;
   gap: var(--space-3);
-  width: min(460px, calc(100vw - 16px));
-  padding: var(--space-4) var(--space-4) var(--space-2);
-  border: 1px solid var(--line);
-  border-radius: 12px;
-  background: var(--surface);
-  box-shadow: var(--shadow-3);
-  transform: translateX(-50%);
-  animation: fade var(--slow) var(--ease);
+  padding: var(--space-2) var(--space-3) 0;
+  border-top: 1px solid var(--line-strong);
 }
 
 .card > .icon {
@@ -98,12 +88,6 @@ async function whileBusy(work: Promise<void>): Promise<void> {
 h2 {
   color: var(--text);
   font-weight: 600;
-}
-
-ul {
-  max-height: min(260px, 100vh - 130px);
-  margin-top: var(--space-1);
-  overflow-y: auto;
 }
 
 li {

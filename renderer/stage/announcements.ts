@@ -99,7 +99,10 @@ export class Announcer {
   }
 
   private nodes(world: World): string[] {
-    const changed = [...world.nodes.values()].filter(({ node, up }) => this.up.has(node) && this.up.get(node) !== up);
+    // A first start is no restart, and the time before it no crash.
+    const changed = [...world.nodes.values()].filter(
+      ({ node, up, incarnation, disk }) => this.up.get(node) === !up && (up ? disk !== 'new' : incarnation > 0),
+    );
     const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map(nodeChanges.added);
     const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map(nodeChanges.removed);
     const crashes = changed.map(({ node, up, error, isStopped }) =>

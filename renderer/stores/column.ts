@@ -11,6 +11,7 @@ import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
 import { useByHand } from './by-hand.ts';
 import { useStepEditor } from './step-editor.ts';
+import { withoutTable } from '#protocols/program/label-account.ts';
 
 export const useColumn = defineStore('column', () => {
   const run = useRun();
@@ -26,7 +27,8 @@ export const useColumn = defineStore('column', () => {
   /** What `synod test` printed about this finding. A retry keeps the text, which then describes the earlier run. */
   const account = computed(() => {
     const { title = '', about = '' } = run.session ?? {};
-    return run.program !== null && FINDING_TITLE.test(title) ? about.split('\n').filter(Boolean) : [];
+    if (run.program === null || !FINDING_TITLE.test(title)) return [];
+    return (run.face.phases ? withoutTable(about) : about).split('\n').filter(Boolean);
   });
   /** A program's failure that no live check reports. It may yet recover, so only a paused run is interrupted. */
   const incident = computed(() => {

@@ -139,6 +139,9 @@ test('a test of a Paxos shows the ballots of its finding, which opens at the bro
   await expect(lab.locator('pre')).toContainText('ballot | proposal');
   await lab.getByRole('button', { name: /^Open: / }).click();
   await expect(page.locator('.headline')).toContainText('its promises do not allow');
+  const account = page.getByRole('list', { name: 'Account' });
+  await expect(account).toContainText('The step that broke the rule');
+  await expect(account).not.toContainText(/ballot \| proposal|That breaks the rule/);
 });
 
 test('a wall-clock program keeps running while the past is shown, and takes faults @long', async ({

@@ -38,6 +38,9 @@ const together = computed(() => {
   return violation.value === null ? [] : foundWith(places.record, all, violation.value).sort((a, b) => a.seq - b.seq);
 });
 const telling = computed(() => (together.value.length === 0 ? null : tellViolations(run.protocol, together.value)));
+const account = computed(() =>
+  column.account.slice(1).filter((line) => line.trim() !== ruleSentence(telling.value?.rule ?? '')),
+);
 const origin = computed(
   () => telling.value && run.world && earlierMistake(run.world.steps, violation.value!, telling.value.deed),
 );
@@ -87,7 +90,7 @@ function resume(): void {
     aria-label="A rule is broken"
     :title="consequence || 'A rule is broken'"
     :seq="violation.seq"
-    :account="column.account.slice(1)"
+    :account="account"
     @close="checks.close()"
   >
     <p v-if="toldIn !== null" class="text">

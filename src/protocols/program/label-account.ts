@@ -90,6 +90,11 @@ export function labelTable(
   ];
 }
 
+/** Removes that table from a finding's text, for a window that draws the ballots itself. */
+export function withoutTable(text: string): string {
+  return text.replace(/^ *The ballots of .*:\n[^]*?^ *P: promised.*\n?(?: *#\d+ is .*\n?)*/m, '');
+}
+
 function replyMark({ label: { is, vote } }: LabelAt): string {
   if (is === 'promise') return vote ? `P(${ballotText(vote)})` : 'P';
   return is === 'accepted' ? 'V' : 'N';
