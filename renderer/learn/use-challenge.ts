@@ -38,7 +38,10 @@ export function useChallenge() {
   const lostRecord = computed(() => (kept.value?.moves === best.value ? undefined : kept.value?.moves));
   watchEffect((onCleanup) => {
     files.lacksBest = better.value !== undefined;
-    onCleanup(() => (files.lacksBest = false));
+    const now = status.value;
+    const openMoves = now?.outcome === 'solved' ? now.moves : Infinity;
+    files.hasBetterBranch = (now?.grade.moves ?? Infinity) < openMoves;
+    onCleanup(() => (files.lacksBest = files.hasBetterBranch = false));
   });
 
   // The grade is that of the best branch, so it can change after the open one is decided.

@@ -22,7 +22,7 @@ function loadFailureComponent(error: Error): Component {
       ui.closeDialog();
       ui.problem({
         title: 'Part of the window could not be loaded',
-        detail: `Synod’s files may have changed while it was open. Save the run and restart Synod. ${error.message}`,
+        detail: `Synod’s files may have changed while it was open, or the disk or memory may be full. Save the run and restart Synod. ${error.message}`,
       });
     });
     return () => null;

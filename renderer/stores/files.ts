@@ -16,6 +16,11 @@ const NOT_BEST = {
   warning: true,
   aboutRun: true,
 };
+const OTHER_BRANCH = {
+  ...NOT_BEST,
+  detail:
+    'A scenario holds only the open branch. To hand in your best, choose “Save solution…” on the challenge’s card.',
+};
 
 export const useFiles = defineStore('files', () => {
   const run = useRun();
@@ -29,6 +34,8 @@ export const useFiles = defineStore('files', () => {
   const recoveryPostponed = shallowRef(false);
   /** Whether the open attempt at a challenge is worse than the user's best solution. */
   const lacksBest = shallowRef(false);
+  /** Whether another branch of the run solves the challenge better than the open one. */
+  const hasBetterBranch = shallowRef(false);
   const tasks = shallowRef<readonly TaskProgress[]>([]);
 
   /** The file's base name; empty if the run was never saved. */
@@ -86,6 +93,7 @@ export const useFiles = defineStore('files', () => {
     const answer = await run.withErrorToast('Save as a scenario', bridge.request('run:save-scenario', written));
     if (!answer.ok || answer.value === null) return false;
     ui.toast(savedToast(answer.value, 'Saved as a scenario'));
+    ui.problem(lacksBest.value ? NOT_BEST : { ...OTHER_BRANCH, resolved: !hasBetterBranch.value });
     return true;
   }
 
@@ -190,6 +198,7 @@ export const useFiles = defineStore('files', () => {
     interrupted,
     recoveryPostponed,
     lacksBest,
+    hasBetterBranch,
     tasks,
     open,
     openOriginal: () => run.switchRun('Reopen the original', bridge.request('run:original', undefined)),

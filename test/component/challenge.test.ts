@@ -68,9 +68,15 @@ it('a stale read solves the challenge at once, and stays the grade while its bra
   expect(await card()).toMatch(/c1 answered old not yet.*Save attempt/);
   await play(on, 0.2 * SECOND);
   expect(await card()).toMatch(/Solved, at par/);
+  const scenarioWarnings = async () => {
+    expect(await on.files.saveScenario({ title: 'Mine', about: '', expect: [] })).toBe(true);
+    return on.ui.toasts.filter(({ tone }) => tone === 'warning');
+  };
+  expect(await scenarioWarnings()).toEqual([]);
   await on.run.fork(0);
   await play(on, 40 * SECOND);
   expect(await card()).toMatch(/Not solved.*“Branch 1” is solved in 1 move.*Save solution/);
+  expect(await scenarioWarnings()).toMatchObject([{ detail: expect.stringContaining('only the open branch') }]);
   await on.branches.remove(on.branches.list[0]!);
   expect(await card()).not.toMatch(/Branch 1|Save solution/);
   expect(await card()).toMatch(/Your best 1.*Save best/);

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { createWorld } from '#engine/cluster/world/world.ts';
 import { directionState, directionTexts, isDown, settingsOf } from '#view/model/links.ts';
 import { linkAt } from '#renderer/stage/gestures/link-at.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
@@ -33,6 +34,19 @@ it('screen readers hear how a link changes, once', async () => {
   expect(await newsOf({ loss: { probability: 0.3 } })).toEqual(['Link n1 → n2 loses 30 %.']);
   expect(await newsOf({ loss: { probability: 0.3 } })).toEqual([]);
   expect(await newsOf(null)).toEqual(['All links are normal again.']);
+});
+
+it('screen readers hear of a restart, but not of a first start', async () => {
+  const { run } = await scene({ nodes: 3, us: 1000 });
+  const announcer = new Announcer();
+  announcer.changes(createWorld(run.session!.header), 'instance');
+  expect(announcer.changes(run.world!, 'instance')).toEqual([]);
+  await run.command({ type: 'crash', node: 1, point: 'now' });
+  await settled();
+  announcer.changes(run.world!, 'instance');
+  const world = { ...run.world!, nodes: new Map(run.world!.nodes) };
+  world.nodes.set(1, { ...world.nodes.get(1)!, up: true, incarnation: 2 });
+  expect(announcer.changes(world, 'instance')).toEqual(['n1 restarted.']);
 });
 
 describe('a direction of a link', () => {
