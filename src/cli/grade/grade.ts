@@ -42,11 +42,13 @@ export async function grade(options: GradeOptions): Promise<number> {
   const warnings = [...scenario.remarks, ...challengeWarnings(scenario, text, inputName(challenge))];
   printWarnings(warnings);
   const takesTraces = allowsByHand(header);
-  const reader = new SubmissionReader(takesTraces);
+  // Of several paths, each may be one student's.
+  const classPath = files.length === 1 ? files[0] : undefined;
+  const reader = new SubmissionReader(takesTraces, classPath);
   const listed: Listed[] = [];
   for (const path of files) {
     const own: Listed[] = [];
-    for (const one of await listPath(path, reader.emptyFolder))
+    for (const one of await listPath(path, reader.emptyFolder, path === classPath))
       if (!one.isFound || !(await isTeachers(one.file, options))) own.push(one);
     listed.push(...(own.length > 0 ? own : [{ file: path, lack: reader.emptyFolder }]));
   }

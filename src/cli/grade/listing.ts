@@ -19,12 +19,17 @@ export interface Listed {
 /**
  * Returns the entries of a folder or zip that get a row, sorted: its files, and the students' folders without one.
  * @param entries named with `/` between the parts, and at the end of a folder
+ * @param isClass whether each folder at the top is a student's
  */
-export function rowEntries<Entry extends { readonly name: string }>(entries: readonly Entry[]): Entry[] {
+export function rowEntries<Entry extends { readonly name: string }>(
+  entries: readonly Entry[],
+  isClass: boolean,
+): Entry[] {
   const own = entries.filter(({ name }) => !CLUTTER.test(name));
   const filled = new Set(own.flatMap(({ name }) => (name.endsWith('/') ? [] : foldersAround(name))));
   // A folder counts as a student's if one beside it has a file. That leaves out an empty one beside a student's run.
   const parents = new Set([...filled].map((folder) => posix.dirname(folder)));
+  if (isClass) parents.add('.');
   return own
     .filter(({ name }) => !name.endsWith('/') || (!filled.has(name) && parents.has(posix.dirname(name))))
     .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
@@ -35,7 +40,7 @@ function foldersAround(name: string): string[] {
 }
 
 /** @param empty what a row says of a folder without a file */
-export async function listPath(path: string, empty: string): Promise<Listed[]> {
+export async function listPath(path: string, empty: string, isClass: boolean): Promise<Listed[]> {
   if (path === STDIO) return [{ file: path }];
   const found = await stat(path).catch(absent(path));
   if (found === null)
@@ -43,7 +48,7 @@ export async function listPath(path: string, empty: string): Promise<Listed[]> {
       { file: path, lack: /[*?]/.test(path) ? 'no file matches this pattern' : 'there is no such file or folder' },
     ];
   if (!found.isDirectory()) return [{ file: path }];
-  const entries = rowEntries(await entriesUnder(path, '', []));
+  const entries = rowEntries(await entriesUnder(path, '', []), isClass);
   if (entries.length === 0) return [{ file: path, lack: empty }];
   return entries.map(({ name, lack = name.endsWith('/') ? empty : undefined }) => ({
     file: join(path, name.replace(/\/$/, '')),

@@ -27,8 +27,11 @@ export type Submission =
 
 export class SubmissionReader {
   readonly #takesTraces: boolean;
+  readonly #classPath: string | undefined;
 
-  constructor(takesTraces: boolean) {
+  /** @param classPath the path that holds the whole class, if one does */
+  constructor(takesTraces: boolean, classPath: string | undefined) {
+    this.#classPath = classPath;
     this.#takesTraces = takesTraces;
   }
 
@@ -74,7 +77,7 @@ export class SubmissionReader {
       if (kind !== undefined) return yield this.#foreign(file, kind);
       if (around.length >= ZIP_DEPTH_MAX)
         throw new Refusal(`zips are opened only ${ZIP_DEPTH_MAX} deep. Unpack this one, and grade that`);
-      const entries = rowEntries(zip.entries);
+      const entries = rowEntries(zip.entries, file === this.#classPath);
       if (entries.length === 0) throw new Refusal('the zip holds no file');
       for (const { name, read } of entries) {
         // Without `..`, no entry's row can pass for that of a file outside its zip.

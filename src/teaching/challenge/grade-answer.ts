@@ -1,4 +1,5 @@
 /** Grades a handed-in trace. It is played into a run first, so that one judge grades traces and runs. */
+import { describeOperation, type Operation } from '#service/operation.ts';
 import { playedSteps } from '#simulator/played-steps.ts';
 import { Judge, WORK_MAX } from './judge.ts';
 import { playAnswer, type Lateness, type PlayedAnswer } from './play-answer.ts';
@@ -28,11 +29,28 @@ export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string):
     outcome === 'solved' && obstacle !== null && `after the goal, ${obstacle.reason}`,
     outcome === 'unfinished' && isByHand && judge.lacksOnlyTime && HOW_TO_RUN,
     (outcome === 'unfinished' || outcome === 'failed') && (yield* shortDelivery(setup, answer, played)),
+    (outcome === 'unfinished' || outcome === 'failed') && otherCase(answer, judge),
     ...answer.warnings,
   ];
   const moves = outcome === 'solved' ? judge.verdict.moves : null;
   const grade = { outcome, moves, branch: null, reason: notes.filter(Boolean).join('; ') };
   return withWarnings(grade, [...(judge.verdict.warnings ?? []), ...answer.warnings]);
+}
+
+/** Steps and names are read in any case, so it is a surprise that keys and values are not. */
+function otherCase({ lines }: ChallengeAnswer, judge: Judge): string | null {
+  const wanted = judge.verdict.goal.flatMap(({ text }) => text.match(/(?<=")[^"]+(?=")|^[^\s"]+/g) ?? []);
+  const typed = (lines ?? []).flatMap(({ command, where }) => {
+    if (command === 'wait' || command.type !== 'step') return [];
+    const { step } = command;
+    if (step.type === 'operate') return { where, text: describeOperation(step.operation as Operation) };
+    return 'value' in step && typeof step.value === 'string' ? { where, text: step.value } : [];
+  });
+  for (const goal of wanted.filter((one) => !typed.some(({ text }) => text === one))) {
+    const near = typed.find(({ text }) => text.toLowerCase() === goal.toLowerCase());
+    if (near) return `${near.where} has “${near.text}”, not “${goal}”: capitals matter in keys and values`;
+  }
+  return null;
 }
 
 /** If a step that failed midway left the goal unjudged, returns the student's line and all that the step did. */

@@ -10,7 +10,7 @@ import { Refusal } from '#util/refusal.ts';
 import { gradeAnswer } from './grade-answer.ts';
 import { Grader, rejected } from './grade.ts';
 import { ownSetupOf } from './own-setup.ts';
-import { isScenarioText } from './read-answer.ts';
+import { isScenarioText, UnreadLine } from './read-answer.ts';
 import { setupDifference, type ChallengeSetup } from './setup.ts';
 import { withWarnings, type Grade } from './verdict.ts';
 
@@ -27,7 +27,7 @@ export function* gradeFile(setup: TitledSetup, text: string, name: string): Gene
   // Under a name that ends in .json, YAML would be refused.
   if (isScenarioText(text)) return yield* gradeScenario(setup, text, isJson ? name : name.replace(/\.json$/i, ''));
   if (isJson) return yield* gradeRun(setup, text, name);
-  if (allowsByHand(setup.header)) return yield* gradeAnswer(setup, text, name);
+  if (allowsByHand(setup.header)) return yield* gradeTyped(setup, text, name);
   throw new Refusal(
     readHandText(text, setup.header).lines.length > 0
       ? NO_TRACES
@@ -36,6 +36,27 @@ export function* gradeFile(setup: TitledSetup, text: string, name: string): Gene
 }
 
 const NO_TRACES = 'this challenge does not allow delivering, so it takes a saved run, and no trace';
+
+/** An unread line is never skipped, but the teacher learns if the answer was complete before it. */
+function* gradeTyped(setup: TitledSetup, text: string, name: string): Generator<void, Grade> {
+  try {
+    return yield* gradeAnswer(setup, text, name);
+  } catch (error) {
+    const moves = error instanceof UnreadLine ? yield* movesToSolve(setup, error.above, name) : null;
+    if (moves === null) throw error;
+    const count = `${moves} ${moves === 1 ? 'move' : 'moves'}`;
+    throw new Refusal(`${(error as UnreadLine).message}; the lines above it solve the challenge in ${count}`);
+  }
+}
+
+function* movesToSolve(setup: TitledSetup, text: string, name: string): Generator<void, number | null> {
+  try {
+    return (yield* gradeAnswer(setup, text, name)).moves;
+  } catch (error) {
+    if (error instanceof Refusal) return null;
+    throw error;
+  }
+}
 
 function* gradeRun(setup: TitledSetup, text: string, name: string): Generator<void, Grade> {
   const { title, run, tree, marks } = parseRunFile(text, name);
@@ -62,8 +83,10 @@ function* gradeScenario(setup: TitledSetup, text: string, name: string): Generat
       return isForeign && !takesTraces && grade.outcome !== 'solved'
         ? rejected('other-setup', other)
         : noted(grade, other);
-    const isBlank = own?.header.challenge !== undefined && setupDifference(own.header, setup.header) === null;
-    return isBlank ? noted(grade, 'this is the challenge’s own file, without a move') : grade;
+    if (own === null || setupDifference(own.header, setup.header) !== null) return grade;
+    if ((own.header.script?.length ?? 0) > (setup.header.script?.length ?? 0)) return grade;
+    if (own.header.challenge !== undefined) return noted(grade, 'this is the challenge’s own file, without a move');
+    return own.isSaved ? noted(grade, 'this scenario was saved from a branch without a move') : grade;
   } catch (error) {
     if (error instanceof Refusal && other !== null && isForeign) return rejected('other-setup', other);
     throw error;

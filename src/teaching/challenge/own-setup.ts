@@ -5,9 +5,30 @@ import { readScenarioSource, scenarioIn } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { sameJson } from '#util/json.ts';
 import { Refusal } from '#util/refusal.ts';
+import type { SettingsTree } from './engines.ts';
 import type { ChallengeSetup } from './setup.ts';
 
-const COMPARED = ['protocol', 'nodes', 'seed', 'mutant', 'given', 'clients', 'config', 'network', 'client'] as const;
+const COMPARED = [
+  'protocol',
+  'nodes',
+  'seed',
+  'mutant',
+  'given',
+  'clients',
+  'config',
+  'network',
+  'client',
+  'transport',
+  'regions',
+  'nonVoting',
+] as const;
+/** Fields of a scenario that a header holds under another name. */
+const SHORTHANDS = [
+  ['like', 'config'],
+  ['native', 'config'],
+  ['timers', 'config'],
+  ['roundTrips', 'regions'],
+] as const;
 
 interface OwnSetup {
   readonly title: string;
@@ -25,7 +46,14 @@ export function ownSetupOf(setup: ChallengeSetup, text: string, name: string): O
     return readScenarioSource(text, name, (written) => {
       const { given } = written;
       const { title, header } = scenarioRun(scenarioIn(written), CHALLENGE_SEED_DEFAULT);
-      const differing = COMPARED.filter((field) => field in given && !sameJson(header[field], setup.header[field]));
+      const differs = (field: keyof RunHeader): boolean => !sameJson(header[field], setup.header[field]);
+      const differing = [
+        ...COMPARED.filter((field) => field in given && differs(field)),
+        ...SHORTHANDS.filter(
+          ([field, target]) =>
+            field in given && !sameJson((given as SettingsTree)[field], setup.stated[field]) && differs(target),
+        ).map(([field]) => field),
+      ];
       return {
         title,
         header,

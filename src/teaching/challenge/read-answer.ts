@@ -38,6 +38,20 @@ export interface ChallengeAnswer {
   readonly warnings: readonly string[];
 }
 
+/** A line of a typed answer that is neither a step nor prose. */
+export class UnreadLine extends Refusal {
+  /** The text above the line. */
+  readonly above: string;
+
+  constructor(message: string, above: string) {
+    super(message);
+    this.above = above;
+  }
+}
+
+/** Words before a step that only place it in the answer. Without a comma, `second` may pick a message. */
+const OPENER =
+  /^[\s\d.)*-]*(?:(?:my )?(?:answer|solution|steps):|(?:and )?(?:(?:first|second|third|last)(?:ly|(?=[,:]))|after that|afterwards|then|finally)[,:]?)\s+(?=\p{L})/iu;
 const WAIT = /^[\s\d.)*-]*wait\.?\s*(#.*)?$/i;
 const LET_IT_RUN = /^[\s\d.)*-]*let it run\.?\s*(#.*)?$/i;
 
@@ -73,7 +87,10 @@ export function readAnswer(setup: ChallengeSetup, text: string, name: string): C
 /** Reads the text of *Edit as text*, and the lines `wait` and `let it run`. */
 function fromText(header: ChallengeHeader, text: string): ChallengeAnswer {
   const rows = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
-  const plain = rows.map((row) => row.replace(WAIT, '').replace(LET_IT_RUN, '{ type: by-hand, on: false }'));
+  const plain = withoutOpeners(
+    rows.map((row) => row.replace(WAIT, '').replace(LET_IT_RUN, '{ type: by-hand, on: false }')),
+    header,
+  );
   const whole = readHandText(plain.join('\n'), header);
   const prose = proseIn(rows, whole, header);
   const read =
@@ -81,7 +98,8 @@ function fromText(header: ChallengeHeader, text: string): ChallengeAnswer {
       ? whole
       : readHandText(plain.map((row, at) => (prose.includes(at) ? '' : row)).join('\n'), header);
   const told = ({ line, message }: (typeof read.problems)[number]) => `line ${line}: ${message}`;
-  if (read.problems.length > 0) throw new Refusal(told(read.problems[0]!));
+  const [problem] = read.problems;
+  if (problem !== undefined) throw new UnreadLine(told(problem), rows.slice(0, problem.line - 1).join('\n'));
   if (read.lines.length === 0) throw new Refusal('the file has no step');
   const waits = rows.flatMap((row, index) => (WAIT.test(row) ? { command: 'wait' as const, row: index + 1 } : []));
   const lines = [...read.lines, ...waits].sort((a, b) => a.row - b.row);
@@ -99,6 +117,22 @@ function fromText(header: ChallengeHeader, text: string): ChallengeAnswer {
     isSaved: false,
     warnings: [...(prose.length === 0 ? [] : [skippedText(rows, prose)]), ...read.warnings.map(told)],
   };
+}
+
+/** Drops `Answer:` or `First,` from the rows that are a step only without it. */
+function withoutOpeners(rows: readonly string[], header: ChallengeHeader): readonly string[] {
+  if (!rows.some((row) => OPENER.test(row))) return rows;
+  const names = new Set(header.names?.map((name) => name.toLowerCase()));
+  const hasName = (words: string): boolean =>
+    words
+      .toLowerCase()
+      .split(/\W+/)
+      .some((word) => names.has(word));
+  const bare = rows.map((row) => row.replace(OPENER, (opener) => (hasName(opener) ? opener : '')));
+  const stepsIn = (some: readonly string[]) =>
+    new Set(readHandText(some.join('\n'), header).lines.map(({ row }) => row - 1));
+  const [asTyped, asBare] = [stepsIn(rows), stepsIn(bare)];
+  return rows.map((row, at) => (asBare.has(at) && !asTyped.has(at) ? bare[at]! : row));
 }
 
 /** Returns the indexes of the rows that are prose. Without any step, there is nothing that prose could stand around. */
@@ -129,7 +163,7 @@ function fromScenario({ header, stated }: ChallengeSetup, text: string, name: st
   return readScenarioSource(text, name, (written) => {
     const given = written.given as SettingsTree;
     const own = withNodeIds(given) as SettingsTree;
-    if (own.trace === undefined && own.commands === undefined)
+    if (own.trace === undefined && own.commands === undefined && !isSaved)
       throw new Refusal(`the scenario has no "${allowsByHand(header) ? 'trace' : 'commands'}"`);
     const takesNames = header.names === undefined && own.nodes === header.nodes.length;
     const { trace, commands, until, remarks } = scenarioIn(written, {

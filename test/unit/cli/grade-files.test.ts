@@ -134,6 +134,11 @@ test('no more is unpacked from a zip than its limit', async () => {
   await expect(entries[1]!.read()).rejects.toThrow('more than 1 MB');
 });
 
+test('an empty folder among the files of a class gets a row, unlike one in the zip of a student', async () => {
+  mkdirSync(join(folder, 'none'));
+  expect(await rowsOf({ z: zip({ a: STEP, 'pictures/': '' }) })).toEqual({ 'z/a': 'solved', none: saying('holds no') });
+});
+
 test('a broken link gets a row, and a link to an enclosing folder is not followed', async () => {
   symlinkSync(folder, join(folder, 'loop'), 'junction');
   symlinkSync(join(folder, 'gone'), join(folder, 'link'), 'junction');

@@ -48,6 +48,30 @@ describe('a saved scenario', () => {
     expect(brief(graded(setup, scenarioOf(player)))).toBe('solved in 1');
   });
 
+  test('one without a move is unfinished, and says so', () => {
+    const idle = homework({ commands: [] }, { moves: ['cut'] });
+    expect(graded(idle, scenarioOf(new Player(idle.header)))).toMatchObject({
+      outcome: 'unfinished',
+      reason: expect.stringContaining('a branch without a move'),
+    });
+  });
+
+  test.each([
+    ['transport', 'tcp'],
+    ['regions', 'three-zones'],
+    ['timers', 'auto'],
+  ])('its own %s is named as ignored', (field, value) => {
+    const { warnings } = graded(timed, `${scenarioOf(new Player(timed.header).at(2))}${field}: ${value}`);
+    expect(warnings).toContain(`"${field}" is not as in the challenge, and was ignored`);
+  });
+
+  test('neither it nor a copy of the challenge is said to lack a move that it has', () => {
+    const setup = homework({}, { moves: ['crash'] });
+    const copy = { ...LATE_ACCEPT, commands: [...LATE_ACCEPT.commands, { at: '29 s', type: 'crash', node: 'n1' }] };
+    for (const text of [JSON.stringify(copy), scenarioOf(new Player(setup.header).crash(1).at(2))])
+      expect(graded(setup, text).reason).not.toContain('without a move');
+  });
+
   test('its moves must be allowed, and its own settings gain nothing', () => {
     expect(graded(timed, scenarioOf(new Player(timed.header).crash(1).at(2))).outcome).toBe('forbidden-move');
     const quiet = homework({}, { moves: ['cut'], goal: ['nothing chosen'] });
@@ -184,6 +208,42 @@ describe('a typed answer', () => {
         .filter((line) => finder.isProse([line], 0, new Set()) && readTrace(line, header).problems.length > 0);
     });
     expect(skipped).toEqual([]);
+  });
+
+  test.each(['Answer:', 'First,', 'And after that'])(
+    'a step after %j is played, and a slip there is refused',
+    SLOW,
+    (opener) => {
+      expect(
+        brief(
+          gradeLines(
+            raft,
+            STEPS.map((step) => `${opener} ${step}`),
+          ),
+        ),
+      ).toBe('solved in 3');
+      expect(() => gradeLines(raft, [...STEPS, `${opener} B replcates to all`])).toThrow('line 4: ');
+    },
+  );
+
+  test('an operation may be in quotes', () => {
+    expect(brief(gradeLines(raft, STEPS.with(1, 'B is asked to “put x = 2”')))).toBe('solved in 3');
+    expect(() => gradeLines(raft, ['A is asked to "remove B"'])).toThrow('without the quotes');
+  });
+
+  test('a key that differs from the goal’s only in case is pointed out', () => {
+    expect(graded(raft, STEPS.join('\n').toUpperCase()).reason).toContain('line 2 has “put X = 2”, not “put x = 2”');
+    expect(gradeLines(raft, STEPS.slice(0, 2)).reason).not.toContain('capitals');
+  });
+
+  test('an unread line is refused, with a note if the lines above it are a solution', () => {
+    const [first, second, last] = around('A dances').map(
+      ({ text }) =>
+        () =>
+          graded(raft, text),
+    );
+    expect(last).toThrow(/^line 4: .*above it solve the challenge in 3 moves$/);
+    for (const early of [first, second]) expect(early).toThrow(/^line \d: (?!.*above it)/);
   });
 
   test('an item in the list of steps is never prose', () => {

@@ -5,7 +5,7 @@ import { checkOperation } from '#service/check.ts';
 import { STEP_SLOT_MAX } from '../step-schema.ts';
 import { actor, ownRound, subject, type Form } from './form.ts';
 import { nodes } from './nodes.ts';
-import { NEXT_ID, operation } from './operations.ts';
+import { NEXT_ID, operation, quotedOperation } from './operations.ts';
 import { anyOf, either, once, optional, set, verb, type Rule } from './rules.ts';
 import { rank, unchecked } from './terms.ts';
 import { isKeyword, RANK_WORDS } from './vocabulary.ts';
@@ -78,6 +78,7 @@ const isAsked: Rule = either(
   [either([client, 'asks|tells'], [isNoName, 'ask|tell']), subject(), set({ hasVerb: true })],
 );
 const noOperation: Rule = (cursor) =>
+  (cursor.isAtEnd || cursor.word().key !== '') &&
   cursor.fail(
     `${cursor.isAtEnd ? 'the operation is missing' : `${cursor.quoted} is not an operation`}; there are ` +
       (cursor.roster.requests
@@ -194,7 +195,7 @@ export const LOG_FORMS: readonly Form[] = [
     examples: ['A is asked to put x = 1', 'a client reads x from B', 'A is asked for the next transaction ID'],
     needs: 'log',
     spellings: [
-      [isAsked, 'to', either(operation, noOperation)],
+      [isAsked, 'to', either(operation, quotedOperation, noOperation)],
       [isAsked, 'for', NEXT_ID],
       [client, optional('sends'), operation, 'to|at|from|on|via|through', nodes('from')],
       [client, '→', nodes('from'), operation],

@@ -1,7 +1,7 @@
 /** The rules for OPERATION: what a client can ask of the database. */
 import { isOperationText } from '#service/text.ts';
-import { either, optional, type Cursor, type Rule } from './rules.ts';
-import { quoteInput } from './words.ts';
+import { Cursor, either, end, optional, type Rule } from './rules.ts';
+import { quoteInput, wordsOf } from './words.ts';
 
 function note(cursor: Cursor, count: number, fields: object): true {
   return cursor.take(count, { operation: { ...cursor.found.operation, ...fields } });
@@ -57,6 +57,14 @@ export const operation: Rule = either(
   [named('commit', 'commit'), transaction],
   [named('abort', 'abort|rollback|roll back'), transaction],
 );
+
+/** A goal shows an operation in quotes, and so it gets copied. */
+export const quotedOperation: Rule = (cursor) => {
+  if (cursor.isAtEnd || cursor.word().key !== '') return false;
+  const inner = new Cursor(wordsOf(cursor.word().text), cursor.roster, false);
+  if (inner.match([operation, end])) return note(cursor, 1, { ...inner.found.operation });
+  return cursor.fail(`write ${cursor.quoted} without the quotes`);
+};
 
 /** In a log, `proposes` writes its value to x, even one that looks like an operation. */
 export const doubtOperation: Rule = (cursor) => {
