@@ -70,7 +70,11 @@ export function* overtakingLines(
   // Which overtaking matters is unknown. One at another server would too often be a false lead.
   const failed = events[found.violation.events.at(-1) ?? -1];
   const near = all.filter(({ later }) => failed && 'node' in failed && later.to === failed.node);
-  const last = near.at(-1) ?? (all.length === 1 ? all[0] : undefined);
+  const input = events.slice(0, failed && failed.seq + 1).findLast((event) => event.type === 'deliver');
+  const last =
+    near.findLast(({ earlier }) => earlier.packet === input?.packet) ??
+    near.at(-1) ??
+    (all.length === 1 ? all[0] : undefined);
   return [
     `This run needs a message to overtake another. The failure disappears with each link kept in order, and in ${overTcp.length} runs over TCP.`,
     ...(last ? [overtakingText(last, arrived.has(last.earlier.packet))] : []),
