@@ -105,9 +105,7 @@ export class Announcer {
     );
     const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map(nodeChanges.added);
     const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map(nodeChanges.removed);
-    // A first start is no restart.
-    const faults = changed.filter(({ up, incarnation }) => !up || incarnation > 1);
-    const crashes = faults.map(({ node, up, error, isStopped }) =>
+    const crashes = changed.map(({ node, up, error, isStopped }) =>
       up ? nodeChanges.restarted(node) : isStopped ? nodeChanges.stopped(node) : nodeChanges.crashed(node, error ?? ''),
     );
     return [...added, ...gone, ...crashes].map((sentence) => `${sentence}.`);

@@ -27,7 +27,8 @@ export function hidesIds(names: readonly string[] = []): boolean {
 /** A bare number counts the nodes from 1. Returns a warning if it also ends another node's name, as 1 does among R0 and R1. */
 export function numberDoubt(typed: string, names: readonly string[] = []): string | null {
   const read = /^\d+$/.test(wordKey(typed)) ? names[Number(wordKey(typed)) - 1] : undefined;
-  if (read === undefined) return null;
+  // Among A, B and P1, a number for A has always passed --strict.
+  if (read === undefined || !/\d$/.test(wordKey(read))) return null;
   const alike = names.filter((name) => Number(/\d+$/.exec(wordKey(name))?.[0]) === Number(wordKey(typed)));
   if (alike.length === 0 || alike.includes(read)) return null;
   return `"${typed}" was read as ${read}, because a bare number counts the nodes from 1. Write ${[read, ...alike].join(' or ')}`;

@@ -260,7 +260,7 @@ describe('the scheduler', () => {
 describe('malformed node output', () => {
   it.each([
     [[99, 0], /no step has the number 99/],
-    [[STEP_TIMER, 0, 1, 65, 30], /no effect has the number 30/],
+    [[STEP_TIMER, 0, 1, 65, 99], /no effect has the number 99/],
     [[STEP_TIMER, 0, 5, 65], /truncated/],
   ])('the malformed node output %j is rejected', (bytes, reason) => {
     const scheduler = new Scheduler(puppetHeader(1), puppet);
