@@ -101,7 +101,7 @@ export class Announcer {
   private nodes(world: World): string[] {
     // A first start is no restart, and the time before it no crash.
     const changed = [...world.nodes.values()].filter(
-      ({ node, up, incarnation, disk }) => this.up.get(node) === !up && (up ? disk !== 'new' : incarnation > 0),
+      ({ node, up, incarnation }) => this.up.get(node) === !up && (up ? incarnation > 1 : incarnation > 0),
     );
     const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map(nodeChanges.added);
     const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map(nodeChanges.removed);

@@ -235,7 +235,9 @@ describe('the storage of one node', () => {
 
   it('a cluster does not start if its folder cannot be created', async () => {
     const folder = scratch();
-    await expect(startCluster(header, { directory: join(process.execPath, 'run') })).rejects.toThrow(/ENOTDIR|EEXIST/);
+    await expect(startCluster(header, { directory: join(process.execPath, 'run') })).rejects.toThrow(
+      /files cannot be kept in/,
+    );
     expect(readdirSync(folder)).toEqual([]);
   });
 });

@@ -8,6 +8,7 @@ import { readArguments } from '#cli/arguments.ts';
 import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
 import { blocksOf, commandsOf, fencedBlocks, pages, wordsOf } from '../manual/pages.ts';
 import { read, root } from './files.ts';
+import { traceFiles } from '#protocols/program/examples/traces.ts';
 
 const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: { readonly [name: string]: string } };
 
@@ -39,7 +40,8 @@ function understandSynod(rest: readonly string[]): void {
   // A command mentioned by name only, such as `synod spec`.
   if (rest.length === 1) return;
   readArguments(rest);
-  for (const word of rest) if (word.includes('/') && /\.\w+$/.test(word)) mustBeThere(word);
+  for (const word of rest)
+    if (word.includes('/') && /\.\w+$/.test(word) && !newScenarios.includes(word)) mustBeThere(word);
 }
 
 function understandNpm([command, ...rest]: readonly string[]): void {
@@ -60,6 +62,9 @@ function mustBeThere(path: string): void {
 
 const typed = pages.flatMap((page) => commandsOf(page).map((line) => ({ page: page.name, line })));
 
+/** The scenarios that the manual's `synod new DIR` writes. */
+const newScenarios = typed.flatMap(({ line }) => /synod new (\S+)/.exec(line)?.[1]?.concat('/synod.yaml') ?? []);
+
 test('CONTRIBUTING.md explains every test stage', () => {
   const guide = read('CONTRIBUTING.md');
   for (const stage of ['types', 'lint', ...VITEST_PROJECTS, 'windows', 'go', 'packaging', 'e2e'])
@@ -78,7 +83,8 @@ test.each(pages)('the commands of $name read only files that the page shows or w
   const missing: string[] = [];
   for (const line of blocksOf(page, 'sh').flatMap((block) => block.split('\n'))) {
     const words = line.split(/\s+/);
-    if (/\bsynod new \. /.test(line)) provided.push('synod.yaml');
+    if (/\bsynod new \. /.test(line))
+      provided.push(...(words.includes('--traces') ? traceFiles().map(({ name }) => name) : ['synod.yaml']));
     words.forEach((word, i) => {
       if (!/^[\w.-]+\.(?:synod|ya?ml|json|edn)$/.test(word)) return;
       if (['--out', '>'].includes(words[i - 1]!)) provided.push(word);

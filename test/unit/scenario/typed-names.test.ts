@@ -61,7 +61,10 @@ describe.each([
   }
 
   it.each(sampled(unnamed))('%s means the same', (_, text) => {
-    expect(meaningOf(retyped(text))).toEqual(meaningOf(text));
+    const named = meaningOf(retyped(text));
+    // Among such names, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
+    const remarks = named.remarks?.filter((remark) => !remark.includes('a bare number counts'));
+    expect({ ...named, remarks }).toEqual(meaningOf(text));
   });
 
   it.each(sampled(unnamed).filter(([name]) => storyNames.includes(name)))(
