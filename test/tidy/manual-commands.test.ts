@@ -8,7 +8,7 @@ import { readArguments } from '#cli/arguments.ts';
 import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
 import { blocksOf, commandsOf, fencedBlocks, pages, wordsOf } from '../manual/pages.ts';
 import { read, root } from './files.ts';
-import { traceFiles } from '#protocols/program/examples/traces.ts';
+import { mistakeTraces } from '#protocols/program/examples/traces.ts';
 
 const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: { readonly [name: string]: string } };
 
@@ -84,7 +84,9 @@ test.each(pages)('the commands of $name read only files that the page shows or w
   for (const line of blocksOf(page, 'sh').flatMap((block) => block.split('\n'))) {
     const words = line.split(/\s+/);
     if (/\bsynod new \. /.test(line))
-      provided.push(...(words.includes('--traces') ? traceFiles().map(({ name }) => name) : ['synod.yaml']));
+      provided.push(
+        ...(words.includes('--traces') ? Object.keys(mistakeTraces).map((name) => `${name}.yaml`) : ['synod.yaml']),
+      );
     words.forEach((word, i) => {
       if (!/^[\w.-]+\.(?:synod|ya?ml|json|edn)$/.test(word)) return;
       if (['--out', '>'].includes(words[i - 1]!)) provided.push(word);

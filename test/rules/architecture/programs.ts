@@ -28,6 +28,33 @@ export const programs: RuleTable = {
       ],
     },
   ],
+  'src/protocols/program/labels/checks.ts': [
+    {
+      rule: 'a labelled vote keeps the promise',
+      edit: ['promiseKept(history, at)', 'null'],
+      test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
+    },
+    {
+      rule: 'a labelled promise reports the highest vote',
+      edit: ['promiseTruthful(history, at)', 'null'],
+      test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
+    },
+    {
+      rule: 'a labelled ballot has one value',
+      edit: ['oneValuePerBallot(history, at), ProposalSafe', 'null, ProposalSafe'],
+      test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
+    },
+    {
+      rule: 'a labelled proposal needs its promises',
+      edit: ['proposalSafe(history, at, facts.quorum)', 'null'],
+      test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
+    },
+    {
+      rule: 'a labelled decision needs its votes',
+      edit: ['learnedChosen(history, at)', 'null'],
+      test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
+    },
+  ],
   'src/protocols/program/checks/terms.ts': [
     {
       rule: 'a restart keeps a term that the server has acted on',

@@ -41,7 +41,11 @@ function meaningOf(text: string): unknown {
   const scenario = parseScenario(text, 'a.yaml');
   // A challenge keeps its goals as text, and reads them when it is judged.
   const challenge = scenario.challenge && { ...scenario.challenge, goal: meantGoals(runOf(text).header) };
-  return JSON.parse(JSON.stringify({ ...scenario, challenge }, (key, value) => (PROSE.has(key) ? undefined : value)));
+  // Among names that count from 0, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
+  const remarks = scenario.remarks.filter((remark) => !remark.includes('a bare number counts'));
+  return JSON.parse(
+    JSON.stringify({ ...scenario, challenge, remarks }, (key, value) => (PROSE.has(key) ? undefined : value)),
+  );
 }
 
 describe.each([
@@ -61,10 +65,7 @@ describe.each([
   }
 
   it.each(sampled(unnamed))('%s means the same', (_, text) => {
-    const named = meaningOf(retyped(text));
-    // Among such names, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
-    const remarks = named.remarks?.filter((remark) => !remark.includes('a bare number counts'));
-    expect({ ...named, remarks }).toEqual(meaningOf(text));
+    expect(meaningOf(retyped(text))).toEqual(meaningOf(text));
   });
 
   it.each(sampled(unnamed).filter(([name]) => storyNames.includes(name)))(

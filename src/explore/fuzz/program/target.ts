@@ -9,7 +9,7 @@ export const extraFaults = ['duplication', 'clock', 'freeze', 'slow-disk', 'lyin
 export const programFaults = [...usualFaults, ...extraFaults] as const;
 export type ProgramFault = (typeof programFaults)[number];
 
-/** Paxos allows for duplicates, so a program that decides values gets them too, unless TCP would discard them. */
+/** A program that decides values must bear duplicates, so it gets them too, unless TCP would discard them. */
 export function defaultFaults({
   instances,
   transport,
