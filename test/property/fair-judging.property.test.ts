@@ -145,7 +145,7 @@ it.each(['accepted-not-chosen', 'leave-in-doubt'])('in %s, a goal that is out of
     }
     const { outcome, reason } = gradeText(header, player.at(until / SECOND).text);
     const reference = new ReferenceEvaluator(header, eventsOf(player.cluster.scheduler.log));
-    const [, lost] = /^“(.+)” is out of reach/.exec(reason) ?? [];
+    const lost = /^“(.+)” is out of reach/.exec(reason)?.[1]?.replace(/[‘’]/g, '"');
     if (lost !== undefined) outOfReach++;
     if (lost !== undefined) expect(reference.holds(lost), `seed ${seed}: ${reason}`).toBe(false);
     else expect(outcome, `seed ${seed}`).toBe(goal.every((text) => reference.holds(text)) ? 'solved' : 'failed');
