@@ -17,7 +17,7 @@ until: 20 s
 commands: [{ at: 10 s, type: crash, node: 2 }, { at: 11 s, type: crash, node: 2 }]
 `;
 writeFileSync(join(cwd, 'plain.yaml'), SCENARIO);
-writeFileSync(join(cwd, 'named.yaml'), `${SCENARIO}names: [N0, N1, N2]`);
+writeFileSync(join(cwd, 'named.yaml'), `${SCENARIO.replaceAll('node: 2', 'node: N1')}names: [N0, N1, N2]`);
 
 const printed = async (line: string) => (await synod(line.split(' '), { cwd })).output;
 
