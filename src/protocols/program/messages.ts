@@ -77,8 +77,6 @@ export function paxosKindFor(kinds: readonly MessageKind[], is: string): number 
 /** Narrows the kind of an unlabelled message of a store that reports Paxos, if its type uses a word of Paxos. */
 export function guessedPaxosKind({ kind, type }: Pick<ProgramMessage, 'kind' | 'type'>): number {
   const { name } = messageKinds[kind]!;
-  // An announcement only sounds like a reply.
-  if (/^(decided|learned)$/i.test(type)) return paxosKindFor(messageKinds, 'message');
   const telling = name === 'message-reply' ? /^nack$/i : /^(?!.*(nack|reject|refus|fail)).*(prepare|promise|accept)/i;
   const narrower = telling.test(type) && paxosKinds.find(({ within }) => within === name);
   return narrower ? paxosKindFor(messageKinds, narrower.name) : kind;
