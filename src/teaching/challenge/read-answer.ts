@@ -33,7 +33,7 @@ export interface ChallengeAnswer {
   readonly until: number | null;
   /** In a copy of the challenge's file, `until` is the time limit, and not the student's choice. */
   readonly isCopy: boolean;
-  /** Whether it may have been saved from a run. */
+  /** Whether the file may be a scenario that was saved from a run, rather than typed. */
   readonly isSaved: boolean;
   readonly warnings: readonly string[];
 }

@@ -10,7 +10,7 @@ import { elementsOf, roundOf, type OwnBallot } from './ballot.ts';
 import { labelKinds, type BallotLabel, type Instance, type LabelledVote, type LearnedLabel } from './label.ts';
 import { ballotId } from './state.ts';
 
-/** Its message says what is wrong with a label. */
+/** A program printed an invalid label. The error's message becomes part of a warning. */
 export class LabelError extends Error {}
 
 /** A wall-clock program is killed with lines unread, so its labels would have gaps. */
