@@ -29,6 +29,7 @@ export function comparisonText(
   const { shared, own } = splitCommands(
     protocols,
     texts.map(({ commands = [] }) => commands as Plain[]),
+    compared[0]!.run.header.names,
   );
   // Base the file on a protocol with clients, so that it says where the clients are. Take the built-in client's
   // settings from a protocol that accepts proposals. A real system comes first, because it changes the default network.
@@ -70,7 +71,11 @@ export function comparisonText(
  * Splits the clusters' commands into shared ones and each cluster's own. At equal times the shared commands run first,
  * so only the commands before the first difference between the clusters can be shared.
  */
-function splitCommands(protocols: readonly AnyProtocol[], lists: readonly (readonly Plain[])[]) {
+function splitCommands(
+  protocols: readonly AnyProtocol[],
+  lists: readonly (readonly Plain[])[],
+  names?: readonly string[],
+) {
   const queues = lists.map((list) => {
     const byTime = new Map<unknown, Plain[]>(list.map(({ at }) => [at, []]));
     for (const command of list) byTime.get(command.at)!.push(command);
@@ -80,7 +85,9 @@ function splitCommands(protocols: readonly AnyProtocol[], lists: readonly (reado
   for (const at of queues[0]!.keys()) {
     for (;;) {
       const next = queues.map((byTime) => byTime.get(at)?.[0]);
-      const common = next.find((one) => one && next.every((other, i) => translatesTo(protocols[i]!, one, other)));
+      const common = next.find(
+        (one) => one && next.every((other, i) => translatesTo(protocols[i]!, one, other, names)),
+      );
       if (common === undefined) break;
       shared.push(common);
       for (const byTime of queues) byTime.get(at)!.shift();
@@ -89,8 +96,13 @@ function splitCommands(protocols: readonly AnyProtocol[], lists: readonly (reado
   return { shared, own: queues.map((byTime) => [...byTime.values()].flat()) };
 }
 
-function translatesTo(protocol: AnyProtocol, command: Plain, wanted: Plain | undefined): boolean {
-  const got = commandFor(protocol, command);
+function translatesTo(
+  protocol: AnyProtocol,
+  command: Plain,
+  wanted: Plain | undefined,
+  names?: readonly string[],
+): boolean {
+  const got = commandFor(protocol, command, names);
   if (typeof got === 'string') return false;
   return sameJson(typeof got.node === 'number' ? { ...got, node: idOf(got.node) } : got, wanted);
 }

@@ -17,6 +17,7 @@ import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { assumedProgram } from './program.ts';
 import { conditionForms } from './conditions.ts';
 import { exactForms } from './exact-expectations.ts';
+import { isNodeSetting } from './config-nodes.ts';
 import { expectationForms } from './expectations.ts';
 import { commandMeanings, fieldMeanings, timingMeanings } from './meanings.ts';
 import { nodesOf, scenarioSchema } from './schema.ts';
@@ -306,7 +307,11 @@ export function configDefaults({ config, settingTable }: AnyProtocol): { readonl
 }
 
 function configOf(protocol: AnyProtocol): JsonSchema {
-  return objectLike(configDefaults(protocol), protocol.fields ?? {}, '');
+  const schema = objectLike(configDefaults(protocol), protocol.fields ?? {}, '');
+  const properties = schema.properties as { [field: string]: JsonSchema };
+  for (const [field, { description }] of Object.entries(properties))
+    if (isNodeSetting(field)) properties[field] = { anyOf: [reference('number'), reference('node')], description };
+  return schema;
 }
 
 function programConfig(): JsonSchema {

@@ -6,6 +6,7 @@ import { systemNamed } from '#protocols/systems.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { matchName } from '#util/spelling.ts';
 import { withAddedNames } from './added-names.ts';
+import { mapConfigNodes } from './config-nodes.ts';
 import { isPlain, type Plain } from './units.ts';
 
 /** The fields that hold nodes, alone or in lists. */
@@ -52,12 +53,14 @@ function renamed(fields: Plain, rename: Rename, names: readonly string[]): Plain
     if (typeof value === 'string') return rename(value);
     return Array.isArray(value) ? value.map(inNodes) : inFields(value);
   };
+  const numbered = (node: unknown): unknown => (typeof node === 'string' && actorNamed(rename(node))) || node;
   const inFields = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(inFields);
     if (!isPlain(value)) return value;
     const replaced = ([key, inner]: [string, unknown]) => {
       if (NODE_FIELDS.has(key) || (key === 'point' && 'say' in value))
         return [key, inNodes(key === VOTERS_FIELD ? listed(inner) : inner)];
+      if (key === 'config' && isPlain(inner)) return [key, mapConfigNodes(inner, numbered)];
       return [key, NESTING_FIELDS.has(key) ? inFields(inner) : inner];
     };
     return Object.fromEntries(Object.entries(value).map(replaced));

@@ -22,6 +22,7 @@ import { readJson } from '#engine/cluster/run-file/json.ts';
 import { newerVersionText, type FileFormat } from '#engine/cluster/run-file/versions.ts';
 import type { LineComment } from '#engine/cluster/run-file/written.ts';
 import { Refusal } from '#util/refusal.ts';
+import { bareNodeRemarks } from './bare-nodes.ts';
 import { commandHint } from './command-hints.ts';
 import { expandShorthands } from './expand.ts';
 import { commentsOfFile } from './hand/comments.ts';
@@ -249,14 +250,18 @@ function validated(
   const schema = 'program' in given ? programScenarioSchema : builtIn;
   const result = schema.safeParse(given);
   if (result.success) {
-    const placed = (path: readonly PropertyKey[], message: string): string => {
-      const place = placeOf(path);
+    const placed = (place: readonly PropertyKey[], message: string): string => {
       return fileProblemText(name, { line: lineOf(document, place, null, lines), field: fieldText(place), message });
     };
-    const remarks = remarksOn(given, result.data).map(({ path, message }) => placed(path, message));
+    const remarks = [
+      ...remarksOn(given, result.data).map(({ path, message }) => placed(placeOf(path), message)),
+      ...bareNodeRemarks({ ...fields, names: result.data.names }).map(({ path, message }) =>
+        placed(placeInFile(path), message),
+      ),
+    ];
     const expect = result.data.expect.map((one, index) => {
       const lack = predictMissingEvidence(one, result.data);
-      return lack === null ? one : { ...one, forewarning: placed(['expect', index], lack) };
+      return lack === null ? one : { ...one, forewarning: placed(placeOf(['expect', index]), lack) };
     });
     const lesson = result.data.steps && lessonIn(written, result.data, remarks);
     // A trace's headings and blank lines are kept as comments too.

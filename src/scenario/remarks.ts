@@ -7,7 +7,6 @@ import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
 import type { Fault } from '#engine/network/faults/fault.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
 import type { NetworkSettings } from '#engine/network/settings.ts';
-import { bareNodeRemarks } from './bare-nodes.ts';
 import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark } from './bare-times.ts';
 import { timeText } from './quantity.ts';
 import { nodesOf, type Scenario } from './schema.ts';
@@ -28,7 +27,7 @@ const LONG_DEFAULT_US = 1_000_000;
 
 export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   const file = given as Plain;
-  const found: Remark[] = [...(scenario.stepRemarks ?? []), ...bareNodeRemarks(file)];
+  const found: Remark[] = [...(scenario.stepRemarks ?? [])];
   const moment = bareMomentMax(file.until, scenario.until, longestRoundTrip(scenario.network, scenario.regions));
   bareTimes(file, ['until'], [], found, moment);
   bareTimes(file, ['roundTrips'], [], found);

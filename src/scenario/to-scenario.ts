@@ -13,6 +13,7 @@ import { programOf } from '#protocols/program/config.ts';
 import type { RunNote } from '#engine/cluster/run-file/notes.ts';
 import type { Written } from '#engine/cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import { withoutBareNodes } from './bare-nodes.ts';
 import { writeComments } from './hand/comments.ts';
 import { savedLines } from './hand/saved.ts';
 import {
@@ -232,7 +233,8 @@ function differing(given: ScenarioFields, usual: ScenarioFields): Record<string,
 }
 
 function asWritten(fields: ScenarioFields): ScenarioFields {
-  return withNamedNodes(withoutUndefined(fields), namesIn(fields) ?? []);
+  const names = namesIn(fields) ?? [];
+  return withoutBareNodes(withNamedNodes(withoutUndefined(fields), names), names);
 }
 
 function commented(text: string): string {

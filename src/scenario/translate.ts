@@ -3,6 +3,8 @@
  * a client's write.
  */
 import { actorNamed, CLIENT_FIRST, isClient, type AnyProtocol } from '#kit/protocol.ts';
+import { matchName } from '#util/spelling.ts';
+import { namesIn } from './names.ts';
 import { isPlain, type Plain } from './units.ts';
 
 const KEY = 'x';
@@ -32,7 +34,7 @@ export function translateShared(protocol: AnyProtocol, shared: Plain): Translate
   if (Array.isArray(commands)) {
     given.commands = commands.map((command: unknown, index) => {
       if (!isPlain(command)) return command;
-      const translated = commandFor(protocol, command);
+      const translated = commandFor(protocol, command, namesIn(shared) ?? []);
       if (typeof translated !== 'string') return translated;
       problems.push({ path: ['commands', index], message: translated });
       return command;
@@ -42,10 +44,10 @@ export function translateShared(protocol: AnyProtocol, shared: Plain): Translate
 }
 
 /** Returns the protocol's equivalent of a command, or an error message. Nodes may be names or numbers. */
-export function commandFor(protocol: AnyProtocol, command: Plain): Plain | string {
+export function commandFor(protocol: AnyProtocol, command: Plain, names: readonly string[] = []): Plain | string {
   switch (command.type) {
     case 'propose':
-      return protocol.propose === null ? operationFor(protocol, command) : command;
+      return protocol.propose === null ? operationFor(protocol, command, names) : command;
     case 'request': {
       const { request } = command;
       if (protocol.clients > 0 || !isPlain(request) || request.type !== 'operate') return command;
@@ -63,12 +65,15 @@ export function commandFor(protocol: AnyProtocol, command: Plain): Plain | strin
 function operationFor(
   { title }: AnyProtocol,
   { node, value, slot, type: _, priority: _priority, ...when }: Plain,
+  names: readonly string[],
 ): Plain | string {
   if (value === undefined) return `must have a value: ${title} has no default value`;
   if (slot !== undefined) return 'must leave the slot out: in a log the leader decides where a value goes';
   const server = typeof node === 'string' ? (actorNamed(node) ?? node) : node;
   // Pass on only a specific server. If the command names the leader, the client finds the leader itself.
-  const first = typeof server === 'number' ? { server } : {};
+  const isSpecific = typeof server === 'number' || matchName(String(node), names) !== undefined;
+  // Among names it stays as typed, since a name wins over an ID and a number may get a warning.
+  const first = isSpecific ? { server: names.length > 0 ? node : server } : {};
   const operation = { type: 'put', key: KEY, value: String(value) };
   return { ...when, type: 'request', node: CLIENT_FIRST, request: { type: 'operate', operation, ...first } };
 }

@@ -6,6 +6,7 @@
  * All functions are pure. Any superset of a quorum is a quorum. `voters` is ascending, without duplicates; other nodes
  * are ignored.
  */
+import { shownNames } from '#util/names.ts';
 import { nameOf, NODES_MAX, type NodeId } from '../actors.ts';
 import { integerField, listField, objectField, show } from '../fields.ts';
 import { ProtocolError } from '../protocol-error.ts';
@@ -327,6 +328,8 @@ function checkSets(
 }
 
 function checkNode(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): NodeId {
+  if (typeof given === 'string' && shownNames().length > 0)
+    throw new ProtocolError(field, `must be one of ${shownNames().join(', ')}, and appear once`);
   const node = integerField(field, given, 1, NODES_MAX, ' (a node)');
   if (voters !== null && !voters.includes(node)) throw new ProtocolError(field, `${nameOf(node)} is no ${voter}`);
   return node;

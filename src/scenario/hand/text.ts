@@ -13,7 +13,7 @@ import type { Run, RunHeader } from '#engine/cluster/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { Refusal } from '#util/refusal.ts';
 import { withNames } from '#util/names.ts';
-import { bareNodeRemarks } from '../bare-nodes.ts';
+import { bareNodeRemarks, withoutBareNodes } from '../bare-nodes.ts';
 import { commandOf, fileCommandSchema } from '../file-commands.ts';
 import { withNamedNodes, withNodeIds } from '../names.ts';
 import { timeText } from '../quantity.ts';
@@ -46,7 +46,7 @@ export function textLineOf({ entry, command, isByHand }: HandLine): TextLine {
 export function lineText({ command, at }: TextLine, header: RunHeader): string {
   if (command.type === 'step')
     return withNames(header.names, () => stepText(command.step, header.names, protocolOf(header)));
-  const { leader: _, ...fields } = withNamedNodes(written(command), header.names);
+  const { leader: _, ...fields } = withoutBareNodes(withNamedNodes(written(command), header.names), header.names);
   const document = new Document(
     { ...(at !== undefined && { at: timeText(at) }), type: command.type, ...fields },
     { aliasDuplicateObjects: false },
@@ -119,7 +119,8 @@ function readCommand(text: string, header: RunHeader, warn: (message: string) =>
   if (document.errors.length === 0) visit(document, { Alias: () => void (hasAlias = true) });
   if (document.errors.length > 0 || hasAlias)
     throw new Refusal('a command has its fields between braces, as in "{ type: by-hand, on: false }"');
-  const file = withNodeIds({ names: header.names, commands: [document.toJS()] }) as { commands: [unknown] };
+  const typed = { names: header.names, commands: [document.toJS()] };
+  const file = withNodeIds(typed) as { commands: [unknown] };
   const read = fileCommandSchema.safeParse(file.commands[0]);
   if (!read.success) {
     const { path, message } = schemaProblems(fileCommandSchema, file.commands[0], read.error)[0]!;
@@ -131,6 +132,6 @@ function readCommand(text: string, header: RunHeader, warn: (message: string) =>
   if (condition !== undefined) throw new Refusal(`only a scenario can use "${condition}". Give a time with "at"`);
   const command = commandSchema.safeParse(commandOf(data, protocolOf(header)));
   if (!command.success) throw new Refusal('only a scenario can name a node by its role. Give its name');
-  for (const { message } of bareNodeRemarks(file)) warn(message);
+  for (const { message } of bareNodeRemarks(typed)) warn(message);
   return { command: command.data, at: data.at };
 }

@@ -77,6 +77,7 @@ describe.each([
         toScenario(one, { title: 'Saved', until: 600_000_000 }),
       );
       expect(saved).not.toMatch(/\bn\d/);
+      expect(parseScenario(saved!, 'a.yaml').remarks.join()).not.toContain('bare number');
       expect(meaningOf(saved!)).toEqual(meaningOf(plain!));
     },
   );

@@ -24,14 +24,22 @@ export function hidesIds(names: readonly string[] = []): boolean {
   });
 }
 
-/** A bare number counts the nodes from 1. Returns a warning if it also ends another node's name, as 1 does among R0 and R1. */
-export function numberDoubt(typed: string, names: readonly string[] = []): string | null {
+/**
+ * A bare number counts the nodes from 1. Returns a warning if it also ends another node's name, as 1 does among R0 and R1.
+ * @param round is set if the number ends a rank, such as `3.1`
+ */
+export function numberDoubt(typed: string, names: readonly string[] = [], round?: string): string | null {
   const read = /^\d+$/.test(wordKey(typed)) ? names[Number(wordKey(typed)) - 1] : undefined;
   // Among A, B and P1, a number for A has always passed --strict.
   if (read === undefined || !/\d$/.test(wordKey(read))) return null;
   const alike = names.filter((name) => Number(/\d+$/.exec(wordKey(name))?.[0]) === Number(wordKey(typed)));
   if (alike.length === 0 || alike.includes(read)) return null;
-  return `"${typed}" was read as ${read}, because a bare number counts the nodes from 1. Write ${[read, ...alike].join(' or ')}`;
+  const whole = (node: string): string => (round === undefined ? node : `${round}.${node}`);
+  return `"${whole(typed)}" was read as ${whole(read)}, because a bare number counts the nodes from 1. Write ${[read, ...alike].map(whole).join(' or ')}`;
+}
+
+export function hasDoubtfulNumbers(names: readonly string[] = []): boolean {
+  return names.some((_, at) => numberDoubt(String(at + 1), names) !== null);
 }
 
 /** Returns the header's `names` field. @throws ProtocolError unless each server has one unmistakable word as its name */

@@ -3,7 +3,7 @@ import { DURATION } from '#kit/config/declaration.ts';
 import { between, chance } from '#kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
 import { integerField, objectField, show } from '#kit/fields.ts';
-import { NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { actorNamed, NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
 import { STEP_ROUND_MAX } from '#kit/trace.ts';
 import { checkQuorum } from '#kit/votes/quorum.ts';
 import { nextFloat, nextInteger, type Random } from '#util/random.ts';
@@ -115,7 +115,7 @@ export function checkRequest(given: unknown): PaxosRequest {
   }
   if (type === 'prepare' || type === 'accept') {
     const { instance, round, to } = objectField('request', given, ['type', 'instance', 'round', 'to']);
-    const receivers = Array.isArray(to) ? to.map((node) => integerField('request.to', node, 1, NODES_MAX, '')) : [];
+    const receivers = Array.isArray(to) ? to.map(checkReceiver) : [];
     return { type, instance: checkInstance(instance), round: checkRound(round), to: receivers };
   }
   if (type === 'resume') return { type };
@@ -133,6 +133,10 @@ export function checkRequest(given: unknown): PaxosRequest {
     };
   }
   throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
+}
+
+function checkReceiver(given: unknown): NodeId {
+  return integerField('request.to', (typeof given === 'string' && actorNamed(given)) || given, 1, NODES_MAX, '');
 }
 
 function checkInstance(given: unknown): number {

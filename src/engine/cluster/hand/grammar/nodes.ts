@@ -27,9 +27,14 @@ export function nodes(field: 'from' | 'to', everyone: Everyone = ({ roster }) =>
 /** Returns the node that a word names, and warns if it is a number that could mean another. */
 export function namedNode(cursor: Cursor, text = cursor.word().text): NodeId | null {
   const node = cursor.roster.node(text);
-  const message = node === null ? null : numberDoubt(text, cursor.roster.scope.names);
-  if (message !== null && !cursor.found.doubts?.some((doubt) => doubt.message === message)) cursor.warn({ message });
+  if (node !== null) doubtNumber(cursor, text);
   return node;
+}
+
+/** Warns if a node's number could mean another. @param round is set if the number ends a rank */
+export function doubtNumber(cursor: Cursor, text: string, round?: string): void {
+  const message = numberDoubt(text, cursor.roster.scope.names, round);
+  if (message !== null && !cursor.found.doubts?.some((doubt) => doubt.message === message)) cursor.warn({ message });
 }
 
 /** A single node, where `and` leads to something other than the next of a list. */

@@ -3,6 +3,7 @@ import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
 import { STEP_ROUND_MAX } from '#kit/trace.ts';
 import { didYouMean } from '#util/spelling.ts';
 import { STEP_SLOT_MAX } from '../step-schema.ts';
+import { doubtNumber, namedNode } from './nodes.ts';
 import { anyOf, either, once, optional, type Cursor, type Rule } from './rules.ts';
 import { FILLERS, isKeyword, isRemark, MESSAGE_NOUNS, PREPOSITIONS, RANK_WORDS, SLOT_WORDS } from './vocabulary.ts';
 import { CLOSING, COMMA, OPENING, quoteInput, joinWords, type Word } from './words.ts';
@@ -49,6 +50,7 @@ function rankNumber(field: 'rank' | 'reported'): Rule {
     if (owner === undefined) return cursor.take(1, { [field]: { round } });
     const node = cursor.roster.scope.nodes.find((one) => String(one) === owner) ?? cursor.roster.node(owner);
     if (node === null) return cursor.fail(`${cursor.word().text} must end in the number of a node`);
+    doubtNumber(cursor, owner, digits);
     return cursor.take(1, { [field]: { round, node } });
   };
 }
@@ -73,7 +75,7 @@ const pairedOwner: Rule = (cursor) => {
   const [round, next] = [cursor.word(-1), cursor.word(1)];
   const isNamed = /=\s*[(<⟨]/.test(round.before) && cursor.word(-2).key !== 'proposal';
   const isNested = /\(\s*[(<⟨]/.test(round.before) && next.inBrackets;
-  const node = cursor.roster.node(cursor.word().text);
+  const node = namedNode(cursor);
   const isLast = cursor.word().inBrackets && (next.text === '' || CLOSING.test(next.before));
   return (isNamed || isNested) && isLast && node !== null && cursor.take(1, { rank: { node, ...cursor.found.rank! } });
 };
