@@ -218,7 +218,7 @@ describe('the story', () => {
   );
 
   it.each([3, 4, 8])('the story rewords the note of engine %i about an abandoned value', (engine) => {
-    const note = sentencesOf(engine).mustPropose(
+    const note = sentencesOf({ engine }).mustPropose(
       { ballot: { round: 1, node: 1 }, value: 'red' },
       { round: 2, node: 4 },
       'blue',

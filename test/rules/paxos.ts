@@ -103,17 +103,14 @@ export const paxos: RuleTable = {
     },
     {
       rule: 'a promise counts only for its ballot',
-      edit: [
-        'const proposal = proposalAt(state, message.instance, message.ballot.round);',
-        'const proposal = state.proposer.proposals.get(message.instance); if (proposal) message = { ...message, ballot: proposal.ballot };',
-      ],
+      edit: ['if (!sameBallot(message.ballot, proposal.ballot)) return false;', ''],
       test: ['paper/paxos-made-simple.test.ts', 'phase 2a: promises for another proposal number do not count'],
     },
     {
       rule: "an acceptor's promise counts once",
       edit: [
-        'if (!isCounting || proposal.promises.includes(from)) return; proposal.promises.push(from);',
-        'if (!isCounting) return; proposal.promises.push(proposal.promises.length + 1);',
+        'if (proposal.promises.includes(from)) return false; proposal.promises.push(from);',
+        'proposal.promises.push(proposal.promises.length + 1);',
       ],
       test: [
         'paper/paxos-made-simple.test.ts',

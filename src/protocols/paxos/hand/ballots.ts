@@ -17,7 +17,7 @@ import {
 } from '../machine/standing.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
-import { NO_VALUE } from '../machine/proposer.ts';
+import { NO_VALUE } from '../machine/state.ts';
 import { votes } from '../machine/stored-votes.ts';
 
 export type PaxosView = HandView<PaxosConfig>;

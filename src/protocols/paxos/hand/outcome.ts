@@ -8,7 +8,7 @@ import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from 
 import { words } from '../../paxos-family/face/words.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accept, PaxosMessage, Prepare } from '../machine/messages.ts';
-import { NO_VALUE } from '../machine/proposer.ts';
+import { NO_VALUE } from '../machine/state.ts';
 import {
   ballotIn,
   latestBallot,

@@ -9,7 +9,7 @@ import type { PaxosRole } from '../../paxos-family/view.ts';
 import type { HeldBallot } from '../machine/standing.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
-import { NO_VALUE } from '../machine/proposer.ts';
+import { NO_VALUE } from '../machine/state.ts';
 import { ballotIn, defaultValue, isEnough, lastRound, latestBallot, latestWanted, learningIn } from './ballots.ts';
 import { ofType, phaseQuorumsOf, type PaxosView, type Waiting } from './ballots.ts';
 import { impossible } from './obstacles.ts';

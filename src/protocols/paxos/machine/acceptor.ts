@@ -65,6 +65,6 @@ function refuse(state: PaxosState, to: NodeId, message: Prepare | Accept, promis
 
 /** Says in the log why a message gets no reply. */
 function ignore(state: PaxosState, { type, instance, ballot }: Prepare | Accept, promised: Ballot, out: Out): void {
-  const text = sentencesOf(state.engine).ignored?.(type, ballot, promised, instance);
+  const text = sentencesOf(state).ignored?.(type, ballot, promised, instance);
   if (text !== undefined) out.push({ type: 'note', text });
 }

@@ -1,6 +1,6 @@
 /**
- * The proposer, By hand (src/kit/trace.ts): it begins each phase when it is told to. The rules stay in proposer.ts. It
- * also keeps its earlier ballots, because an accept that leaves late is no different from one that arrives late.
+ * The proposer, By hand (src/kit/trace.ts): it begins each phase when it is told to. The rules stay in proposer.ts,
+ * and this file holds every exception to them.
  */
 import { ENGINE_STEP_RULES } from '#kit/engine.ts';
 import type { Input } from '#kit/protocol.ts';
@@ -9,20 +9,27 @@ import type { HandMachine } from '#kit/trace.ts';
 import { getPaged } from '#util/paged.ts';
 import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from './config.ts';
+import { keepAsEarlier, proposalAt } from './earlier-ballots.ts';
 import { quote, type PaxosMessage } from './messages.ts';
 import {
   accept,
   answer,
-  proposalAt,
+  countPromise,
+  countTimeout,
   createProposal,
   hasPromises,
-  NO_REQUEST,
-  NO_VALUE,
   onChosen,
+  onNack,
+  onOwnAcceptor,
+  onPromise,
+  onRetry,
   prepare,
+  propose,
+  rememberRival,
   RETRY,
 } from './proposer.ts';
 import { beliefs, watch } from './standing.ts';
+import { NO_REQUEST, NO_VALUE } from './state.ts';
 import type { ProposalState, Out, PaxosState } from './state.ts';
 
 export const byHand: HandMachine<PaxosState, PaxosRequest, Input<PaxosMessage, PaxosRequest>> = {
@@ -34,6 +41,73 @@ export const byHand: HandMachine<PaxosState, PaxosRequest, Input<PaxosMessage, P
   beliefs,
   resume: { type: 'resume' },
 };
+
+/** The proposer of the paper. */
+const byItself = { propose, onPromise, onNack, onOwnAcceptor, onRetry, onChosen };
+
+type Proposer = Readonly<typeof byItself>;
+
+/** It decides by itself again, but its proposal may still lack a value, or list who reported which vote. */
+const handedBack: Proposer = {
+  ...byItself,
+  propose(state, request, instance, value, out) {
+    const current = state.proposer.proposals.get(instance);
+    const mayPropose = state.isProposer && getPaged(state.learner.chosen, instance) === undefined;
+    if (mayPropose && current?.wanted === NO_VALUE) Object.assign(current, { request, wanted: value });
+    else propose(state, request, instance, value, out);
+  },
+  onPromise(state, from, message, out) {
+    const proposal = state.proposer.proposals.get(message.instance);
+    if (proposal?.phase !== 'prepare') return;
+    if (countPromise(proposal, from, message) && hasPromises(state, proposal)) beginPhase2(state, proposal, out);
+  },
+  onRetry(state, instance, out) {
+    const proposal = state.proposer.proposals.get(instance);
+    if (!proposal) return;
+    if (proposal.phase !== 'waiting') countTimeout(state, proposal, out);
+    beginBallot(state, proposal, out);
+  },
+};
+
+/** It waits for the user: a quorum begins no phase 2, and neither a higher ballot nor a chosen value ends a ballot. */
+const whenTold: Proposer = {
+  ...handedBack,
+  onPromise(state, from, message) {
+    const proposal = proposalAt(state, message.instance, message.ballot.round);
+    if (proposal?.value !== null || !countPromise(proposal, from, message)) return;
+    const { acceptedBallot: ballot, acceptedValue: value } = message;
+    if (isBallot(ballot)) proposal.reports = [...(proposal.reports ?? []), { node: from, ballot, value }];
+  },
+  onNack: rememberRival,
+  onOwnAcceptor() {},
+  onChosen(state, instance, value, out) {
+    const proposal = state.proposer.proposals.get(instance);
+    if (proposal) answer(state, proposal, value, out);
+  },
+};
+
+/** Returns the handlers of proposer.ts, unless the instance is By hand or has a proposal left over from that. */
+export function proposerFor(state: PaxosState, instance: number): Proposer {
+  if (state.hand !== undefined) return whenTold;
+  const proposal = state.proposer.proposals.get(instance);
+  return proposal?.wanted === NO_VALUE || proposal?.reports !== undefined ? handedBack : byItself;
+}
+
+function beginBallot(state: PaxosState, proposal: ProposalState, out: Out, round?: number): void {
+  keepAsEarlier(state, proposal);
+  delete proposal.reports;
+  prepare(state, proposal, out, round);
+}
+
+function beginPhase2(state: PaxosState, proposal: ProposalState, out: Out): void {
+  wantReported(proposal);
+  accept(state, proposal, out);
+}
+
+/** A ballot can begin before any client has asked for a value. The reported value is then its own. */
+function wantReported(proposal: ProposalState): void {
+  if (proposal.wanted === NO_VALUE && isBallot(proposal.reportedBallot)) proposal.wanted = proposal.reportedValue;
+}
 
 function leave(state: PaxosState): void {
   // A value that was first named in an earlier ballot is still wanted.
@@ -66,7 +140,7 @@ export function proposeIn(
     out.push({ type: 'reply', id: current.request, reply: replyWith('unknown', text) });
   }
   current.request = id;
-  if (known === undefined) prepare(state, current, out, round);
+  if (known === undefined) beginBallot(state, current, out, round);
   (known ?? current).wanted = value;
   const chosen = getPaged(state.learner.chosen, instance);
   if (chosen !== undefined) answer(state, current, chosen.value, out);
@@ -84,7 +158,7 @@ export function prepareIn(
     for (const acceptor of to) out.push({ type: 'send', to: acceptor, message: { type: 'prepare', instance, ballot } });
   } else if (state.isProposer && round > state.proposer.round) {
     const current = state.proposer.proposals.get(instance) ?? createProposal(state, instance, NO_REQUEST, NO_VALUE);
-    prepare(state, current, out, round);
+    beginBallot(state, current, out, round);
   } else return refuse(state, id, `begin round ${round}`, out);
   out.push({ type: 'reply', id, reply: replyWith('done', `n${state.node} prepared ${formatBallot(ballot)}`) });
 }
@@ -100,7 +174,7 @@ export function acceptIn(
   if (proposal === undefined || (proposal.value === null && !canAccept(state, proposal)))
     return refuse(state, id, `send an accept in round ${round}`, out);
   const { ballot, value } = proposal;
-  if (value === null) accept(state, proposal, out);
+  if (value === null) beginPhase2(state, proposal, out);
   else
     for (const acceptor of to)
       out.push({ type: 'send', to: acceptor, message: { type: 'accept', instance, ballot, value } });
@@ -113,7 +187,7 @@ export function resume(state: PaxosState, id: number, out: Out): void {
   for (const proposal of state.hand === undefined ? [...state.proposer.proposals.values()] : []) {
     const { instance } = proposal;
     const chosen = getPaged(state.learner.chosen, instance);
-    if (proposal.wanted === NO_VALUE && isBallot(proposal.reportedBallot)) proposal.wanted = proposal.reportedValue;
+    wantReported(proposal);
     if (chosen !== undefined) onChosen(state, instance, chosen.value, out);
     else if (proposal.wanted === NO_VALUE) {
       state.proposer.proposals.delete(instance);

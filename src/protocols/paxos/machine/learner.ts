@@ -9,9 +9,9 @@ import { clearPaged, deletePaged, getPaged, pagedEntries, setPaged } from '#util
 import type { NodeId } from '#kit/protocol.ts';
 import { isQuorum } from '#kit/votes/quorum.ts';
 import { nextInteger, nextItem } from '#util/random.ts';
+import { proposerFor } from './by-hand.ts';
 import { LEARNED_ITEMS_MAX, QUERY_RANGES_MAX } from './messages.ts';
 import type { Accepted, Learned, LearnedItem, Query } from './messages.ts';
-import { onChosen } from './proposer.ts';
 import { everything, firstRanges, rangeOf, removeFrom } from './ranges.ts';
 import type { Out, PaxosState, Tally } from './state.ts';
 
@@ -145,7 +145,7 @@ function markChosen(
   removeFrom(state.learner.missing, instance);
   // A proposer without the learner role records the value but does not report it.
   if (state.isLearner) out.push({ type: 'chosen', slot: instance, value, rank: ballot, quorum });
-  onChosen(state, instance, value, out);
+  proposerFor(state, instance).onChosen(state, instance, value, out);
 }
 
 /**

@@ -9,13 +9,13 @@ import { describeQuorums } from '#kit/votes/quorum.ts';
 import { replyWith } from '#kit/reply.ts';
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
-import { acceptIn, byHand, prepareIn, proposeIn, resume, touch } from './by-hand.ts';
+import { acceptIn, byHand, prepareIn, proposeIn, proposerFor, resume, touch } from './by-hand.ts';
 import { paxosSettings, checkRequest } from './config.ts';
 import type { PaxosConfig, PaxosRequest } from './config.ts';
 import { LEARN, onAccepted, onLearnTimer, onLearned, onQuery, startLearning, stopLearning } from './learner.ts';
 import { decode, describe, encode, kindOf, messageKinds, quote } from './messages.ts';
 import type { PaxosMessage } from './messages.ts';
-import { RETRY, onNack, onOwnAcceptor, onPromise, onRetry, propose, resign } from './proposer.ts';
+import { RETRY, resign } from './proposer.ts';
 import { fork, init, readRecord, useConfig } from './state.ts';
 import type { Out, PaxosState } from './state.ts';
 import { describeSaved, describeTimer, disk, memory, view } from './view.ts';
@@ -51,19 +51,21 @@ function onMessage(state: PaxosState, from: NodeId, message: PaxosMessage, out: 
   if (state.hand !== undefined) touch(state, message);
   switch (type) {
     case 'prepare':
-      if (state.isAcceptor && onPrepare(state, from, message, out)) onOwnAcceptor(state, instance, message.ballot, out);
+      if (state.isAcceptor && onPrepare(state, from, message, out))
+        proposerFor(state, instance).onOwnAcceptor(state, instance, message.ballot, out);
       return;
     case 'promise':
-      if (state.isProposer) onPromise(state, from, message, out);
+      if (state.isProposer) proposerFor(state, instance).onPromise(state, from, message, out);
       return;
     case 'accept':
-      if (state.isAcceptor && onAccept(state, from, message, out)) onOwnAcceptor(state, instance, message.ballot, out);
+      if (state.isAcceptor && onAccept(state, from, message, out))
+        proposerFor(state, instance).onOwnAcceptor(state, instance, message.ballot, out);
       return;
     case 'accepted':
       if (state.isLearner) onAccepted(state, from, message, out);
       return;
     case 'nack':
-      if (state.isProposer) onNack(state, message, out);
+      if (state.isProposer) proposerFor(state, instance).onNack(state, message, out);
       return;
     case 'learned':
       if (state.isLearner || state.isProposer) onLearned(state, from, message, out);
@@ -74,8 +76,10 @@ function onMessage(state: PaxosState, from: NodeId, message: PaxosMessage, out: 
 }
 
 function onTimer(state: PaxosState, name: string, out: Out): void {
-  if (name !== LEARN) onRetry(state, Number(name.slice(RETRY.length)), out);
-  else if (state.isLearner) onLearnTimer(state, out);
+  if (name !== LEARN) {
+    const instance = Number(name.slice(RETRY.length));
+    proposerFor(state, instance).onRetry(state, instance, out);
+  } else if (state.isLearner) onLearnTimer(state, out);
 }
 
 function onRequest(state: PaxosState, id: number, request: PaxosRequest, out: Out): void {
@@ -88,7 +92,8 @@ function onRequest(state: PaxosState, id: number, request: PaxosRequest, out: Ou
   if (state.isProposer) state.highest = Math.max(state.highest, request.instance);
   if (request.type === 'prepare') prepareIn(state, id, request, out);
   else if (request.type === 'accept') acceptIn(state, id, request, out);
-  else if (request.round === undefined) propose(state, id, request.instance, request.value, out);
+  else if (request.round === undefined)
+    proposerFor(state, request.instance).propose(state, id, request.instance, request.value, out);
   else proposeIn(state, id, { ...request, round: request.round }, out);
 }
 
@@ -119,7 +124,10 @@ function configure(state: PaxosState, id: number, config: PaxosConfig, out: Out)
   const { isProposer, isLearner } = state;
   const { learnEvery } = state.config;
   useConfig(state, config);
-  if (isProposer && !state.isProposer) resign(state, out);
+  if (isProposer && !state.isProposer) {
+    resign(state, out);
+    state.hand?.earlier.clear();
+  }
   if (isLearner && !state.isLearner) stopLearning(state, out);
   // A new learner starts from scratch, because the node never reported the values that it learned as a proposer.
   if (!isLearner && state.isLearner) startLearning(state, out);

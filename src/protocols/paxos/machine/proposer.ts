@@ -13,7 +13,7 @@ import { replyWith } from '#kit/reply.ts';
 import { quote } from './messages.ts';
 import type { Nack, Promised } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
-import { copyProposal, roundRecord } from './state.ts';
+import { NO_REQUEST, roundRecord } from './state.ts';
 import type { ProposalState, Out, PaxosState } from './state.ts';
 
 /** Delay of an immediate retry, µs. Non-zero, so that virtual time advances even in a duel without latency. */
@@ -25,28 +25,22 @@ const TIMEOUT_DOUBLINGS_MAX = 1;
 /** Timers for instances are named `retry/<instance>`. */
 export const RETRY = 'retry/';
 
-/** By hand, a ballot can begin before any client has asked for a value. */
-export const NO_REQUEST = 0;
-export const NO_VALUE = '';
-
 /** Handles a request to propose `value`. The reply is sent once any value is chosen in the instance. */
 export function propose(state: PaxosState, request: number, instance: number, value: string, out: Out): void {
   const refuse = (text: string): void =>
     void out.push({ type: 'reply', id: request, reply: replyWith('refused', text) });
   if (!state.isProposer) {
-    refuse(sentencesOf(state.engine).notProposer(state.node, state.proposers));
+    refuse(sentencesOf(state).notProposer(state.node, state.proposers));
     return;
   }
   const chosen = getPaged(state.learner.chosen, instance);
   if (chosen) {
-    const text = sentencesOf(state.engine).alreadyChosen(instance, chosen.value);
+    const text = sentencesOf(state).alreadyChosen(instance, chosen.value);
     out.push({ type: 'reply', id: request, reply: replyWith('done', text, { slot: instance, value: chosen.value }) });
     return;
   }
   const current = state.proposer.proposals.get(instance);
-  if (current && current.wanted !== NO_VALUE) {
-    refuse(`n${state.node} is already proposing ${quote(current.wanted)} in instance ${instance}`);
-  } else if (current) Object.assign(current, { request, wanted: value });
+  if (current) refuse(`n${state.node} is already proposing ${quote(current.wanted)} in instance ${instance}`);
   else prepare(state, createProposal(state, instance, request, value), out);
 }
 
@@ -68,31 +62,25 @@ export function createProposal(state: PaxosState, instance: number, request: num
   return proposal;
 }
 
-const earlierKey = (instance: number, round: number): string => `${instance}/${round}`;
-
-/** Returns the proposal that works on a round: the current one or, By hand, an earlier one. */
-export function proposalAt(state: PaxosState, instance: number, round: number): ProposalState | undefined {
-  const current = state.proposer.proposals.get(instance);
-  if (current?.ballot.round === round) return current;
-  return state.hand?.earlier.get(earlierKey(instance, round));
+/** Returns a round above all that this node has used, has promised, or has been refused for. */
+function nextRound(state: PaxosState, { instance }: ProposalState): number {
+  const promised = getPaged(state.acceptor, instance)?.promised ?? NO_BALLOT;
+  return Math.max(state.proposer.round, state.proposer.seen, promised.round) + 1;
 }
 
-/**
- * Phase 1a, with a ballot that was never used before: its round is on disk before the first prepare leaves.
- * @param told the round that the user has picked By hand
- */
-export function prepare(state: PaxosState, proposal: ProposalState, out: Out, told?: number): void {
+/** Phase 1a, with a ballot that was never used before: its round is on disk before the first prepare leaves. */
+export function prepare(
+  state: PaxosState,
+  proposal: ProposalState,
+  out: Out,
+  round = nextRound(state, proposal),
+): void {
   const { instance } = proposal;
-  const promised = getPaged(state.acceptor, instance)?.promised ?? NO_BALLOT;
-  const round = told ?? Math.max(state.proposer.round, state.proposer.seen, promised.round) + 1;
   assert(round > state.proposer.round, 'a proposer never uses a ballot twice');
   state.proposer.round = round;
   out.push({ type: 'save', records: [roundRecord(round)] });
 
   const ballot: Ballot = { round, node: state.node };
-  if (isBallot(proposal.ballot))
-    state.hand?.earlier.set(earlierKey(instance, proposal.ballot.round), copyProposal(proposal));
-  if (proposal.reports !== undefined) delete proposal.reports;
   proposal.ballot = ballot;
   proposal.phase = 'prepare';
   proposal.promises = [];
@@ -106,22 +94,24 @@ export function prepare(state: PaxosState, proposal: ProposalState, out: Out, to
 
 /** Counts a promise of the current ballot; with a phase-1 quorum of them, goes on to phase 2. */
 export function onPromise(state: PaxosState, from: NodeId, message: Promised, out: Out): void {
-  const proposal = proposalAt(state, message.instance, message.ballot.round);
-  if (!proposal || !sameBallot(message.ballot, proposal.ballot)) return;
-  const isCounting = state.hand === undefined ? proposal.phase === 'prepare' : proposal.value === null;
-  if (!isCounting || proposal.promises.includes(from)) return;
+  const proposal = state.proposer.proposals.get(message.instance);
+  if (proposal?.phase !== 'prepare') return;
+  if (countPromise(proposal, from, message) && hasPromises(state, proposal)) accept(state, proposal, out);
+}
 
+/**
+ * Counts each acceptor's promise of the proposal's ballot once, and keeps the highest vote that any has reported.
+ * @returns whether the promise counted
+ */
+export function countPromise(proposal: ProposalState, from: NodeId, message: Promised): boolean {
+  if (!sameBallot(message.ballot, proposal.ballot)) return false;
+  if (proposal.promises.includes(from)) return false;
   proposal.promises.push(from);
   if (compareBallots(message.acceptedBallot, proposal.reportedBallot) > 0) {
     proposal.reportedBallot = message.acceptedBallot;
     proposal.reportedValue = message.acceptedValue;
   }
-  if (state.hand === undefined) {
-    if (hasPromises(state, proposal)) accept(state, proposal, out);
-  } else if (isBallot(message.acceptedBallot)) {
-    const report = { node: from, ballot: message.acceptedBallot, value: message.acceptedValue };
-    proposal.reports = [...(proposal.reports ?? []), report];
-  }
+  return true;
 }
 
 export function hasPromises(state: PaxosState, proposal: ProposalState): boolean {
@@ -139,10 +129,9 @@ export function accept(state: PaxosState, proposal: ProposalState, out: Out): vo
   const value = bound ? proposal.reportedValue : proposal.wanted;
   proposal.phase = 'accept';
   proposal.value = value;
-  if (proposal.wanted === NO_VALUE) proposal.wanted = value;
   if (bound && value !== proposal.wanted) {
     const vote = { ballot: proposal.reportedBallot, value };
-    out.push({ type: 'note', text: sentencesOf(state.engine).mustPropose(vote, ballot, proposal.wanted, instance) });
+    out.push({ type: 'note', text: sentencesOf(state).mustPropose(vote, ballot, proposal.wanted, instance) });
   }
   setPhaseTimeout(state, proposal, out);
   const message = { type: 'accept', instance, ballot, value } as const;
@@ -151,9 +140,14 @@ export function accept(state: PaxosState, proposal: ProposalState, out: Out): vo
 
 /** Handles an acceptor's rejection, which names the higher ballot that it has promised. */
 export function onNack(state: PaxosState, message: Nack, out: Out): void {
-  state.proposer.seen = Math.max(state.proposer.seen, message.promised.round);
+  rememberRival(state, message);
   const proposal = state.proposer.proposals.get(message.instance);
   if (proposal && sameBallot(message.ballot, proposal.ballot)) preempt(state, proposal, message.promised, out);
+}
+
+/** Makes the next ballot outbid the one that a rejection names. */
+export function rememberRival({ proposer }: PaxosState, { promised }: Nack): void {
+  proposer.seen = Math.max(proposer.seen, promised.round);
 }
 
 /** Preempts the local proposer as soon as the local acceptor sees a higher ballot, without waiting for a nack. */
@@ -167,14 +161,14 @@ export function onOwnAcceptor(state: PaxosState, instance: number, ballot: Ballo
  * stops two proposers from preempting each other for ever (*Paxos Made Simple*, section 2.4).
  */
 function preempt(state: PaxosState, proposal: ProposalState, by: Ballot, out: Out): void {
-  if (state.hand !== undefined || proposal.phase === 'waiting' || compareBallots(by, proposal.ballot) <= 0) return;
+  if (proposal.phase === 'waiting' || compareBallots(by, proposal.ballot) <= 0) return;
   const { backoff, backoffMin, backoffMax } = state.config;
   proposal.phase = 'waiting';
   proposal.preemptions++;
   const longest = Math.min(backoffMax, backoffMin * 2 ** proposal.preemptions);
   const after = backoff ? nextInteger(state.random, backoffMin, longest) : AT_ONCE;
   const { instance, ballot } = proposal;
-  const text = sentencesOf(state.engine).overtaken(ballot, by, backoff ? after : null, instance);
+  const text = sentencesOf(state).overtaken(ballot, by, backoff ? after : null, instance);
   out.push({ type: 'note', text }, { type: 'setTimer', name: RETRY + instance, after });
 }
 
@@ -182,13 +176,14 @@ function preempt(state: PaxosState, proposal: ProposalState, by: Ballot, out: Ou
 export function onRetry(state: PaxosState, instance: number, out: Out): void {
   const proposal = state.proposer.proposals.get(instance);
   if (!proposal) return;
-  if (proposal.phase !== 'waiting') {
-    proposal.timeouts++;
-    const answers = proposal.phase === 'prepare' ? 'promises' : 'votes';
-    const text = sentencesOf(state.engine).timedOut(answers, proposal.ballot, instance);
-    out.push({ type: 'note', text });
-  }
+  if (proposal.phase !== 'waiting') countTimeout(state, proposal, out);
   prepare(state, proposal, out);
+}
+
+export function countTimeout(state: PaxosState, proposal: ProposalState, out: Out): void {
+  proposal.timeouts++;
+  const answers = proposal.phase === 'prepare' ? 'promises' : 'votes';
+  out.push({ type: 'note', text: sentencesOf(state).timedOut(answers, proposal.ballot, proposal.instance) });
 }
 
 /** Sets the timeout for a new phase. It is longer after an earlier timeout, in case the network is just slow. */
@@ -200,14 +195,12 @@ function setPhaseTimeout(state: PaxosState, proposal: ProposalState, out: Out): 
   out.push({ type: 'setTimer', name: RETRY + proposal.instance, after });
 }
 
-/** Answers the request once the instance's value is known, and stops proposing unless it is By hand. */
+/** Answers the request once the instance's value is known, and stops proposing. */
 export function onChosen(state: PaxosState, instance: number, value: string, out: Out): void {
   const proposal = state.proposer.proposals.get(instance);
   if (!proposal) return;
-  if (state.hand === undefined) {
-    state.proposer.proposals.delete(instance);
-    out.push({ type: 'cancelTimer', name: RETRY + instance });
-  }
+  state.proposer.proposals.delete(instance);
+  out.push({ type: 'cancelTimer', name: RETRY + instance });
   answer(state, proposal, value, out);
 }
 
@@ -219,17 +212,16 @@ export function answer(state: PaxosState, proposal: ProposalState, value: string
   const text =
     value === proposal.wanted
       ? `${quote(value)} is chosen in instance ${instance}`
-      : sentencesOf(state.engine).otherChosen(instance, value, proposal.wanted);
+      : sentencesOf(state).otherChosen(instance, value, proposal.wanted);
   out.push({ type: 'reply', id: request, reply: replyWith('done', text, { slot: instance, value }) });
 }
 
 /** Ends all pending requests with an unknown outcome when the node loses the proposer role. */
 export function resign(state: PaxosState, out: Out): void {
   for (const { instance, request } of state.proposer.proposals.values()) {
-    const text = sentencesOf(state.engine).resigned(state.node, instance);
+    const text = sentencesOf(state).resigned(state.node, instance);
     out.push({ type: 'cancelTimer', name: RETRY + instance });
     if (request !== NO_REQUEST) out.push({ type: 'reply', id: request, reply: replyWith('unknown', text) });
   }
   state.proposer.proposals.clear();
-  state.hand?.earlier.clear();
 }

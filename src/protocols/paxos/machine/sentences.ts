@@ -71,8 +71,8 @@ const ofEngine8: Sentences = {
   },
 };
 
-/** Returns the wording used by an engine version. */
-export function sentencesOf(engine: number): Sentences {
+/** Returns the wording used by the run's engine version. */
+export function sentencesOf({ engine }: { readonly engine: number }): Sentences {
   return engine < 4 ? ofEngine3 : engine < ENGINE_IGNORED_NOTES ? ofEngine4 : ofEngine8;
 }
 

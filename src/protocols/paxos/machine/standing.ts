@@ -6,8 +6,9 @@ import { getPaged, pagedEntries } from '#util/paged.ts';
 import type { Belief } from '#kit/mutants/belief.ts';
 import { isBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from './config.ts';
+import { proposalAt } from './earlier-ballots.ts';
 import type { PaxosMessage } from './messages.ts';
-import { proposalAt, RETRY } from './proposer.ts';
+import { RETRY } from './proposer.ts';
 import type { ProposalState, PaxosState, AcceptorReport, Tally } from './state.ts';
 
 /** The number of latest instances for which a learner reports what it knows. */

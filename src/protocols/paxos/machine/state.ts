@@ -23,12 +23,15 @@ export interface AcceptorSlot {
   readonly acceptedValue: string;
 }
 
+export const NO_REQUEST = 0;
+export const NO_VALUE = '';
+
 /** A proposer's work on one instance. Volatile: a proposer that crashed has forgotten its clients. */
 export interface ProposalState {
   readonly instance: number;
-  /** ID of the request to answer once a value is chosen. Only By hand can it be `NO_REQUEST`. */
+  /** ID of the request to answer once a value is chosen; `NO_REQUEST` if no client waits. */
   request: number;
-  /** The value that the client requested. Only By hand can it be `NO_VALUE`. */
+  /** The value that the client requested; `NO_VALUE` if the ballot was begun By hand without one. */
   wanted: string;
   ballot: Ballot;
   phase: 'prepare' | 'accept' | 'waiting';
