@@ -158,40 +158,53 @@ function skippedText(rows: readonly string[], prose: readonly number[]): string 
   return `skipped as prose: ${prose.length === 1 ? 'line' : 'lines'} ${named.join(', ')}`;
 }
 
-function fromScenario({ header, stated }: ChallengeSetup, text: string, name: string): ChallengeAnswer {
+/** Reads a scenario's moves as if they stood in the challenge's file, and warns of a set-up of its own. */
+function fromScenario(setup: ChallengeSetup, text: string, name: string): ChallengeAnswer {
+  const { header, stated } = setup;
   const { differing = [], isSaved = false } = ownSetupOf({ header, stated }, text, name) ?? {};
-  return readScenarioSource(text, name, (written) => {
-    const given = written.given as SettingsTree;
-    const own = withNodeIds(given) as SettingsTree;
-    if (own.trace === undefined && own.commands === undefined && !isSaved)
+  return readScenarioSource(text, name, (source) => {
+    const answer = source.given as SettingsTree;
+    if (answer.trace === undefined && answer.commands === undefined && !isSaved)
       throw new Refusal(`the scenario has no "${allowsByHand(header) ? 'trace' : 'commands'}"`);
-    const takesNames = header.names === undefined && own.nodes === header.nodes.length;
-    const { trace, commands, until, remarks } = scenarioIn(written, {
-      synod: 1,
-      title: 'Answer',
-      ...picked(stated, SCOPE_FIELDS),
-      ...picked(own, takesNames ? ['names'] : []),
-      ...picked(given, ['trace', 'commands', 'until']),
-    });
-    const ours: SettingsTree = { ...header, nodes: header.nodes.length };
-    const ignored = ['protocol', 'nodes', 'seed', 'mutant', 'given', 'links'].filter(
-      (field) => field in own && ![ours[field], stated[field]].some((one) => sameJson(one, given[field])),
-    );
+    const { trace, commands, until, remarks } = scenarioIn(source, movesInChallenge(setup, answer));
     return {
       lines:
         trace?.steps.map((step, index) => ({ command: { type: 'step', step }, where: `step ${index + 1}` })) ?? null,
       commands,
       until: trace?.thenRuns === false ? null : Math.min(until ?? Infinity, header.challenge.until),
-      isCopy: 'challenge' in given,
+      isCopy: 'challenge' in answer,
       isSaved,
       warnings: [
-        ...[...new Set([...ignored, ...differing])].map(
+        ...[...new Set([...ignoredFields(setup, answer), ...differing])].map(
           (field) => `"${field}" is not as in the challenge, and was ignored`,
         ),
         ...remarks.filter((remark) => /: trace\b|: commands\b.* was read as/.test(remark)),
       ],
     };
   });
+}
+
+/** Joins the challenge's cluster and the answer's moves. An answer may name the nodes if the challenge does not. */
+function movesInChallenge({ header, stated }: ChallengeSetup, answer: SettingsTree): SettingsTree {
+  const answerWithIds = withNodeIds(answer) as SettingsTree;
+  const takesNames = header.names === undefined && answerWithIds.nodes === header.nodes.length;
+  return {
+    synod: 1,
+    title: 'Answer',
+    ...picked(stated, SCOPE_FIELDS),
+    ...picked(answerWithIds, takesNames ? ['names'] : []),
+    ...picked(answer, ['trace', 'commands', 'until']),
+  };
+}
+
+/** Returns the answer's fields of a set-up that are neither as the challenge states them, nor as it runs. */
+function ignoredFields({ header, stated }: ChallengeSetup, answer: SettingsTree): string[] {
+  const answerWithIds = withNodeIds(answer) as SettingsTree;
+  const inEffect: SettingsTree = { ...header, nodes: header.nodes.length };
+  return ['protocol', 'nodes', 'seed', 'mutant', 'given', 'links'].filter(
+    (field) =>
+      field in answerWithIds && ![inEffect, stated].some((challenge) => sameJson(challenge[field], answer[field])),
+  );
 }
 
 function picked(fields: SettingsTree, names: readonly string[]): SettingsTree {

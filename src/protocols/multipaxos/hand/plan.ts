@@ -34,6 +34,7 @@ export const plan = logPlanner({
   canTransfer: false,
 });
 
+/** Between the step's node and its peers, an election delivers phase 1, and a replication phase 2 of its slots. */
 export function passes(view: HandView, { step, peers, round }: Selection, waiting: WaitingMessage): boolean {
   const { from, to, label } = waiting;
   const message = waiting.message as MultiPaxosMessage | null;

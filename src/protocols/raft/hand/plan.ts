@@ -10,6 +10,9 @@ import { CONTACT } from '../machine/timers.ts';
 
 type LogEnd = Pick<RaftStanding, 'last' | 'lastTerm'>;
 
+const ELECTION_REPLIES = ['pre-voted', 'vote', 'refuse'];
+const REPLICATION_REPLIES = ['appended', 'mismatch', 'refuse', 'join'];
+
 /** Paper, section 5.4.1. */
 export const isEligible = (own: LogEnd, voter: LogEnd): boolean =>
   (own.lastTerm - voter.lastTerm || own.last - voter.last) >= 0;
@@ -30,21 +33,35 @@ export const plan = logPlanner({
   canTransfer: true,
 });
 
+/** A step delivers only what its node and its peers say to each other about its own election or replication. */
 export function passes(view: HandView, { step, peers, round }: Selection, waiting: WaitingMessage): boolean {
   const { from, to, label } = waiting;
   const message = waiting.message as RaftMessage | null;
   const own = serverIn<RaftStanding>(view, step.node);
-  const isReply = to === step.node && peers.includes(from);
-  if (message === null || own === undefined || !(isReply || (from === step.node && peers.includes(to)))) return false;
-  if ('term' in message && message.term < round) return false;
-  if (step.type !== 'replicate') {
-    if (isReply) return ['pre-voted', 'vote', 'refuse'].includes(label);
-    // On its way to a later term, the candidate must not win an earlier one.
-    const isEarly = 'round' in step && own.round < step.round! && label === 'request-vote';
-    return isRequest(waiting, own) && !isEarly;
-  }
-  const upTo = step.index ?? Infinity;
-  if (isReply) return ['appended', 'mismatch', 'refuse', 'join'].includes(label);
-  if (message.type === 'append-entries') return message.prevIndex + message.entries.length <= upTo;
-  return label === 'install-snapshot';
+  if (message === null || own === undefined || isOfEarlierTerm(message, round)) return false;
+
+  const isFromPeer = to === step.node && peers.includes(from);
+  const isToPeer = from === step.node && peers.includes(to);
+  if (step.type === 'replicate')
+    return isFromPeer
+      ? REPLICATION_REPLIES.includes(label)
+      : isToPeer && replicatesUpTo(waiting, step.index ?? Infinity);
+  return isFromPeer
+    ? ELECTION_REPLIES.includes(label)
+    : isToPeer && isRequest(waiting, own) && !asksTooEarly(waiting, own, step);
+}
+
+function isOfEarlierTerm(message: RaftMessage, term: number): boolean {
+  return 'term' in message && message.term < term;
+}
+
+/** Entries after the step's index wait for a later step. A snapshot passes whatever it covers. */
+function replicatesUpTo({ message, label }: WaitingMessage, index: number): boolean {
+  const body = message as RaftMessage;
+  return body.type === 'append-entries' ? body.prevIndex + body.entries.length <= index : label === 'install-snapshot';
+}
+
+/** On its way to a later term, the candidate must not win an earlier one. */
+function asksTooEarly({ label }: WaitingMessage, own: RaftStanding, step: Selection['step']): boolean {
+  return label === 'request-vote' && 'round' in step && own.round < step.round!;
 }

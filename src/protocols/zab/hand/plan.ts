@@ -119,6 +119,7 @@ export const plan = logPlanner({
   canTransfer: false,
 });
 
+/** Every step lets its peers elect and synchronize. Only a replication delivers proposals, up to its index. */
 export function passes(view: HandView, { step, peers }: Selection, waiting: WaitingMessage): boolean {
   const { from, to, label } = waiting;
   const { node } = step;

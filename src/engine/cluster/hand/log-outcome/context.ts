@@ -20,8 +20,12 @@ export interface OutcomeContext extends StepRecord {
 /** What a node did, after its name: as said of one node, and of several. */
 export type Predicate = readonly [node: NodeId, ofOne: string, ofMany: string];
 
-/** @param verb in the plural */
-export const does = (node: NodeId, verb: string, rest: string): Predicate => [node, `${verb}s${rest}`, verb + rest];
+/** Says a regular verb of one node and of several: `votes` and `vote`. @param verb in the plural */
+export const conjugated = (node: NodeId, verb: string, rest: string): Predicate => [
+  node,
+  `${verb}s${rest}`,
+  verb + rest,
+];
 
 /** Returns one sentence for all nodes of which the same is said. */
 export function predicateSentences({ view }: OutcomeContext, predicates: readonly Predicate[]): string[] {
@@ -34,7 +38,7 @@ export function predicateSentences({ view }: OutcomeContext, predicates: readonl
 }
 
 /** A reason is said of one node, so several each have it. */
-export function refuses(node: NodeId, verb: string, what: string, why: string): Predicate {
+export function conjugatedWithReason(node: NodeId, verb: string, what: string, why: string): Predicate {
   const reason = why === '' ? '' : `, because ${why}`;
   return [node, `${verb}s${what}${reason}`, `${verb}${what}${why === '' ? '' : `, each because ${why}`}`];
 }

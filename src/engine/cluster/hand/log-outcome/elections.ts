@@ -6,7 +6,13 @@ import { formatRank } from '#kit/votes/rank.ts';
 import { isInReach, peersOf } from '#service/hand/moves.ts';
 import { serverIn } from '#service/hand/standing.ts';
 import { chanceOf } from '../../world/chances.ts';
-import { does, refuses, predicateSentences, type Predicate, type OutcomeContext } from './context.ts';
+import {
+  conjugated,
+  conjugatedWithReason,
+  predicateSentences,
+  type Predicate,
+  type OutcomeContext,
+} from './context.ts';
 
 /** Returns each voter's last answer to each candidate. */
 export function lastVotes(context: OutcomeContext): VoteCast[] {
@@ -28,11 +34,12 @@ export function voteSentences(context: OutcomeContext): string[] {
   const votes = lastVotes(context);
   const predicates = votes.map(({ candidate, voter, rank, isPreVote, refusal, instead }): Predicate => {
     const name = view.name(candidate);
-    if (instead !== undefined) return does(voter, 'vote', ` for ${view.name(instead)}${refusal ? `: ${refusal}` : ''}`);
-    if (refusal !== null) return refuses(voter, 'refuse', isCampaign ? '' : ` ${name}`, refusal);
+    if (instead !== undefined)
+      return conjugated(voter, 'vote', ` for ${view.name(instead)}${refusal ? `: ${refusal}` : ''}`);
+    if (refusal !== null) return conjugatedWithReason(voter, 'refuse', isCampaign ? '' : ` ${name}`, refusal);
     if (isPreVote) return [voter, `would vote for ${name}`, `would vote for ${name}`];
-    if (!hasEntries) return does(voter, 'promise', ` ${face.words.rank} ${formatRank(rank)} to ${name}`);
-    return does(voter, 'vote', ` for ${name}${rank === null ? '' : ` ${inRank(face, rank)}`}`);
+    if (!hasEntries) return conjugated(voter, 'promise', ` ${face.words.rank} ${formatRank(rank)} to ${name}`);
+    return conjugated(voter, 'vote', ` for ${name}${rank === null ? '' : ` ${inRank(face, rank)}`}`);
   });
   const outsider = (node: number): Predicate => [node, 'is not a voting member', 'are not voting members'];
   if (!isCampaign) {

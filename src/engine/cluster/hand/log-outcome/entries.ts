@@ -12,7 +12,7 @@ import { readableRecordsOf } from '../../world/node-disk.ts';
 import { entryCommandText } from '../entry-text.ts';
 import { cellAt, changedCells } from '../server-logs.ts';
 import { newlyChosen } from '../step-outcome.ts';
-import { capitalized, does, predicateSentences, type Predicate, type OutcomeContext } from './context.ts';
+import { capitalized, conjugated, predicateSentences, type Predicate, type OutcomeContext } from './context.ts';
 
 /** The most entries of one sentence whose commands are spelled out. */
 const SPELLED_MAX = 3;
@@ -84,15 +84,15 @@ export function changeSentences(context: OutcomeContext): string[] {
       const others = hasEntries
         ? `${replacing.length === 1 ? 'that' : 'those'} of ${face.words.rank}${rounds.length > 1 ? 's' : ''} ${listText(rounds)}`
         : listText(replacing.map((cell) => valueOf(context, cell)));
-      overwrites.push(does(node, 'replace', ` ${cellsText(context, replaced)} with ${others}`));
+      overwrites.push(conjugated(node, 'replace', ` ${cellsText(context, replaced)} with ${others}`));
     }
-    if (deleted.length > 0) overwrites.push(does(node, 'delete', ` ${cellsText(context, deleted, true)}`));
+    if (deleted.length > 0) overwrites.push(conjugated(node, 'delete', ` ${cellsText(context, deleted, true)}`));
     if (hasEntries && added.length > 0)
-      additions.push(does(node, 'append', ` ${cellsText(context, added, log.role === 'leader')}`));
+      additions.push(conjugated(node, 'append', ` ${cellsText(context, added, log.role === 'leader')}`));
     for (const place of hasEntries ? [] : new Set(added.map(({ rank }) => inRank(face, rank)))) {
       const own = added.filter(({ rank }) => inRank(face, rank) === place);
       additions.push(
-        does(node, own[0]!.rank.node === node ? 'propose' : 'accept', ` ${cellsText(context, own)}, ${place}`),
+        conjugated(node, own[0]!.rank.node === node ? 'propose' : 'accept', ` ${cellsText(context, own)}, ${place}`),
       );
     }
   }
@@ -121,7 +121,9 @@ export function commitSentences(context: OutcomeContext): string[] {
     const old = earlierOf(context, log);
     if (step.type === 'restart' || log.role === 'down') return [];
     if (hasEntries)
-      return log.commit > (old?.commit ?? 0) ? [does(log.node, 'commit', ` up to ${slotWords[0]} ${log.commit}`)] : [];
+      return log.commit > (old?.commit ?? 0)
+        ? [conjugated(log.node, 'commit', ` up to ${slotWords[0]} ${log.commit}`)]
+        : [];
     const marked = changedCells(log, old).filter(
       ({ slot, isCommitted }) => isCommitted && !cellAt(old, slot)?.isCommitted,
     );
@@ -137,14 +139,16 @@ export function commitSentences(context: OutcomeContext): string[] {
     const voted = [...compacted, ...learned.filter((cell) => !unvoted.includes(cell))];
     const is = voted.length === 1 ? 'is' : 'are';
     return [
-      ...(mistaken.length === 0 ? [] : [does(log.node, 'believe', ` ${cellsText(context, mistaken)} to be ${word}`)]),
+      ...(mistaken.length === 0
+        ? []
+        : [conjugated(log.node, 'believe', ` ${cellsText(context, mistaken)} to be ${word}`)]),
       ...(voted.length === 0
         ? []
-        : [does(log.node, 'learn', ` that ${slotsText(slotWords, slotsOf(voted))} ${is} ${word}`)]),
+        : [conjugated(log.node, 'learn', ` that ${slotsText(slotWords, slotsOf(voted))} ${is} ${word}`)]),
       ...(unvoted.length === 0
         ? []
         : [
-            does(
+            conjugated(
               log.node,
               'learn',
               ` ${cellsText(context, unvoted)}, without ${world.isMutant ? 'holding a vote' : 'having voted'} for that`,
@@ -238,6 +242,6 @@ export function unchangedPredicates(
     };
     return wanted.every(has)
       ? [[log.node, `already has ${what}`, `already have ${what}`]]
-      : [does(log.node, 'save', ` no new ${context.hasEntries ? context.slotWords[0] : 'vote'}`)];
+      : [conjugated(log.node, 'save', ` no new ${context.hasEntries ? context.slotWords[0] : 'vote'}`)];
   });
 }

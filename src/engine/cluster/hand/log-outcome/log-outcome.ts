@@ -12,7 +12,13 @@ import { standingOf } from '../standings.ts';
 import { handViewOf } from '../world-view.ts';
 import { lastVotes, voteSentences } from './elections.ts';
 import { changeSentences, commitSentences, unchangedPredicates } from './entries.ts';
-import { does, refuses, predicateSentences, type Predicate, type OutcomeContext } from './context.ts';
+import {
+  conjugated,
+  conjugatedWithReason,
+  predicateSentences,
+  type Predicate,
+  type OutcomeContext,
+} from './context.ts';
 
 /** Returns `null` unless the protocol keeps a replicated log. */
 export function logOutcome(world: World, step: TraceStep, open: OpenStep, servers: readonly ServerLog[]) {
@@ -88,7 +94,11 @@ function peerPredicates(context: OutcomeContext): Predicate[] {
   for (const reaction of step.type === 'ask-votes' || step.type === 'elect' ? [] : reactions) {
     const { node, input } = reaction;
     const why = input && log.rejection(reaction);
-    if (why) rejections.set(node, refuses(node, 'reject', ` the ${input.label} of ${view.name(input.from)}`, why));
+    if (why)
+      rejections.set(
+        node,
+        conjugatedWithReason(node, 'reject', ` the ${input.label} of ${view.name(input.from)}`, why),
+      );
     // The leader has gone back far enough since.
     else if (
       input &&
@@ -116,10 +126,10 @@ function rolePredicates({ step, view, before, servers, log }: OutcomeContext): P
     const [own, old] = [serverIn(view, node), serverIn(before, node)];
     if (own === undefined || old === undefined || own.role !== 'follower') return [];
     if (step.type === 'timeout' && old.isLeased && !own.isLeased)
-      return [does(node, 'end', ' the lease that it granted')];
+      return [conjugated(node, 'end', ' the lease that it granted')];
     if (step.type === 'timeout' && old.trusts && !own.trusts)
-      return [does(node, 'stop', ' waiting for a leader, and may now support a candidate')];
+      return [conjugated(node, 'stop', ' waiting for a leader, and may now support a candidate')];
     const isNews = log.candidateWord !== undefined && own.leader !== null && own.leader !== old.leader;
-    return isNews ? [does(node, 'follow', ` ${view.name(own.leader!)}`)] : [];
+    return isNews ? [conjugated(node, 'follow', ` ${view.name(own.leader!)}`)] : [];
   });
 }
