@@ -33,7 +33,7 @@ import PacketMenu from './packets/PacketMenu.vue';
 import StageQuorums from './islands/StageQuorums.vue';
 import StageSkeleton from './StageSkeleton.vue';
 import StageTip from './StageTip.vue';
-import { isSameThread, threadsOf } from '#view/stage/paint/paint-threads.ts';
+import { isSameThread, voteLinesOf } from '#view/stage/paint/paint-threads.ts';
 import { useArrangement } from './layout/use-arrangement.ts';
 import { useCards } from './nodes/use-cards.ts';
 import { DOCK_WIDTH } from './gestures/use-dock.ts';
@@ -109,7 +109,7 @@ const { cards, slot, focus } = useCards(
   () => members.leaving,
   (node) => scene.celebrate(node),
 );
-const threads = stableList(() => threadsOf(cards.value), isSameThread);
+const threads = stableList(() => voteLinesOf(cards.value), isSameThread);
 const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
 const { islands, memberChange } = useIslands({ shown, layout, preview, held: drag.held, regroup: scene.regroup });

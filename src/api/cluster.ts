@@ -105,7 +105,7 @@ class SteppedCluster implements Cluster {
       const end = this.now + timeOf('within', within);
       const awaited = (this.#awaited = { ...occurrence, id: String(log.seq), occurred: 0 });
       // A step also gives up after a long time without events.
-      while (this.#cluster.step(end) || this.#cluster.window(end)) {
+      while (this.#cluster.step(end) || this.#cluster.runNextSlice(end)) {
         this.#forward();
         if (awaited.occurred >= awaited.count) return true;
       }

@@ -1,7 +1,7 @@
 /** Replays a run and writes it in one of the formats, for `synod export` and for the window. */
 import { finishInTurns, turn } from '#host/turn.ts';
 import { firstEvents, readEvents } from '#engine/cluster/events/packed-events.ts';
-import { replayWindows } from '#engine/cluster/replay.ts';
+import { replaySlices } from '#engine/cluster/replay.ts';
 import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
 import type { ExportFormat } from '#contract/exports.ts';
 import { logRow, type LogGroup } from '#contract/log.ts';
@@ -24,7 +24,7 @@ import type { ExportRange } from './format.ts';
 import { formats } from './formats.ts';
 
 const BRANCHES_MAX = 12;
-/** The export yields for output and cancellation after this many events and scheduler windows. */
+/** The export yields for output and cancellation after this many events and scheduler slices. */
 const CHUNK = 500;
 
 type ExportSource = Pick<OpenedRun, 'title' | 'notes' | 'stage' | 'run' | 'end' | 'digest' | 'marks' | 'tree'>;
@@ -145,15 +145,15 @@ async function writeBranch(source: ExportSource, request: WriteRunRequest): Prom
     return world.seq < lastSeq;
   }
 
-  const windows = replayWindows(cluster.scheduler, run.journal, end, needsViews);
+  const slices = replaySlices(cluster.scheduler, run.journal, end, needsViews);
   for (let count = 0, pauseAt = CHUNK; named(takeEvents); count++) {
-    const { done, value } = windows.next();
+    const { done, value } = slices.next();
     if (done === true) {
       if (value !== null) throw inexact(value);
       named(takeEvents);
       break;
     }
-    cluster.executeWindow(value);
+    cluster.executeSlice(value);
     if (count + log.seq < pauseAt) continue;
     pauseAt = count + log.seq + CHUNK;
     if (text !== '') await request.put(printable(text));

@@ -160,7 +160,7 @@ export interface CommandScope {
 }
 
 /** Rejects, at parse time, commands that the cluster could never execute. */
-export function checkCommand(
+export function checkExecutable(
   command: Command,
   protocol: AnyProtocol,
   config: unknown,

@@ -17,7 +17,7 @@ import { comparedListSchema, protocolSchema } from './compared.ts';
 import { CONDITION_LENGTH_MAX, ConditionError, readCondition, type ConditionVocabulary } from './conditions.ts';
 import { readExpectation } from './expectations.ts';
 import {
-  checkCommand,
+  checkExecutable,
   checkDirection,
   checkNodes,
   clientChangeSchema,
@@ -160,7 +160,7 @@ function completeScenario(
       return step && { type: 'step', step };
     }
     const command = commandOf(given, protocol);
-    checkCommand(command, protocol, config, scope, context, path);
+    checkExecutable(command, protocol, config, scope, context, path);
     return command;
   });
   const { trace: steps, ...fields } = scenario;

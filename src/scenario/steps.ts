@@ -9,7 +9,7 @@ import { namesAtStart, namesIn } from './names.ts';
 import { ConditionError, readCondition, type Occurrence } from './conditions.ts';
 import { looksExact, readExactExpectation, type ExactExpectation } from './exact-expectations.ts';
 import { readExpectation, type Expectation } from './expectations.ts';
-import { checkCommand, checkNodes, commandOf } from './file-commands.ts';
+import { checkExecutable, checkNodes, commandOf } from './file-commands.ts';
 import { timeUs } from './quantity.ts';
 import { nodesOf, type Scenario } from './schema.ts';
 import { windowParts, type WrittenStep } from './step-schema.ts';
@@ -160,7 +160,7 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
         return [];
       }
       const command = commandOf(given, protocol);
-      checkCommand(command, protocol, config, scope, context, [field, i]);
+      checkExecutable(command, protocol, config, scope, context, [field, i]);
       return command;
     });
   const condition = (field: 'until' | 'done') => {

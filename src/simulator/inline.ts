@@ -9,7 +9,12 @@ import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import { isHostWritten, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { stepsTo } from '#engine/cluster/replay.ts';
 import { actorsOf, type NodeInspection, type Run, type RunHeader } from '#engine/cluster/run.ts';
-import { IDLE_WINDOWS_MAX, Scheduler, type SchedulerState, type Window } from '#engine/cluster/scheduler/scheduler.ts';
+import {
+  IDLE_SLICES_MAX,
+  Scheduler,
+  type SchedulerState,
+  type TimeSlice,
+} from '#engine/cluster/scheduler/scheduler.ts';
 import { NodeRunner } from './runner/runner.ts';
 import type { RunnerData } from './runner/data.ts';
 import { Disk, type DiskData } from '#engine/cluster/disk/disk.ts';
@@ -128,25 +133,25 @@ export class InlineCluster {
 
   /** Runs everything before virtual time `limit` (µs). */
   runUntil(limit: number): void {
-    while (this.window(limit));
+    while (this.runNextSlice(limit));
   }
 
   /** Runs the next time slice before `limit` (µs). @returns whether there was one */
-  window(limit: number): boolean {
-    const window = this.scheduler.plan(limit, false);
-    if (window !== null) this.executeWindow(window);
-    return window !== null;
+  runNextSlice(limit: number): boolean {
+    const slice = this.scheduler.plan(limit, false);
+    if (slice !== null) this.executeSlice(slice);
+    return slice !== null;
   }
 
   /** Runs at least `count` more events, unless the run goes idle. */
   runEvents(count: number): void {
     const { log } = this.scheduler;
     let idle = 0;
-    for (const end = log.seq + count; log.seq < end && idle < IDLE_WINDOWS_MAX;) {
+    for (const end = log.seq + count; log.seq < end && idle < IDLE_SLICES_MAX;) {
       const before = log.seq;
-      const window = this.scheduler.plan(Infinity, false);
-      if (window === null) return;
-      this.executeWindow(window);
+      const slice = this.scheduler.plan(Infinity, false);
+      if (slice === null) return;
+      this.executeSlice(slice);
       idle = log.seq === before ? idle + 1 : 0;
     }
   }
@@ -155,7 +160,7 @@ export class InlineCluster {
   step(limit = Infinity): boolean {
     const { log } = this.scheduler;
     const before = log.seq;
-    for (const window of stepsTo(this.scheduler, limit, before + 1)) this.executeWindow(window);
+    for (const slice of stepsTo(this.scheduler, limit, before + 1)) this.executeSlice(slice);
     return log.seq > before;
   }
 
@@ -175,8 +180,8 @@ export class InlineCluster {
 
   /** By hand, runs the rest of the step that is under way. */
   finishStep(): void {
-    for (let window = this.scheduler.planByHand(); window !== null; window = this.scheduler.planByHand())
-      this.executeWindow(window);
+    for (let slice = this.scheduler.planByHand(); slice !== null; slice = this.scheduler.planByHand())
+      this.executeSlice(slice);
   }
 
   /** Replays a journal entry. @throws CommandError if the command is no longer possible */
@@ -231,20 +236,20 @@ export class InlineCluster {
     return { header: this.scheduler.header, journal: [...this.scheduler.journal] };
   }
 
-  executeWindow(window: Window | null): void {
-    if (window !== null) this.runWindow(window);
+  executeSlice(slice: TimeSlice | null): void {
+    if (slice !== null) this.runSlice(slice);
     this.executeOperations();
   }
 
-  private runWindow(window: Window): void {
+  private runSlice(slice: TimeSlice): void {
     const outputs: NodeOutput[] = [];
-    for (const batch of window.batches) {
+    for (const batch of slice.batches) {
       const { output, saves } = this.runners.get(batch.node)!.run(batch.writer.view());
       if (saves.length > 0) this.disks.get(batch.node)!.commit(saves);
       if (output.view !== null) this.views.set(output.node, output.view);
       outputs.push(output);
     }
-    this.scheduler.merge(window, outputs);
+    this.scheduler.merge(slice, outputs);
   }
 
   private executeOperations(): void {

@@ -1,12 +1,12 @@
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
-import { replayWindows, windowsTo } from '#engine/cluster/replay.ts';
+import { replaySlices, slicesTo } from '#engine/cluster/replay.ts';
 import type { RunPlace, Run } from '#engine/cluster/run.ts';
-import type { Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import { InlineCluster, type InlineOptions } from './inline.ts';
 
 /** The replay yields after this many events or, since time slices can be empty, this many slices. */
 const CHUNK_EVENTS = 500;
-const CHUNK_WINDOWS = 2000;
+const CHUNK_SLICES = 2000;
 
 /**
  * Replays the remaining commands of `journal` up to `end`. Yields periodically between time slices, where the cluster
@@ -19,22 +19,22 @@ export function replayTo(
   journal: readonly JournalEntry[],
   end: RunPlace | null,
 ): Generator<void, string | null> {
-  return executeWindows(cluster, replayWindows(cluster.scheduler, journal, end));
+  return executeSlices(cluster, replaySlices(cluster.scheduler, journal, end));
 }
 
 export function goTo(cluster: InlineCluster, place: RunPlace): Generator<void, void> {
-  return executeWindows(cluster, windowsTo(cluster.scheduler, place));
+  return executeSlices(cluster, slicesTo(cluster.scheduler, place));
 }
 
-function* executeWindows<T>(cluster: InlineCluster, windows: Generator<Window | null, T>): Generator<void, T> {
+function* executeSlices<T>(cluster: InlineCluster, slices: Generator<TimeSlice | null, T>): Generator<void, T> {
   const { log } = cluster.scheduler;
   let paused = log.seq;
   let count = 0;
   for (;;) {
-    const { done, value } = windows.next();
+    const { done, value } = slices.next();
     if (done === true) return value;
-    cluster.executeWindow(value);
-    if (value !== null && log.seq - paused < CHUNK_EVENTS && ++count < CHUNK_WINDOWS) continue;
+    cluster.executeSlice(value);
+    if (value !== null && log.seq - paused < CHUNK_EVENTS && ++count < CHUNK_SLICES) continue;
     paused = log.seq;
     count = 0;
     yield;

@@ -29,7 +29,7 @@ function cpuMs(work: () => void): number {
 function askAtRandom(protocol: string, seed: number, times: { exact: number[]; search: number[] }): boolean[] {
   const { header, until } = sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed);
   const whole = new InlineCluster(header);
-  while (whole.scheduler.log.seq < EVENTS_MAX && whole.window(until));
+  while (whole.scheduler.log.seq < EVENTS_MAX && whole.runNextSlice(until));
   const saves = eventsOf(whole.scheduler.log).filter(({ type }) => type === 'save' || type === 'start');
   const random = createRandom(seed);
   return [0, 1, 2].flatMap((i) => {

@@ -11,7 +11,7 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
 import { cardOf, type NodeCard } from '#view/stage/nodes/cards.ts';
-import { threadsOf } from '#view/stage/paint/paint-threads.ts';
+import { voteLinesOf } from '#view/stage/paint/paint-threads.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import type { World } from '#engine/cluster/world/world.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
@@ -67,7 +67,7 @@ describe('an election', () => {
     const candidate = cards(on).find(({ goal, trial }) => goal > 0 && !trial)!;
     expect(candidate).toMatchObject({ have: 1, goal: 3, votedFor: 0 });
     await until(on, 'somebody has voted', () => cards(on).some(({ votedFor }) => votedFor !== 0));
-    for (const thread of threadsOf(cards(on)))
+    for (const thread of voteLinesOf(cards(on)))
       expect(thread).toEqual({
         from: expect.any(Number),
         to: candidate.node,

@@ -10,7 +10,7 @@ function errorsIn(protocol: string, mutant: string | null, seed: number): string
   const { header, until } = sampleFuzzRun({ protocol, mutant }, seed);
   const run = new InlineCluster(header);
   const mark = run.scheduler.log.mark();
-  while (run.scheduler.log.seq < breadth(3000, Infinity) && run.window(until));
+  while (run.scheduler.log.seq < breadth(3000, Infinity) && run.runNextSlice(until));
   return [...readEvents(run.scheduler.log.since(mark)!)].flatMap((event) =>
     event.type === 'crash' && event.error !== '' ? [event.error] : [],
   );

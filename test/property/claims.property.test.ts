@@ -153,7 +153,7 @@ function checkSteps(header: RunHeader): void {
 function checkFutures(header: RunHeader, until: number): void {
   const random = createRandom(header.seed);
   const whole = new InlineCluster(header);
-  while (whole.scheduler.log.seq < EVENTS_MAX && whole.window(until));
+  while (whole.scheduler.log.seq < EVENTS_MAX && whole.runNextSlice(until));
   const end = sceneAt(header, whole.now);
   const { events } = end;
   const sound = soundEvents(end);

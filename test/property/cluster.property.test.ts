@@ -43,7 +43,7 @@ describe('a random run', () => {
       const chopped = new InlineCluster({ ...header, script });
       const random = createRandom(seed, 5);
       while (chopped.now < until) chopped.runUntil(Math.min(until, chopped.now + nextInteger(random, 1, 200_000)));
-      expect(chopped.digest, `seed ${seed}, chopped windows`).toBe(whole.digest);
+      expect(chopped.digest, `seed ${seed}, chopped slices`).toBe(whole.digest);
 
       const stepped = new InlineCluster({ ...header, script });
       while (stepped.step(until));
@@ -64,8 +64,8 @@ describe('a random run', () => {
       for (let i = 0; i < 60; i++) {
         const single = nextInteger(random, 0, 2) === 0;
         const limit = single ? Infinity : live.scheduler.now + nextInteger(random, 0, 500_000);
-        for (let windows = nextInteger(random, 1, 40); windows > 0; windows--) {
-          if (!live.window(limit, single, () => nextFloat(random) < deaths)) break;
+        for (let slices = nextInteger(random, 1, 40); slices > 0; slices--) {
+          if (!live.runNextSlice(limit, single, () => nextFloat(random) < deaths)) break;
         }
         try {
           live.command(randomCommand(random, header));

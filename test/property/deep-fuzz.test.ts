@@ -50,7 +50,7 @@ describe.each(fuzzable)('%s', (protocol) => {
       const scripted = new InlineCluster({ ...run.header, script });
       scripted.runUntil(end.at);
       // The fuzz driver's last commands may fall on the end time itself, which `runUntil` has not executed.
-      while (scripted.scheduler.journal.length < script.length) scripted.window(end.at + 1);
+      while (scripted.scheduler.journal.length < script.length) scripted.runNextSlice(end.at + 1);
       expect([scripted.scheduler.log.seq, scripted.digest]).toEqual([end.seq, replayed.digest]);
     }
   });

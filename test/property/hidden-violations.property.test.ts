@@ -17,7 +17,7 @@ const EVENTS_MAX = 1500;
 
 function play(header: RunHeader, until: number, eventsMax = Infinity): InlineCluster {
   const cluster = new InlineCluster(header);
-  while (cluster.scheduler.log.seq < eventsMax && cluster.window(until));
+  while (cluster.scheduler.log.seq < eventsMax && cluster.runNextSlice(until));
   return cluster;
 }
 

@@ -77,7 +77,7 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
     const broken = { ...protocol, fork: (state: unknown) => state };
     const law = 'a fork does not see what happens to the other';
     const cluster = new InlineCluster(runs[0]!.header, { protocol: withContractChecks(broken, seen), checks: false });
-    while (!seen.broken.has(law) && cluster.window(Math.min(runs[0]!.until, 20_000_000)));
+    while (!seen.broken.has(law) && cluster.runNextSlice(Math.min(runs[0]!.until, 20_000_000)));
     expect([...seen.broken]).toContain(law);
   });
 

@@ -55,7 +55,7 @@ describe('a random run with node faults', () => {
 
         const chopped = new InlineCluster({ ...header, script });
         while (chopped.now < until) chopped.runUntil(Math.min(until, chopped.now + nextInteger(random, 1, 100_000)));
-        expect(chopped.digest, `seed ${seed}, chopped windows`).toBe(whole.digest);
+        expect(chopped.digest, `seed ${seed}, chopped slices`).toBe(whole.digest);
 
         const stepped = new InlineCluster({ ...header, script });
         while (stepped.step(until));
@@ -80,8 +80,8 @@ describe('a random run with node faults', () => {
         for (let i = 0; i < 60; i++) {
           const single = nextInteger(random, 0, 2) === 0;
           const limit = single ? Infinity : live.scheduler.now + nextInteger(random, 0, 500_000);
-          for (let windows = nextInteger(random, 1, 40); windows > 0; windows--) {
-            if (!live.window(limit, single, () => nextFloat(random) < deaths)) break;
+          for (let slices = nextInteger(random, 1, 40); slices > 0; slices--) {
+            if (!live.runNextSlice(limit, single, () => nextFloat(random) < deaths)) break;
           }
           try {
             live.command(command(random, header));
@@ -108,10 +108,10 @@ describe('a random run with node faults', () => {
         command: command(random, header),
       }));
       const whole = new Driver({ ...header, script });
-      while (whole.window(until, false));
+      while (whole.runNextSlice(until, false));
       const moved = new Driver({ ...header, script });
       const kept: { readonly saved: unknown; readonly copy: unknown }[] = [];
-      while (moved.window(until, nextInteger(random, 0, 3) === 0)) {
+      while (moved.runNextSlice(until, nextInteger(random, 0, 3) === 0)) {
         if (nextInteger(random, 0, 30) > 0) continue;
         const saved = moved.save();
         const copy = structuredClone(saved);

@@ -46,11 +46,11 @@ export class Driver {
    * Runs one time slice and returns whether there was one.
    * @param dies selects the nodes that die during their batch
    */
-  window(limit: number, single: boolean, dies: (node: NodeId) => boolean = () => false): boolean {
-    const window = this.scheduler.plan(limit, single);
-    if (window === null) return false;
+  runNextSlice(limit: number, single: boolean, dies: (node: NodeId) => boolean = () => false): boolean {
+    const slice = this.scheduler.plan(limit, single);
+    if (slice === null) return false;
     const outputs: NodeOutput[] = [];
-    for (const batch of window.batches) {
+    for (const batch of slice.batches) {
       if (dies(batch.node)) {
         this.scheduler.command({ type: 'died', node: batch.node, error: 'the thread ended' });
         continue;
@@ -59,7 +59,7 @@ export class Driver {
       this.disks.get(batch.node)!.commit(saves);
       outputs.unshift(output);
     }
-    this.scheduler.merge(window, outputs);
+    this.scheduler.merge(slice, outputs);
     this.executeCommand();
     return true;
   }

@@ -93,7 +93,7 @@ export function randomFuture(from: InlineCluster, slot: number, random: Random):
         request: { type: 'operate', operation: { type: 'put', key: 'x', value } },
       });
     const limit = cluster.now + nextInteger(random, 10_000, nextItem(random, [100_000, 3_000_000]));
-    for (const last = log.seq + TURN_EVENTS_MAX; log.seq < last && cluster.window(limit););
+    for (const last = log.seq + TURN_EVENTS_MAX; log.seq < last && cluster.runNextSlice(limit););
   }
   return learnedIn(readEvents(log.since(mark)!), slot);
 }

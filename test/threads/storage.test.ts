@@ -286,16 +286,16 @@ describe('a thread resumed from the state of a node', () => {
     const setup = nodeSetup(scheduler.header, scheduler.config, 1, 1);
     const runner = new NodeRunner({ protocol: puppet, setup, stored: [], observe: false });
     const disk = new Disk();
-    /** Executes all windows before `until`, passing each batch to `run`. */
-    const windows = async (until: number, run: (batch: Uint8Array) => NodeOutput | Promise<NodeOutput>) => {
-      for (let window = scheduler.plan(until, false); window !== null; window = scheduler.plan(until, false)) {
+    /** Executes all slices before `until`, passing each batch to `run`. */
+    const slices = async (until: number, run: (batch: Uint8Array) => NodeOutput | Promise<NodeOutput>) => {
+      for (let slice = scheduler.plan(until, false); slice !== null; slice = scheduler.plan(until, false)) {
         const outputs: NodeOutput[] = [];
-        for (const batch of window.batches) outputs.push(await run(batch.writer.view().slice()));
-        scheduler.merge(window, outputs);
+        for (const batch of slice.batches) outputs.push(await run(batch.writer.view().slice()));
+        scheduler.merge(slice, outputs);
       }
     };
     scheduler.command({ type: 'propose', node: 1, value: word });
-    await windows(1000, (batch) => {
+    await slices(1000, (batch) => {
       const { output, saves } = runner.run(batch);
       disk.commit(saves);
       return output;
@@ -315,7 +315,7 @@ describe('a thread resumed from the state of a node', () => {
     };
     const worker = new Worker(puppetWorkers.node, { workerData, transferList: [port1] });
     expect(await heard()).toEqual({ type: 'ready' });
-    await windows(10_000, async (batch) => {
+    await slices(10_000, async (batch) => {
       port2.postMessage(batch.buffer, [batch.buffer as ArrayBuffer]);
       return (await heard()) as FromNode & NodeOutput;
     });

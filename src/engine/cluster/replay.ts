@@ -8,29 +8,29 @@ import { readEvents } from './events/packed-events.ts';
 import { CommandError } from './commands/command-error.ts';
 import type { JournalEntry } from './commands/commands.ts';
 import type { RunPlace } from './run.ts';
-import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from './scheduler/scheduler.ts';
+import { IDLE_SLICES_MAX, type Scheduler, type TimeSlice } from './scheduler/scheduler.ts';
 
 /**
  * Replays the remaining commands of `journal` up to `end`. Yields `null` after each command, so that the host can start
  * or stop nodes.
  * @param end the final position, including the last command's events; `null` to stop right after that command
- * @param stepwise while it returns true, each window holds a single step
+ * @param stepwise while it returns true, each slice holds a single step
  * @returns why the run diverged, or `null` if `end` was reached exactly
  */
-export function* replayWindows(
+export function* replaySlices(
   scheduler: Scheduler,
   journal: readonly JournalEntry[],
   end: RunPlace | null,
   stepwise?: () => boolean,
-): Generator<Window | null, string | null> {
+): Generator<TimeSlice | null, string | null> {
   for (;;) {
     const entry = journal[scheduler.journal.length];
     if (entry === undefined || (end !== null && isAfter(entry, end))) {
       if (end === null) return null;
-      yield* windowsTo(scheduler, end, stepwise);
+      yield* slicesTo(scheduler, end, stepwise);
       return scheduler.log.seq === end.seq ? null : divergedAt(end);
     }
-    yield* windowsTo(scheduler, entry, stepwise);
+    yield* slicesTo(scheduler, entry, stepwise);
     yield* movesToStart(scheduler, entry);
     if (scheduler.log.seq !== entry.seq) return divergedAt(entry);
     try {
@@ -44,36 +44,36 @@ export function* replayWindows(
 }
 
 /** By hand, the move that restarts a program's server has no event, and must precede the program's first output. */
-function* movesToStart(scheduler: Scheduler, { command, seq }: JournalEntry): Generator<Window, void> {
+function* movesToStart(scheduler: Scheduler, { command, seq }: JournalEntry): Generator<TimeSlice, void> {
   if (command.type !== 'output') return;
   while (scheduler.hand?.turn && scheduler.log.seq === seq && scheduler.nodes.get(command.node)?.up === false)
     yield scheduler.planByHand()!;
 }
 
 /** Yields the time slices up to a position, and none beyond it. */
-export function* windowsTo(
+export function* slicesTo(
   scheduler: Scheduler,
   { at, seq }: RunPlace,
   stepwise?: () => boolean,
-): Generator<Window, void> {
+): Generator<TimeSlice, void> {
   const { log } = scheduler;
   while (log.seq <= seq) {
     // After the last step, planning a whole time slice moves the clock to `at`.
-    const window = (stepwise?.() ? scheduler.plan(at, true) : null) ?? scheduler.plan(at, false);
-    if (window === null) break;
-    yield window;
+    const slice = (stepwise?.() ? scheduler.plan(at, true) : null) ?? scheduler.plan(at, false);
+    if (slice === null) break;
+    yield slice;
   }
   yield* stepsTo(scheduler, at + 1, seq);
 }
 
 /** Yields one step at a time before `limit` (µs), until the run has `seq` events or is idle. */
-export function* stepsTo(scheduler: Scheduler, limit: number, seq: number): Generator<Window, void> {
+export function* stepsTo(scheduler: Scheduler, limit: number, seq: number): Generator<TimeSlice, void> {
   const { log } = scheduler;
-  for (let idle = 0; log.seq < seq && idle < IDLE_WINDOWS_MAX;) {
+  for (let idle = 0; log.seq < seq && idle < IDLE_SLICES_MAX;) {
     const before = log.seq;
-    const window = scheduler.plan(limit, true);
-    if (window === null) return;
-    yield window;
+    const slice = scheduler.plan(limit, true);
+    if (slice === null) return;
+    yield slice;
     idle = log.seq === before ? idle + 1 : 0;
   }
 }
@@ -82,7 +82,7 @@ export function* stepsTo(scheduler: Scheduler, limit: number, seq: number): Gene
 const QUIET_STEPS_MAX = 300;
 
 /** Yields single steps, up to the first that shows something other than timers and `hidden` kinds of message. */
-export function* stepsToNews(scheduler: Scheduler, hidden: ReadonlySet<number>): Generator<Window, void> {
+export function* stepsToNews(scheduler: Scheduler, hidden: ReadonlySet<number>): Generator<TimeSlice, void> {
   const { log, router } = scheduler;
   const { moving, held } = router.save().traffic;
   const kinds = new Map([...moving, ...held].map(({ packet, kind }) => [packet, kind]));

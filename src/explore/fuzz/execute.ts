@@ -34,8 +34,8 @@ const POLLS = 8;
 const POLLS_HEALED = 400;
 /** State limit of the linearizability check. Giving up is not a finding. */
 export const STATES_MAX = 5_000;
-/** The number of scheduler steps (`window` calls) between yields. */
-const WINDOWS = 500;
+/** The number of scheduler steps (`runNextSlice` calls) between yields. */
+const SLICES_PER_TURN = 500;
 
 export interface ExecutedRun {
   readonly violation: Violation | null;
@@ -146,18 +146,18 @@ class FuzzExecution {
         this.report(driver.violation);
         return false;
       }
-      if (turns % WINDOWS === 0) yield;
+      if (turns % SLICES_PER_TURN === 0) yield;
     }
     return true;
   }
 
   /** Runs until `limit` (µs) or the event limit. */
   *runUntil(limit: number): Generator<void> {
-    for (let windows = 1; !this.isTooLong; windows++) {
+    for (let slices = 1; !this.isTooLong; slices++) {
       // Shrinking can remove the command that leaves By hand, or make a step impossible.
       if (this.cluster.scheduler.awaitsStep) this.cluster.letRun();
-      if (!this.cluster.window(limit)) return;
-      if (windows % WINDOWS === 0) yield;
+      if (!this.cluster.runNextSlice(limit)) return;
+      if (slices % SLICES_PER_TURN === 0) yield;
     }
   }
 

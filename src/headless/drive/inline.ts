@@ -42,7 +42,7 @@ export function runTurn(cluster: InlineCluster, limit: number): boolean {
   const { log, refused } = cluster.scheduler;
   const [end, refusals] = [log.seq + TURN_WORK, refused.length];
   for (let slices = 0; log.seq + slices < end && refused.length === refusals; slices++)
-    if (!cluster.window(limit)) return false;
+    if (!cluster.runNextSlice(limit)) return false;
   // An interrupted trace ends between two steps.
   cluster.finishStep();
   return true;

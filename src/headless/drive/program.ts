@@ -34,7 +34,7 @@ export async function driveProgram(
       const limit = Math.min(until, cluster.now + Math.min(due, TURN_MAX_US));
       last = now;
       // Leave the loop regularly, so that Ctrl+C is handled even if a lock-step program is slow.
-      while (cluster.window(limit)) if (canWait && performance.now() > now + TURN_MS) break;
+      while (cluster.runNextSlice(limit)) if (canWait && performance.now() > now + TURN_MS) break;
       cluster.pump();
       forwardEvents();
 

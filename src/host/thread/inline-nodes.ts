@@ -1,6 +1,6 @@
 /** Runs all nodes inside the router's thread, with their disks in memory. */
 import type { NodeInspection } from '#engine/cluster/run.ts';
-import type { Scheduler, Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { Scheduler, TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import type { Programs } from '#kit/programs.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { InlineCluster } from '#simulator/inline.ts';
@@ -28,8 +28,8 @@ export class InlineNodes implements NodeHost {
     this.frames = observe ? new FrameSource(this.scheduler, run, resume?.world) : null;
   }
 
-  async execute(window: Window | null): Promise<void> {
-    this.executeNow(window);
+  async execute(slice: TimeSlice | null): Promise<void> {
+    this.executeNow(slice);
   }
 
   async fetchViews(nodes: ReadonlySet<NodeId>): Promise<void> {
@@ -41,8 +41,8 @@ export class InlineNodes implements NodeHost {
     return withNames(this.cluster.scheduler.header.names, () => this.cluster.inspect(node));
   }
 
-  protected executeNow(window: Window | null): void {
-    this.cluster.executeWindow(window);
-    for (const { node } of window?.batches ?? []) this.frames?.take({ node, view: null });
+  protected executeNow(slice: TimeSlice | null): void {
+    this.cluster.executeSlice(slice);
+    for (const { node } of slice?.batches ?? []) this.frames?.take({ node, view: null });
   }
 }

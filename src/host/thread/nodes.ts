@@ -1,5 +1,5 @@
 import type { NodeInspection } from '#engine/cluster/run.ts';
-import type { Scheduler, Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { Scheduler, TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import type { FrameSource } from '../frames.ts';
 import type { FromRouter, RouterWorkerData, ToNodes } from './messages.ts';
@@ -24,7 +24,7 @@ export interface NodeHost {
   /** Resolves when the nodes can take their first inputs. Absent for processes, which start at their first step. */
   start?(): Promise<void>;
   /** Runs and merges a time slice, if one is given. Then starts and stops nodes as the scheduler requires. */
-  execute(window: Window | null): Promise<void>;
+  execute(slice: TimeSlice | null): Promise<void>;
   /** Journals program output since the last call. @throws SystemFailure if a thread has failed meanwhile */
   collect?(): Promise<void>;
   /** Fetches the nodes' current views. Called once per frame rather than after every batch. */

@@ -1,5 +1,5 @@
 import { readEvents } from '#engine/cluster/events/event-log.ts';
-import type { Window } from '#engine/cluster/scheduler/scheduler.ts';
+import type { TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import type { Programs } from '#kit/programs.ts';
 import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
 import { programOf } from '#protocols/program/config.ts';
@@ -31,8 +31,8 @@ export class ProgramNodes extends InlineNodes {
     if (message.type === 'allow') this.program &&= { ...this.program, launch: message.launch };
   }
 
-  override async execute(window: Window | null): Promise<void> {
-    this.reporting(() => this.executeNow(window));
+  override async execute(slice: TimeSlice | null): Promise<void> {
+    this.reporting(() => this.executeNow(slice));
   }
 
   async collect(): Promise<void> {

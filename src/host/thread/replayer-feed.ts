@@ -17,7 +17,7 @@ const IN_FLIGHT_MAX = 4;
 const WAITING_MAX = 256;
 
 /** The boundary between two time slices at which a batch ends. */
-interface WindowBoundary {
+interface SliceBoundary {
   readonly mark: LogMark;
   readonly place: RunPlace;
   /** The journal's length at this point. */
@@ -29,9 +29,9 @@ export class ReplayerFeed {
   private readonly port: Port;
   private readonly scheduler: Scheduler;
   private readonly clock: () => number;
-  private lastSent: WindowBoundary;
-  private latest: WindowBoundary;
-  private waiting: WindowBoundary[] = [];
+  private lastSent: SliceBoundary;
+  private latest: SliceBoundary;
+  private waiting: SliceBoundary[] = [];
   private sent = 0;
   private taken = 0;
   private cutAt: number;
@@ -92,7 +92,7 @@ export class ReplayerFeed {
     this.port.postMessage(batch, batch.events === null ? [] : [batch.events.bytes.buffer as ArrayBuffer]);
   }
 
-  private here(): WindowBoundary {
+  private here(): SliceBoundary {
     const { log, journal, now } = this.scheduler;
     return { mark: log.mark(), place: { at: now, seq: log.seq }, commands: journal.length, digest: log.digest };
   }

@@ -6,9 +6,9 @@ import { whyAgainstRules } from '#engine/cluster/commands/challenge-rules.ts';
 import { CommandBug, CommandError } from '#engine/cluster/commands/command-error.ts';
 import { isHandCommand, type Command, type JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Playback } from '#engine/cluster/events/frames.ts';
-import { replayWindows, stepsTo, stepsToNews } from '#engine/cluster/replay.ts';
+import { replaySlices, stepsTo, stepsToNews } from '#engine/cluster/replay.ts';
 import type { RunPlace } from '#engine/cluster/run.ts';
-import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from '#engine/cluster/scheduler/scheduler.ts';
+import { IDLE_SLICES_MAX, type Scheduler, type TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import { refusalText } from '#engine/cluster/script/script.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
 import { frameIntervalMs, type FrameSource } from '../frames.ts';
@@ -105,9 +105,9 @@ export class RouterServer {
     await this.nodes.start?.();
     if (this.opensTrace) await this.journal.asOne(() => this.playTrace());
     while (this.scheduler.slotNext <= this.headStart) {
-      const window = this.scheduler.plan(HEAD_START_MAX_US, false);
-      if (window === null) break;
-      await this.runWindow(window);
+      const slice = this.scheduler.plan(HEAD_START_MAX_US, false);
+      if (slice === null) break;
+      await this.runSlice(slice);
       if (this.scheduler.violations.length > 0) break;
     }
     this.pacer.restart(this.playback.speed, this.scheduler.now);
@@ -121,7 +121,7 @@ export class RouterServer {
       await this.sendFrame();
       idle = ran && this.scheduler.log.seq === before ? idle + 1 : 0;
       // Sleep when idle: with every node down, the client's retries would otherwise race through years of virtual time.
-      if (ran && idle <= IDLE_WINDOWS_MAX) continue;
+      if (ran && idle <= IDLE_SLICES_MAX) continue;
       await this.sleep();
       // Catch up on the time slept, so that a request takes effect at the current virtual time.
       if (this.requests.length > 0) await this.keepPace();
@@ -133,11 +133,11 @@ export class RouterServer {
     if (!this.playback.playing) return false;
     const { scheduler } = this;
     const stop = Math.min(this.nextStop, this.pauseAt > scheduler.now ? this.pauseAt : Infinity);
-    const window = scheduler.plan(Math.min(stop, this.pacer.limit(scheduler.now)), false);
-    if (window !== null) await this.runWindow(window);
+    const slice = scheduler.plan(Math.min(stop, this.pacer.limit(scheduler.now)), false);
+    if (slice !== null) await this.runSlice(slice);
     await this.finishTrace();
     if (scheduler.now >= stop || scheduler.awaitsStep) this.pause();
-    return window !== null;
+    return slice !== null;
   }
 
   /** Collects programs' output, and answers pending requests. @returns whether there were any requests */
@@ -252,9 +252,9 @@ export class RouterServer {
     const { log } = this.scheduler;
     let framed = log.seq;
     while (this.scheduler.violations.length <= violationsMax) {
-      const window = this.scheduler.plan(until, false);
-      if (window === null) break;
-      await this.runWindow(window);
+      const slice = this.scheduler.plan(until, false);
+      if (slice === null) break;
+      await this.runSlice(slice);
       if (log.seq - framed < eventsPerFrame) continue;
       framed = log.seq;
       await this.sendFrame();
@@ -264,17 +264,17 @@ export class RouterServer {
 
   /** Replays a journal up to `end`. @returns a description of the divergence, or `null` if the replay was exact */
   private async replay(journal: readonly JournalEntry[], end: RunPlace): Promise<string | null> {
-    const windows = replayWindows(this.scheduler, journal, end);
+    const slices = replaySlices(this.scheduler, journal, end);
     for (;;) {
-      const { done, value } = windows.next();
+      const { done, value } = slices.next();
       if (done === true) return value;
-      await (value === null ? this.nodes.execute(null) : this.runWindow(value));
+      await (value === null ? this.nodes.execute(null) : this.runSlice(value));
     }
   }
 
   private async finishStep(): Promise<void> {
-    for (let window = this.scheduler.planByHand(); window !== null; window = this.scheduler.planByHand())
-      await this.runWindow(window);
+    for (let slice = this.scheduler.planByHand(); slice !== null; slice = this.scheduler.planByHand())
+      await this.runSlice(slice);
   }
 
   /** By hand, runs the commands of a challenge that are due, which the player must not get ahead of. */
@@ -290,9 +290,9 @@ export class RouterServer {
     if (opening < 0) return;
     const hasBegun = () => scheduler.journal.some(({ scripted }) => scripted === opening);
     while (scheduler.hand !== null || !hasBegun()) {
-      const window = scheduler.plan(1, true);
-      if (window === null) return;
-      await this.runWindow(window);
+      const slice = scheduler.plan(1, true);
+      if (slice === null) return;
+      await this.runSlice(slice);
     }
   }
 
@@ -300,9 +300,9 @@ export class RouterServer {
   private async finishTrace(): Promise<void> {
     const { scheduler } = this;
     while (scheduler.hand !== null) {
-      const window = scheduler.plan(scheduler.now + 1, true);
-      if (window === null) return;
-      await this.runWindow(window);
+      const slice = scheduler.plan(scheduler.now + 1, true);
+      if (slice === null) return;
+      await this.runSlice(slice);
     }
   }
 
@@ -327,7 +327,7 @@ export class RouterServer {
       : hidden === undefined
         ? stepsTo(this.scheduler, Infinity, log.seq + 1)
         : stepsToNews(this.scheduler, new Set(hidden));
-    for (const window of steps) await this.runWindow(window);
+    for (const slice of steps) await this.runSlice(slice);
   }
 
   private pause(): void {
@@ -340,8 +340,8 @@ export class RouterServer {
     this.dirty = true;
   }
 
-  private async runWindow(window: Window): Promise<void> {
-    await this.nodes.execute(window);
+  private async runSlice(slice: TimeSlice): Promise<void> {
+    await this.nodes.execute(slice);
     this.dirty = true;
     this.reportRefused();
     if (this.pauses.isDue() && this.playback.playing) this.pause();

@@ -2,7 +2,7 @@ import { createMonitor } from '#check/monitor.ts';
 import type { NodeInspection } from '#engine/cluster/run.ts';
 import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
 import type { HostOperation } from '#engine/cluster/scheduler/node-state.ts';
-import { Scheduler, type Window } from '#engine/cluster/scheduler/scheduler.ts';
+import { Scheduler, type TimeSlice } from '#engine/cluster/scheduler/scheduler.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import { FrameSource } from '../frames.ts';
 import { BatchExchange } from './exchange.ts';
@@ -65,11 +65,11 @@ export class ThreadNodes implements NodeHost {
     await Promise.all([...this.running(), this.executeOperations()]);
   }
 
-  async execute(window: Window | null): Promise<void> {
-    if (window !== null) {
-      const outputs = await this.exchange.run(window.batches, this.links, this.late);
+  async execute(slice: TimeSlice | null): Promise<void> {
+    if (slice !== null) {
+      const outputs = await this.exchange.run(slice.batches, this.links, this.late);
       this.assertWorking();
-      this.scheduler.merge(window, outputs);
+      this.scheduler.merge(slice, outputs);
       if (this.frames !== null) for (const output of outputs) this.frames.take(output);
     }
     if (this.scheduler.operations.length > 0) await this.executeOperations();

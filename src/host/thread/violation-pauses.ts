@@ -60,8 +60,9 @@ export class ViolationPauses {
     if (finish(replayTo(copy, journal, null)) !== null) return false;
     const last = header.script!.reduce((latest, one) => ('at' in one ? Math.max(latest, one.at) : latest), now);
     // Count time slices too, because they pass without events while every node is down.
-    for (let windows = 0; !hasHarm(copy.scheduler, this.#seen); windows++)
-      if (Math.max(windows, copy.scheduler.log.seq) > EVENTS_MAX || !copy.window(last + AFTER_SCRIPT_US)) return false;
+    for (let slices = 0; !hasHarm(copy.scheduler, this.#seen); slices++)
+      if (Math.max(slices, copy.scheduler.log.seq) > EVENTS_MAX || !copy.runNextSlice(last + AFTER_SCRIPT_US))
+        return false;
     return true;
   }
 }

@@ -60,7 +60,7 @@ export interface Rules<Slot, Message extends RulesMessage> {
   describe(message: Message): string;
 }
 
-export function protocolOf<Slot, Message extends RulesMessage>(
+export function protocolFromRules<Slot, Message extends RulesMessage>(
   rules: Rules<Slot, Message>,
 ): Protocol<RulesState<Slot>, Message, RulesConfig, RulesRequest> {
   const { name, title, meaning, slotName, messages, settings } = rules;

@@ -8,7 +8,7 @@ import { nextFloat, nextInteger } from '#util/random.ts';
 import { between } from '#kit/config/sample.ts';
 import { defineSettings } from '#kit/config/table.ts';
 import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '#kit/protocol.ts';
-import { namesOf, protocolOf, type Rules } from '#kit/rules/rules.ts';
+import { namesOf, protocolFromRules, type Rules } from '#kit/rules/rules.ts';
 import type { Turn } from '#kit/rules/turn.ts';
 
 type Outcome = 'commit' | 'abort';
@@ -189,4 +189,4 @@ export const rules: Rules<TwoPhaseTransaction, TwoPhaseMessage> = {
   describe: ({ slot, value }) => `"${value}" (transaction ${slot})`,
 };
 
-export const twophase = protocolOf(rules);
+export const twophase = protocolFromRules(rules);

@@ -49,7 +49,7 @@ export function playIdle(header: ChallengeHeader): IdleRun {
   let isRunning = true;
   for (let slices = 0; isRunning && log.seq + slices <= (goal.isDecided ? DECIDED_WORK_MAX : WORK_MAX); slices++) {
     if (cluster.scheduler.awaitsStep) cluster.letRun();
-    isRunning = cluster.window(header.challenge.until);
+    isRunning = cluster.runNextSlice(header.challenge.until);
     observe();
   }
   goal.checkReplies();

@@ -7,7 +7,7 @@ import { whyAgainstRules } from '#engine/cluster/commands/challenge-rules.ts';
 import type { DigestMark } from '#engine/cluster/events/digest.ts';
 import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
 import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { windowsTo } from '#engine/cluster/replay.ts';
+import { slicesTo } from '#engine/cluster/replay.ts';
 import type { RunPlace, Run } from '#engine/cluster/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { InlineCluster } from '#simulator/inline.ts';
@@ -111,8 +111,8 @@ export class Judge {
   /** Replays up to `place`, and returns whether the replay matches it exactly. */
   *#reach(place: RunPlace): Generator<void, boolean> {
     const { scheduler } = this.#cluster;
-    for (const window of windowsTo(scheduler, place)) {
-      this.#cluster.executeWindow(window);
+    for (const slice of slicesTo(scheduler, place)) {
+      this.#cluster.executeSlice(slice);
       this.#slices++;
       this.#observe();
       yield;
@@ -128,7 +128,7 @@ export class Judge {
    */
   #runScripted({ at, command }: JournalEntry): boolean {
     const { scheduler } = this.#cluster;
-    this.#cluster.executeWindow(scheduler.plan(at + 1, true));
+    this.#cluster.executeSlice(scheduler.plan(at + 1, true));
     this.#observe();
     if (sameJson(scheduler.journal[this.#executed]?.command, command)) return true;
     return this.#reject('damaged', `"${command.type}" at ${this.#time} is not the challenge’s scripted command`);

@@ -118,7 +118,7 @@ class Player {
       const enters = command.type === 'by-hand' && command.on;
       // The window opens with the nodes started.
       if (late === 'all' || (enters && (late === 'by-hand' || at === 0))) this.#settle();
-      while (scheduler.isScriptDue()) this.#cluster.executeWindow(scheduler.plan(at + 1, true));
+      while (scheduler.isScriptDue()) this.#cluster.executeSlice(scheduler.plan(at + 1, true));
       if (scheduler.hand !== null) this.#settle();
       const obstacle = this.#give(command);
       // As in any scenario, an impossible command is skipped, and an impossible step ends the run.
@@ -199,7 +199,7 @@ class Player {
   *#runUntil(limit: number): Generator<void, void> {
     const { log } = this.#cluster.scheduler;
     // Twice the limit, because the judge may need fewer slices, and it is the judge that must give up.
-    while (log.seq + this.#slices++ <= 2 * this.#workMax && this.#cluster.window(limit)) yield;
+    while (log.seq + this.#slices++ <= 2 * this.#workMax && this.#cluster.runNextSlice(limit)) yield;
   }
 }
 

@@ -198,7 +198,7 @@ class StepRehearsal {
 
   #runFor(field: string, us: number): void {
     const { cluster } = this.#observed;
-    for (const limit = cluster.now + us; cluster.window(limit);) this.#read(field);
+    for (const limit = cluster.now + us; cluster.runNextSlice(limit);) this.#read(field);
     this.#read(field);
   }
 

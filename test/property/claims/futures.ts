@@ -87,7 +87,7 @@ function leftAlone(scene: AuditScene): Future {
     const thaws = [...scene.ledger.servers.values()].map(({ frozenUntil }) => frozenUntil);
     const until = Math.min(cluster.now + AHEAD.us, ...thaws.filter((at) => at > scene.world.at));
     const last = cluster.scheduler.log.seq + AHEAD.events;
-    while (cluster.now < until && cluster.scheduler.log.seq < last && cluster.window(until));
+    while (cluster.now < until && cluster.scheduler.log.seq < last && cluster.runNextSlice(until));
     future.catchUp();
     return future;
   });

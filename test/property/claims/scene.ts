@@ -57,7 +57,7 @@ export class AuditScene {
     let continues = true;
     while (continues && log.seq < world.seq + events) {
       const wasInStep = Boolean(cluster.scheduler.hand?.turn);
-      continues = cluster.window(until);
+      continues = cluster.runNextSlice(until);
       if (stopsAtStep && wasInStep && !cluster.scheduler.hand?.turn) break;
     }
     for (const event of readEvents(log.since(this.#mark)!)) {

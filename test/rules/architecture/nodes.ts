@@ -154,7 +154,7 @@ export const nodes: RuleTable = {
       edit: ['backendAt) >= until', 'backendAt) > until'],
       test: [
         'unit/simulator/runner/runner.test.ts',
-        'a node runner fires timers on time, including those set in the same window, but not at its end',
+        'a node runner fires timers on time, including those set in the same slice, but not at its end',
       ],
     },
     {

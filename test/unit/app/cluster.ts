@@ -83,7 +83,7 @@ export class TestCluster implements ClusterHandle {
   async step(due: boolean, hidden?: readonly number[]): Promise<void> {
     if (due) while (this.engine.step(this.engine.now + 1));
     else if (hidden)
-      for (const window of stepsToNews(this.engine.scheduler, new Set(hidden))) this.engine.executeWindow(window);
+      for (const slice of stepsToNews(this.engine.scheduler, new Set(hidden))) this.engine.executeSlice(slice);
     else this.engine.step();
     this.playback = { ...this.playback, playing: false };
     this.changed();

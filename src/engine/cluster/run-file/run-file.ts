@@ -159,8 +159,8 @@ export function runFileText(file: RunFile): string {
   const version2Fields = [
     ...(file.about ? [`"about": ${JSON.stringify(file.about)}`] : []),
     ...(tree === undefined ? [] : treeFields(tree, others)),
-    ...(stage.length === 0 ? [] : [`"stage": ${listText(stage)}`]),
-    ...(notes.length === 0 ? [] : [`"notes": ${listText(notes)}`]),
+    ...(stage.length === 0 ? [] : [`"stage": ${jsonListText(stage)}`]),
+    ...(notes.length === 0 ? [] : [`"notes": ${jsonListText(notes)}`]),
   ];
   // Write version 1 if an older Synod can read the file. A higher version makes that Synod ask for an update.
   const fields = [
@@ -169,14 +169,14 @@ export function runFileText(file: RunFile): string {
     `"app": ${JSON.stringify(app)}`,
     `"title": ${JSON.stringify(title)}`,
     `"header": {\n${header.join(',\n')}\n  }`,
-    ...(script.length === 0 ? [] : [`"script": ${listText(script)}`]),
-    `"commands": ${listText(commands)}`,
+    ...(script.length === 0 ? [] : [`"script": ${jsonListText(script)}`]),
+    `"commands": ${jsonListText(commands)}`,
     `"end": ${JSON.stringify(end)}`,
     `"digest": ${JSON.stringify(digest)}`,
-    ...(marks.length === 0 ? [] : [`"marks": ${listText(thinMarks(marks))}`]),
+    ...(marks.length === 0 ? [] : [`"marks": ${jsonListText(thinMarks(marks))}`]),
     ...(expect === null ? [] : [`"expect": ${JSON.stringify(expect)}`]),
     ...version2Fields,
-    ...(output.length === 0 ? [] : [`"output": ${listText(output)}`]),
+    ...(output.length === 0 ? [] : [`"output": ${jsonListText(output)}`]),
   ];
   const text = `{\n${fields.map((field) => `  ${field}`).join(',\n')}\n}\n`;
   if (text.length > bytesMaxOf(text)) throw new Refusal(tooLargeText(text.length, bytesMaxOf(text)));
@@ -216,7 +216,7 @@ function engineOf(given: unknown): number {
 function treeFields(tree: BranchTree, split: ReturnType<typeof otherBranchesOf>): string[] {
   const front = tree.branches.find(({ id }) => id === tree.front)!;
   const lone = branchInfoOf(singleBranchTree(front.run, front.end, null).branches[0]!);
-  const nested = (list: readonly unknown[]): string => listText(list).replaceAll('\n', '\n  ');
+  const nested = (list: readonly unknown[]): string => jsonListText(list).replaceAll('\n', '\n  ');
   const others = split.map(({ head, commands, output }) => {
     const packed = output.length === 0 ? '' : `,"output":${nested(output)}`;
     return `    ${JSON.stringify(head).slice(0, -1)},"commands":${nested(commands)}${packed}}`;
@@ -317,7 +317,7 @@ function thinMarks(marks: readonly DigestMark[]): readonly DigestMark[] {
   return every <= 1 ? marks : marks.filter((_mark, index) => index % every === 0);
 }
 
-export function listText(list: readonly unknown[]): string {
+export function jsonListText(list: readonly unknown[]): string {
   return list.length === 0 ? '[]' : `[\n${list.map((item) => `    ${JSON.stringify(item)}`).join(',\n')}\n  ]`;
 }
 

@@ -125,7 +125,7 @@ export function checkEntry(
   if (!checkOrder(checker, entry, path, before)) return null;
   const { scripted, refused } = entry;
   // A command refused for lack of a leader still holds the leader placeholder.
-  const command = checkCommand(checker, entry.command, [...path, 'command'], header, refused);
+  const command = checkSavedCommand(checker, entry.command, [...path, 'command'], header, refused);
   if (command === null) return null;
   if (scripted === undefined && refused !== undefined) {
     return checker.addProblem([...path, 'refused'], 'only a command of the script can be refused');
@@ -143,7 +143,7 @@ export function checkEntry(
 }
 
 /** Validates a command; null if invalid. @param scripted whether it may use the leader placeholder */
-export function checkCommand(
+export function checkSavedCommand(
   checker: FileChecker,
   given: unknown,
   path: FieldPath,

@@ -5,7 +5,7 @@ import type { Pattern } from '../script/patterns.ts';
 import type { RunHeader } from '../run.ts';
 import type { ScriptedCommand, Trigger } from '../script/scripted.ts';
 import { isFields, type FileChecker } from './checker.ts';
-import { canNodeExist, checkCommand, noNodeText, RUN_TIME_MAX_US } from './schema.ts';
+import { canNodeExist, checkSavedCommand, noNodeText, RUN_TIME_MAX_US } from './schema.ts';
 
 type FieldPath = readonly PropertyKey[];
 
@@ -75,12 +75,12 @@ function checkScripted(
   if (isFields(given) && 'when' in given) {
     const scripted = checker.parse(conditionalSchema, given, path);
     if (scripted === null || !checkCondition(checker, scripted.when, [...path, 'when', 'pattern'], header)) return null;
-    const command = checkCommand(checker, scripted.command, [...path, 'command'], header, true);
+    const command = checkSavedCommand(checker, scripted.command, [...path, 'command'], header, true);
     return command === null ? null : { when: scripted.when, command };
   }
   const scripted = checker.parse(timedSchema, given, path);
   if (scripted === null) return null;
-  const command = checkCommand(checker, scripted.command, [...path, 'command'], header, true);
+  const command = checkSavedCommand(checker, scripted.command, [...path, 'command'], header, true);
   return command === null ? null : { at: scripted.at, command };
 }
 

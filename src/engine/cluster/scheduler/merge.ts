@@ -34,7 +34,7 @@ import { isBreakNotice } from '../../network/connection.ts';
 import type { Packet } from '../../network/packet.ts';
 import type { Cluster } from '../cluster.ts';
 import { fireRouterTimer, logRouterEvents } from './transport.ts';
-import type { Window } from './scheduler-state.ts';
+import type { TimeSlice } from './scheduler-state.ts';
 
 interface Cursor {
   readonly state: NodeState;
@@ -44,14 +44,14 @@ interface Cursor {
   at: number;
 }
 
-export function mergeOutputs(cluster: Cluster, window: Window, outputs: readonly NodeOutput[]): void {
+export function mergeOutputs(cluster: Cluster, slice: TimeSlice, outputs: readonly NodeOutput[]): void {
   const cursors: Cursor[] = [];
   for (const output of outputs) {
     const state = cluster.stateOf(output.node);
     state.nextDue = output.nextDue;
     state.blockedUntil = output.blockedUntil;
     state.busy = output.busy;
-    const cursor = { state, reader: new Reader(output.bytes), type: 0, at: window.from };
+    const cursor = { state, reader: new Reader(output.bytes), type: 0, at: slice.from };
     advance(cursor);
     cursors.push(cursor);
   }
@@ -64,12 +64,12 @@ export function mergeOutputs(cluster: Cluster, window: Window, outputs: readonly
       }
     }
     // Deliverable packets have already gone to their nodes, so any packet still due is lost.
-    const packet = window.single ? undefined : cluster.router.next();
-    const nextAt = Math.min(window.until - 1, first?.at ?? Infinity, packet?.time ?? Infinity);
-    if (!window.single && fireRouterTimer(cluster, nextAt)) continue;
+    const packet = slice.single ? undefined : cluster.router.next();
+    const nextAt = Math.min(slice.until - 1, first?.at ?? Infinity, packet?.time ?? Infinity);
+    if (!slice.single && fireRouterTimer(cluster, nextAt)) continue;
     if (
       packet !== undefined &&
-      packet.time < window.until &&
+      packet.time < slice.until &&
       (first === null || packet.time < first.at || (packet.time === first.at && packet.place < first.state.node))
     ) {
       assert(
@@ -80,7 +80,7 @@ export function mergeOutputs(cluster: Cluster, window: Window, outputs: readonly
       cluster.lose(packet);
     } else if (first !== null) {
       assert(first.at >= cluster.log.at, 'steps are merged in the order of time');
-      assert(first.at < window.until, 'a node steps only within its slice');
+      assert(first.at < slice.until, 'a node steps only within its slice');
       mergeStep(cluster, first);
       advance(first);
     } else break;

@@ -10,7 +10,7 @@ import type { RetirementsState } from '../members/retirements.ts';
 import type { ScriptState } from '../script/script.ts';
 
 /** An interval [from, until) of virtual time, with a batch for each node that has something to do in it. */
-export interface Window {
+export interface TimeSlice {
   readonly from: number;
   readonly until: number;
   readonly single: boolean;

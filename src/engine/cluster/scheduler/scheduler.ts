@@ -1,7 +1,7 @@
 /**
  * The scheduler: conservative parallel discrete-event simulation (Chandy & Misra 1979; Bryant 1977).
  *
- * Within a slice of virtual time (`Window`) no longer than the minimum latency, nodes cannot affect each other. So they
+ * Within a `TimeSlice` of virtual time no longer than the minimum latency, nodes cannot affect each other. So they
  * run in parallel, each on one batch of inputs, and their outputs are merged in the order (time, node, position in the
  * output) before the network draws loss and latency. The events do not depend on the slices' length.
  *
@@ -43,7 +43,7 @@ import {
   type NodeState,
 } from './node-state.ts';
 import { actorsOf, type RunHeader } from '../run.ts';
-import type { SchedulerStart, SchedulerState, Window } from './scheduler-state.ts';
+import type { SchedulerStart, SchedulerState, TimeSlice } from './scheduler-state.ts';
 import { requestText } from '../events/request-text.ts';
 import { retirementTurn } from '../members/retire.ts';
 import { Retirements } from '../members/retirements.ts';
@@ -56,11 +56,11 @@ import type { HandState } from '../hand/hand-state.ts';
 import { afterCrash } from '../hand/standings.ts';
 import { stopTurn } from '../commands/stop.ts';
 
-export type { SchedulerStart, SchedulerState, Window } from './scheduler-state.ts';
+export type { SchedulerStart, SchedulerState, TimeSlice } from './scheduler-state.ts';
 import { beat } from '#util/pulse.ts';
 
 /** Number of consecutive slices of virtual time without events after which the run counts as idle. */
-export const IDLE_WINDOWS_MAX = 100;
+export const IDLE_SLICES_MAX = 100;
 
 export class Scheduler implements Cluster {
   readonly header: RunHeader;
@@ -181,7 +181,7 @@ export class Scheduler implements Cluster {
    * advances `now` to `limit`; By hand, `now` never advances. A slice that involves no node has no batches. The host must complete `operations` first.
    * @param single plan only one node step or one network event
    */
-  plan(limit: number, single: boolean): Window | null {
+  plan(limit: number, single: boolean): TimeSlice | null {
     beat();
     if (this.hand !== null) return this.now < limit ? (this.planByHand() ?? this.planScriptByHand()) : null;
     for (;;) {
@@ -215,11 +215,11 @@ export class Scheduler implements Cluster {
           continue;
         }
         if (this.queueAtBlockedNode(at)) continue;
-        return this.singleWindow(at);
+        return this.singleSlice(at);
       }
       const until = Math.min(at + this.router.latencyMin, limit, this.nextTurnAt, this.script.next());
       assert(until > at, 'a time slice is not empty');
-      return this.fullWindow(at, until);
+      return this.fullSlice(at, until);
     }
   }
 
@@ -227,10 +227,10 @@ export class Scheduler implements Cluster {
    * By hand, plans the next node step or move that the commands so far have caused. Hosts run these to the end before
    * and after each command. @returns `null` if there is none, or if the run is not By hand
    */
-  planByHand(): Window | null {
+  planByHand(): TimeSlice | null {
     if (this.hand === null) return null;
     const at = this.now;
-    const done: Window = { from: at, until: at, single: true, batches: [] };
+    const done: TimeSlice = { from: at, until: at, single: true, batches: [] };
     const told = this.nodeList.find(({ control }) => control !== null);
     if (told !== undefined) {
       const head = { from: at, until: at + 1, single: true };
@@ -239,7 +239,7 @@ export class Scheduler implements Cluster {
     deliverBreaksNow(this);
     do if (this.loseNextPacket(at)) return done;
     while (this.queueAtBlockedNode(at));
-    if (this.isAnythingDue()) return this.singleWindow(at);
+    if (this.isAnythingDue()) return this.singleSlice(at);
     if (this.hand.turn === null) return null;
     // Make moves until one has a result, because a replay gives up after many slices without events.
     const { seq } = this.log;
@@ -248,7 +248,7 @@ export class Scheduler implements Cluster {
     return done;
   }
 
-  private planScriptByHand(): Window | null {
+  private planScriptByHand(): TimeSlice | null {
     if (!this.isScriptDue()) return null;
     this.script.runNext(this.log, (command, index) => this.tryScripted(command, index));
     if (this.isAtImpossibleStep) this.script.skipTrace(this.now);
@@ -282,9 +282,9 @@ export class Scheduler implements Cluster {
   }
 
   /** Merges the nodes' outputs for a time slice into the event log. The outputs may be in any order. */
-  merge(window: Window, outputs: readonly NodeOutput[]): void {
-    mergeOutputs(this, window, outputs);
-    if (!window.single) this.now = Math.max(this.now, window.until);
+  merge(slice: TimeSlice, outputs: readonly NodeOutput[]): void {
+    mergeOutputs(this, slice, outputs);
+    if (!slice.single) this.now = Math.max(this.now, slice.until);
   }
 
   stepDone(): void {
@@ -501,7 +501,7 @@ export class Scheduler implements Cluster {
     }
   }
 
-  private singleWindow(at: number): Window {
+  private singleSlice(at: number): TimeSlice {
     const packet = this.router.next();
     const receiver = packet !== undefined && packet.time <= at ? packet.to : Infinity;
     const state = this.nodeList.find((one) => one.node === receiver || nodeNext(one, this.now) <= at);
@@ -515,7 +515,7 @@ export class Scheduler implements Cluster {
     return { from: at, until: at + 1, single: true, batches: [batch] };
   }
 
-  private fullWindow(from: number, until: number): Window {
+  private fullSlice(from: number, until: number): TimeSlice {
     let undeliverable: Packet[] | null = null;
     for (let packet = this.router.next(); packet !== undefined && packet.time < until; packet = this.router.next()) {
       this.router.takeNext();

@@ -60,7 +60,7 @@ export class ComparedCluster {
   /** Runs all events before `at`, µs. */
   runUntil(at: number): void {
     const { log } = this.cluster.scheduler;
-    while (this.cluster.window(at)) if (log.seq - this.mark.seq > BATCH_EVENTS) this.takeEvents();
+    while (this.cluster.runNextSlice(at)) if (log.seq - this.mark.seq > BATCH_EVENTS) this.takeEvents();
     this.takeEvents();
   }
 

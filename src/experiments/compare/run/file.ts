@@ -5,7 +5,7 @@ import { FileChecker, isFields } from '#engine/cluster/run-file/checker.ts';
 import { runFileError } from '#engine/cluster/run-file/error.ts';
 import { linesOf, readJson } from '#engine/cluster/run-file/json.ts';
 import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#engine/cluster/run-file/notes.ts';
-import { listText, runFileAt, runFileText, withoutBom, type RunFile } from '#engine/cluster/run-file/run-file.ts';
+import { jsonListText, runFileAt, runFileText, withoutBom, type RunFile } from '#engine/cluster/run-file/run-file.ts';
 import { RUN_FILE_BYTES_MAX, tooLargeText } from '#engine/cluster/run-file/size.ts';
 import { ABOUT_MAX, appSchema, RUN_COMMANDS_MAX, titleSchema, versionSchema } from '#engine/cluster/run-file/schema.ts';
 import { COMPARISON_FORMAT, newerVersionText } from '#engine/cluster/run-file/versions.ts';
@@ -51,7 +51,7 @@ export function comparisonFileText({ notes, clusters, ...head }: ComparisonFile)
     ...Object.entries({ synod: 'comparison', version: COMPARISON_FORMAT.version, ...head }).map(
       ([key, value]) => `"${key}": ${JSON.stringify(value)}`,
     ),
-    `"notes": ${listText(notes)}`,
+    `"notes": ${jsonListText(notes)}`,
     `"clusters": [\n${runs.join(',\n')}\n  ]`,
   ];
   const text = `{\n  ${fields.join(',\n  ')}\n}\n`;

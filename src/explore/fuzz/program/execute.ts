@@ -139,7 +139,7 @@ class LockStepRun extends JudgedRun {
     const { cluster, places } = this;
     while (this.found === null && places.length < STEPS_MAX) {
       const stop = this.fuzzed.keepsOrder ? Math.min(limit, keepOrder(cluster)) : limit;
-      if (cluster.window(stop)) this.mark(cluster.scheduler.log.at);
+      if (cluster.runNextSlice(stop)) this.mark(cluster.scheduler.log.at);
       else if (stop === limit) return true;
     }
     return false;

@@ -15,7 +15,7 @@ import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
 import type { LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';
-import { readStep, type ReadStep } from './read-step.ts';
+import { readLoggedStep, type ReadStep } from './read-step.ts';
 
 export interface LineText {
   /** The role that took the step; '' for an act. */
@@ -133,7 +133,7 @@ export class LineWriter {
   #step(line: LogLine, rows: readonly LogRow[], { servers }: LineContext, moment: number): LineText {
     const node = line.node!;
     const narrator = this.#narrators(node);
-    const step = readStep(this.#protocol, node, rows);
+    const step = readLoggedStep(this.#protocol, node, rows);
     // What a program prints is the user's own text.
     const stored = faceOf(this.#protocol).isOpaque ? namedText : plainText;
     const notes = step.effects.flatMap((effect) =>

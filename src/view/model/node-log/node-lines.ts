@@ -4,7 +4,7 @@ import type { Recall } from '#kit/face/narrator.ts';
 import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
 import type { LineKind, LogLine } from './line.ts';
 import type { FullNarrator } from './narrators.ts';
-import { readStep, type ReadStep } from './read-step.ts';
+import { readLoggedStep, type ReadStep } from './read-step.ts';
 
 /** A longer stretch of gossip, or a longer count, gets another line, so that each can be unfolded. */
 const GOSSIP_EVENTS_MAX = 200;
@@ -48,7 +48,7 @@ export class NodeLines {
   take(rows: LogRow[]): LogLine {
     const { event } = rows[0]!;
     if (event.type === 'start') this.forget();
-    const step = readStep(this.#protocol, this.#node, rows);
+    const step = readLoggedStep(this.#protocol, this.#node, rows);
     const line =
       event.type === 'synced' || event.type === 'syncing' ? this.#synced(rows, step) : this.#place(rows, step);
     for (const row of rows) if (row.event.type === 'save') this.#saves.push(line);
@@ -168,7 +168,7 @@ export class NodeLines {
     }
     // A leader sends its entries before its own disk has them, so what follows the sync is another step.
     if (saver.rows.some((row) => row.event.type === 'send')) return this.#place(rows, step);
-    const whole = readStep(this.#protocol, this.#node, [...saver.rows, ...rows]);
+    const whole = readLoggedStep(this.#protocol, this.#node, [...saver.rows, ...rows]);
     const after = this.#narrator.recall(whole, saver.before);
     if (saver === this.latest) this.#known = after;
     return this.#tell(rows, whole, saver.before, after, saver);

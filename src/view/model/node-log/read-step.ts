@@ -21,7 +21,7 @@ interface SentPackets {
 const LOOK_BACK = 8;
 
 /** @param rows counted inputs, then the step's input, then its effects, also those that waited for a disk */
-export function readStep(protocol: AnyProtocol, node: NodeId, rows: readonly LogRow[]): ReadStep {
+export function readLoggedStep(protocol: AnyProtocol, node: NodeId, rows: readonly LogRow[]): ReadStep {
   let input: StepInput<unknown> = { type: 'other' };
   const [heard, sent, saved]: [Heard<unknown>[], SentPackets[], Saved[]] = [[], [], []];
   const [effects, replies]: [RecordedEffect[], Reply[]] = [[], []];

@@ -18,7 +18,7 @@ export interface VoteLine {
   readonly straight: boolean;
 }
 
-export function threadsOf(cards: readonly NodeCard[]): readonly VoteLine[] {
+export function voteLinesOf(cards: readonly NodeCard[]): readonly VoteLine[] {
   return cards.flatMap(({ node, boundBy, proposalInk, votedFor }) => [
     ...(boundBy === 0 ? [] : [{ from: boundBy, to: node, ink: proposalInk, straight: false }]),
     ...(votedFor === 0 ? [] : [{ from: node, to: votedFor, ink: `--node-${votedFor}`, straight: true }]),

@@ -13,7 +13,7 @@ import { islandKey, type StageLayout } from '../layout/layout.ts';
 import { HIGHEST_ACTOR, NodeMotion } from '../layout/motion.ts';
 import { shoreAround, shorePath } from '../layout/shore.ts';
 import { LinkPainter } from '../paint/paint-links.ts';
-import { paintThreads, threadsOf } from '../paint/paint-threads.ts';
+import { paintThreads, voteLinesOf } from '../paint/paint-threads.ts';
 import { paletteOf } from '../paint/palette.ts';
 import { SvgContext } from '../paint/svg-context.ts';
 import { queueEndOf, queueLengths, visibleProgress } from '../queues.ts';
@@ -51,7 +51,7 @@ export function drawGround(scene: StageScene, { motion }: SettledLayout, hidden:
   const { world, islands, cards, focus } = scene;
   const links = new SvgContext();
   new LinkPainter().paint(links, { ...NO_GESTURE, world, motion, hidden, now: focus.now }, palette);
-  if (!world.byHand) paintThreads(links, { world, motion, threads: threadsOf(cards) }, palette);
+  if (!world.byHand) paintThreads(links, { world, motion, threads: voteLinesOf(cards) }, palette);
   const able = islands.map(({ status }) => status.able).join();
   return [
     ['islands', able, () => drawIslands(scene)],

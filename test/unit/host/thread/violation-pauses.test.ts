@@ -22,7 +22,7 @@ it.each(Object.entries(STALE))('%s pauses at the reply %s, also after a fork', (
     cluster.runUntil(from);
     const pauses = new ViolationPauses(cluster.scheduler);
     const repliesAtPauses = [];
-    for (let { seq } = cluster.scheduler.log; cluster.window(until!); { seq } = cluster.scheduler.log)
+    for (let { seq } = cluster.scheduler.log; cluster.runNextSlice(until!); { seq } = cluster.scheduler.log)
       if (pauses.isDue())
         repliesAtPauses.push(
           eventsOf(cluster.scheduler.log)
@@ -41,7 +41,7 @@ it.each(others)('the story %s pauses once if it is unsafe, at the violation that
   const pauses = new ViolationPauses(cluster.scheduler);
   const paused: number[] = [];
   const found: { check: string; at: number }[] = [];
-  while (cluster.window(until!)) {
+  while (cluster.runNextSlice(until!)) {
     for (const { check } of cluster.scheduler.violations.slice(found.length)) found.push({ check, at: cluster.now });
     if (pauses.isDue()) paused.push(cluster.now);
   }

@@ -16,7 +16,7 @@ commands: [{ at: 1 ms, type: configure, config: { ${change} } }]`;
 function played(text: string, engine = ENGINE_VERSION) {
   const { header } = scenarioRun(parseScenario(text, 'a.yaml'), 1);
   const cluster = new InlineCluster({ ...header, engine });
-  while (cluster.window(2_000));
+  while (cluster.runNextSlice(2_000));
   return cluster.scheduler;
 }
 

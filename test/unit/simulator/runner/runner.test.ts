@@ -78,7 +78,7 @@ describe('a node runner', () => {
     expect(output.nextDue).toBe(Infinity);
   });
 
-  it('a node runner fires timers on time, including those set in the same window, but not at its end', () => {
+  it('a node runner fires timers on time, including those set in the same slice, but not at its end', () => {
     expect(
       story([
         'timer',

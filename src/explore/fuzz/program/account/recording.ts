@@ -1,6 +1,6 @@
 /** Indexes a finding's run by step and by packet. The reported states are in no event, so it replays the run. */
 import { isStep, type RunEvent } from '#engine/cluster/events/events.ts';
-import { replayWindows } from '#engine/cluster/replay.ts';
+import { replaySlices } from '#engine/cluster/replay.ts';
 import type { Run } from '#engine/cluster/run.ts';
 import { InlineCluster } from '#simulator/inline.ts';
 import type { NodeId } from '#kit/protocol.ts';
@@ -47,8 +47,8 @@ export class FindingRecording {
     const wanted = new Set(slot > 0 ? named.map((seq) => this.stepAt(seq)) : []);
     const states = new Map<NodeId, ReportedState | undefined>();
     let next = 0;
-    for (const window of replayWindows(cluster.scheduler, run.journal, end)) {
-      cluster.executeWindow(window);
+    for (const slice of replaySlices(cluster.scheduler, run.journal, end)) {
+      cluster.executeSlice(slice);
       for (; (this.steps[next]?.event.seq ?? Infinity) < cluster.scheduler.log.seq; next++) {
         const step = this.steps[next]!;
         // A program that decides values has no role or log to tell.

@@ -23,7 +23,7 @@ function played(header: RunHeader, commands: Command[], single: boolean, from = 
   // The driver returns the outputs of a slice in reverse.
   const driver = new Driver(header, puppet);
   for (const command of commands) driver.command(command);
-  while (driver.window(TURN + 1, single));
+  while (driver.runNextSlice(TURN + 1, single));
   return eventsOf(driver.scheduler.log)
     .filter(({ at }) => at >= from)
     .flatMap((event) => {

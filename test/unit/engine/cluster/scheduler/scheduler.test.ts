@@ -158,7 +158,7 @@ describe('the position of a command', () => {
 });
 
 describe('the scheduler', () => {
-  it('the scheduler orders simultaneous events by node, whatever the window size', () => {
+  it('the scheduler orders simultaneous events by node, whatever the slice size', () => {
     // Every packet takes 1 ms. Packets from n1 and n3 reach n2 just as n1's timer fires.
     const run = (advance: (cluster: InlineCluster) => void) => {
       const cluster = puppets(3);
@@ -203,17 +203,17 @@ describe('the scheduler', () => {
       drive(cluster);
       return cluster;
     };
-    const windows: unknown[] = [];
+    const slices: unknown[] = [];
     const whole = play(({ scheduler }) => {
       const plan = scheduler.plan.bind(scheduler);
       scheduler.plan = (limit, single) => {
-        const window = plan(limit, single);
-        if (window !== null) windows.push([window.single, window.until - window.from, window.batches.length]);
-        return window;
+        const slice = plan(limit, single);
+        if (slice !== null) slices.push([slice.single, slice.until - slice.from, slice.batches.length]);
+        return slice;
       };
     });
     whole.runUntil(10);
-    expect(windows).toEqual([
+    expect(slices).toEqual([
       [false, 1, 3],
       [false, 1, 2],
       [false, 1, 2],
@@ -264,7 +264,7 @@ describe('malformed node output', () => {
     [[STEP_TIMER, 0, 5, 65], /truncated/],
   ])('the malformed node output %j is rejected', (bytes, reason) => {
     const scheduler = new Scheduler(puppetHeader(1), puppet);
-    const window = scheduler.plan(MS, false)!;
+    const slice = scheduler.plan(MS, false)!;
     const output = {
       node: 1,
       bytes: Uint8Array.from(bytes),
@@ -273,7 +273,7 @@ describe('malformed node output', () => {
       busy: false,
       view: null,
     };
-    expect(() => scheduler.merge(window, [output])).toThrow(reason);
+    expect(() => scheduler.merge(slice, [output])).toThrow(reason);
   });
 });
 
@@ -328,18 +328,18 @@ describe('the built-in client in a run', () => {
     live.command({ type: 'crash', node: 2, point: 'now' });
     // The client's first turn is at 10 ms, when n1's timer fires.
     live.command(propose(1, ['timer', 't', 10 * MS, [['note', 'tick']]]));
-    while (live.scheduler.client.next <= 10 * MS) live.window(20 * MS, false);
+    while (live.scheduler.client.next <= 10 * MS) live.runNextSlice(20 * MS, false);
     live.command({ type: 'restart', node: 2, disk: 'kept' });
-    while (live.window(40 * MS, false));
+    while (live.runNextSlice(40 * MS, false));
     expect(replay(live.run(), 40 * MS, { protocol: puppet }).digest).toBe(live.digest);
   });
 
   it('a run replays exactly when the node that the client asks loses its thread', () => {
     const header = puppetHeader(2, { client: { enabled: true, interval: 100 * MS } });
     const live = new Driver(header, puppet);
-    while (live.window(10 * MS, false));
-    live.window(20 * MS, false, (node) => node === 1);
-    while (live.window(300 * MS, false));
+    while (live.runNextSlice(10 * MS, false));
+    live.runNextSlice(20 * MS, false, (node) => node === 1);
+    while (live.runNextSlice(300 * MS, false));
     expect(live.run().journal).toMatchObject([{ at: 10 * MS, command: { type: 'died', node: 1 } }]);
     expect(replay(live.run(), 300 * MS, { protocol: puppet }).digest).toBe(live.digest);
   });

@@ -101,7 +101,7 @@ describe('a conditional command', () => {
     [1, 4, 0],
     [5, 80, 35],
   ] as const) {
-    it(`window sizes and replays do not move a command: seeds ${first}-${last}`, slowUnless(first === 1), () => {
+    it(`slice sizes and replays do not move a command: seeds ${first}-${last}`, slowUnless(first === 1), () => {
       let struck = 0;
       for (let seed = first; seed <= last; seed++) {
         const { header, script, until } = randomRun(seed, 8, { protocol: 'mixed' });
@@ -119,7 +119,7 @@ describe('a conditional command', () => {
           chopped.runUntil(now);
         }
         const single = new Driver({ ...header, script: all });
-        while (single.window(until, true));
+        while (single.runNextSlice(until, true));
         const again = replay(run, until);
         expect([chopped.digest, single.digest, again.digest], `seed ${seed}`).toEqual([
           whole.digest,
