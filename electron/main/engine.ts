@@ -58,14 +58,14 @@ export function realEngine(folder: string, { journals, seen, ...parts }: RealEng
 export function jobStarter(folder: string): StartJob {
   const worker = workerPath(folder, 'job');
   return async (request, { launch, ...options }) => {
-    const run = (job: typeof request) =>
+    const run = (job: typeof request, checkDisk?: () => Promise<void>) =>
       job.type === 'test'
-        ? runJob(new TestPlan(job, realClock.now), { ...options, worker })
-        : runJob(planOf(job), { ...options, worker });
+        ? runJob(new TestPlan(job, realClock.now), { ...options, worker, checkDisk })
+        : runJob(planOf(job), { ...options, worker, checkDisk });
     if (!('program' in request) || launch === undefined) return run(request);
     const where = { cwd: launch.cwd, folder: await makeWorkFolder(), worker: workerPath(folder, 'program') };
     try {
-      return await run({ ...request, launch: where });
+      return await run({ ...request, launch: where }, () => checkRoom(where.folder));
     } finally {
       await removeFolder(where.folder);
     }
@@ -77,7 +77,8 @@ export function comparisonEngine(folder: string): Pick<AppHost<unknown>, 'startC
   return {
     startComparison: (data, listener) =>
       connectComparison(startWatchedWorker(workerPath(folder, 'compare'), { workerData: data }), listener),
-    runList: (plan, onNews, signal) => runJob(plan, { worker, threads: availableParallelism(), onNews, signal }),
+    runList: (plan, onNews, signal, halt) =>
+      runJob(plan, { worker, threads: availableParallelism(), onNews, signal, halt }),
   };
 }
 

@@ -10,6 +10,7 @@ import { Futures } from './lab/futures.ts';
 import { Lab, type StartJob } from './lab/lab.ts';
 import { requestHandlers, type RequestDeps } from './requests.ts';
 import { ClusterService, type ServiceOptions } from './run/cluster-service.ts';
+import { Halt } from './run/halt.ts';
 import { BestSolutions } from './teaching/best-solutions.ts';
 import { Challenges } from './teaching/challenges.ts';
 
@@ -54,7 +55,11 @@ export function createApp<Programs extends RequestDeps['programs']>(host: AppHos
     start: host.startComparison,
     mayDiscard: () => host.mayDiscard('comparison'),
   });
-  const historyFile = new HistoryFile({ tasks: service.tasks, runList, onChange: () => send('history-file', null) });
+  const historyFile = new HistoryFile({
+    tasks: service.tasks,
+    runList: (plan, onNews, signal) => runList(plan, onNews, signal, new Halt('the check of the history', service)),
+    onChange: () => send('history-file', null),
+  });
   const lab = new Lab({ service, files, startJob: host.startLabJob, cores, send: (news) => send('lab', news), report });
   const futures = new Futures({
     service,

@@ -1,3 +1,4 @@
+import type { JobHalt } from '#host/jobs/job-pool.ts';
 import type { Finished, ListPlan } from '#util/list-plan.ts';
 
 /** Runs a plan on threads. Resolves to false if it was aborted before its end. */
@@ -5,4 +6,5 @@ export type RunList = <Piece extends object, Result>(
   plan: ListPlan<Piece, Result>,
   onNews: (finished: Finished<Result>) => void,
   signal: AbortSignal,
+  halt?: JobHalt,
 ) => Promise<boolean>;

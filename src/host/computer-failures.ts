@@ -53,7 +53,7 @@ export function threadFailure(thread: string, cause: Error | number | string): S
   const failure = (did: string) => new SystemFailure({ reason: `${thread} ${did}`, remedy: TRY_AGAIN });
   if (typeof cause === 'string') return failure(cause);
   if (typeof cause === 'number') return failure(`ended by itself, with code ${cause}`);
-  if (systemCode(cause) === 'ERR_WORKER_OUT_OF_MEMORY') return failure('ran out of memory');
+  if (isOutOfMemory(cause)) return failure('ran out of memory');
   return (
     computerFailure(cause, `${thread} failed`) ??
     failureWithCode(failureCodeIn(cause.message), `${thread} failed`) ??
@@ -64,6 +64,11 @@ export function threadFailure(thread: string, cause: Error | number | string): S
 /** Whether the computer ended a thread with this error. Any other uncaught error is a bug. */
 export function isThreadFailure(error: Error): boolean {
   return systemCode(error).startsWith('ERR_WORKER_') || computerFailure(error) !== null;
+}
+
+/** A thread's memory has a fixed limit, so work that exceeds it twice would do so however long it waited. */
+export function isOutOfMemory(cause: unknown): boolean {
+  return systemCode(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
 }
 
 /** The error of a thread that has stopped responding. */

@@ -49,7 +49,7 @@ export function workerEngine(workers: Workers, journals: PageJournals, settled: 
     startLabJob: startJob,
     startSearch: startJob,
     startComparison: (data, listener) => connectComparison(workers.spawn({ role: 'comparison', data }), listener),
-    runList: (plan, onNews, signal) => runOnPool(plan, { spawn, threads: cores, onNews, signal }),
+    runList: (plan, onNews, signal, halt) => runOnPool(plan, { spawn, threads: cores, onNews, signal, halt }),
     // Results can be computed again, so they take none of the little room that a page has.
     sweepCache: { load: async (sweep) => new SweepResults(sweep), store: async () => {} },
   } satisfies Partial<AppHost<never>>;

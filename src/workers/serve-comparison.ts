@@ -1,4 +1,4 @@
-import type { FromLive, ToLive } from '#experiments/compare/live.ts';
+import type { FromLive, LiveEdit, LiveReport, LiveRequest, ToLive } from '#experiments/compare/live.ts';
 import type { ComparedStart } from '#experiments/compare/run/cluster.ts';
 import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
 import type { Playback } from '#engine/cluster/events/frames.ts';
@@ -10,14 +10,17 @@ export interface LiveData {
   readonly playback: Playback;
 }
 
+const EDITS: readonly LiveRequest['type'][] = ['command', 'noted', 'undo'];
+
 export function serveComparison(port: Port, { comparison, starts, playback }: LiveData): void {
-  const live = new LiveComparison(
-    comparison,
-    starts,
-    playback,
-    (message: FromLive) => port.postMessage(message),
-    () => performance.now(),
-  );
+  let edit: LiveEdit | null = null;
+  const post = (message: FromLive): void =>
+    port.postMessage({
+      message,
+      moment: live.moment,
+      edit: message.type === 'answer' ? edit : null,
+    } satisfies LiveReport);
+  const live = new LiveComparison(comparison, starts, playback, post, () => performance.now());
   let timer: NodeJS.Timeout | null = null;
   const turn = (): void => {
     timer = null;
@@ -25,6 +28,8 @@ export function serveComparison(port: Port, { comparison, starts, playback }: Li
     if (!live.idle) timer = setTimeout(turn, wait);
   };
   listen(port, (message: ToLive) => {
+    const isEdit = message.type === 'request' && EDITS.includes(message.request.type);
+    edit = isEdit ? { request: message.request, before: live.moment } : null;
     live.onMessage(message);
     timer ??= setTimeout(turn, 0);
   });

@@ -5,7 +5,7 @@ import { root } from '#build/setup/paths.mjs';
 import { testEntries, testEntry } from './workers.ts';
 
 export default async function setup(): Promise<void> {
-  await build([...CLI_TARGETS, 'replayer', 'library']);
+  await build([...CLI_TARGETS, 'replayer', 'compare', 'library']);
   for (const entry of testEntries) {
     await bundle(join(root, 'test', 'support', `${entry}.ts`), testEntry(entry));
   }

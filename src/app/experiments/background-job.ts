@@ -4,20 +4,24 @@ import type { JobState } from '#contract/experiments.ts';
 import { ListPlan, type Finished } from '#util/list-plan.ts';
 import type { RunList } from '../run-list.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
+import { Halt } from '../run/halt.ts';
 import { judgeReplay } from '../run/runs.ts';
 
 interface BackgroundJobDeps {
-  readonly service: Pick<ClusterService, 'open' | 'tasks'>;
+  readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem'>;
   readonly runList: RunList;
   report(error: unknown): void;
 }
 
 export class BackgroundJob {
   readonly #parts: BackgroundJobDeps;
+  readonly #name: string;
   #controller: AbortController | null = null;
   #error = '';
 
-  constructor(parts: BackgroundJobDeps) {
+  /** @param name for notices, such as `the sweep` */
+  constructor(parts: BackgroundJobDeps, name: string) {
+    this.#name = name;
     this.#parts = parts;
   }
 
@@ -32,7 +36,7 @@ export class BackgroundJob {
     const end = (error: string): void => {
       if (!signal.aborted) [this.#controller, this.#error] = [null, error];
     };
-    this.#parts.runList(plan, onResult, signal).then(
+    this.#parts.runList(plan, onResult, signal, new Halt(this.#name, this.#parts.service)).then(
       () => end(''),
       (error: Error) => {
         this.#parts.report(error);
@@ -57,6 +61,7 @@ export class BackgroundJob {
         new ListPlan<object, RecordedSeedRun>({ from: 0, to: 1 }, () => piece),
         ({ result }) => runs.push(result),
         signal,
+        new Halt(`a run of ${this.#name}`, service),
       );
       signal.throwIfAborted();
     });

@@ -1,11 +1,24 @@
 import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import type { FrameNumber, FromLive, LiveRequests, ToLive } from '#experiments/compare/live.ts';
+import type {
+  FrameNumber,
+  FromLive,
+  LiveEdit,
+  LiveMoment,
+  LiveReport,
+  LiveRequests,
+  ToLive,
+} from '#experiments/compare/live.ts';
+import { threadFailure } from '#host/computer-failures.ts';
 import { PendingRequests } from '#host/pending-requests.ts';
 import type { Thread } from '#host/thread/port.ts';
+
+export const COMPARISON_THREAD = "the comparison's thread";
 
 export interface ComparisonListener {
   frames(message: Extract<FromLive, { type: 'frames' }>): void;
   news(message: Extract<FromLive, { type: 'news' }>): void;
+  /** Called before each message, with the edit that it confirms. */
+  onMoment?(moment: LiveMoment, edit: LiveEdit | null): void;
   /** Called when the thread exits unexpectedly. */
   onLost(error: Error): void;
 }
@@ -24,9 +37,10 @@ export function connectComparison(worker: Thread, listener: ComparisonListener):
     listener.onLost(error);
   };
   worker.on('error', fail);
-  worker.on('exit', (code: number) => fail(new Error(`the comparison thread exited unexpectedly, with code ${code}`)));
-  worker.on('message', (message: FromLive) => {
+  worker.on('exit', (code: number) => fail(threadFailure(COMPARISON_THREAD, code)));
+  worker.on('message', ({ message, moment, edit }: LiveReport) => {
     if (requests.closed) return;
+    listener.onMoment?.(moment, edit);
     if (message.type === 'frames') return listener.frames(message);
     if (message.type === 'news') return listener.news(message);
     if (message.type === 'answer') requests.resolve(message.id, message.value);

@@ -33,6 +33,8 @@ import { defaultRunLength, Sweeps, type SweepBase, type SweepStore } from './swe
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { ComparisonThread, ComparisonListener } from './comparison-thread.ts';
 import { OpenComparison, type OpenComparisonOptions } from './open-comparison.ts';
+import { ResumingComparison } from './resuming-comparison.ts';
+import { Halt } from '../run/halt.ts';
 import { judgeReplay } from '../run/runs.ts';
 import { TaskCancelledError } from '../tasks.ts';
 import { deploymentFor } from '#engine/cluster/deployment.ts';
@@ -80,7 +82,7 @@ export class Comparisons {
 
   constructor(parts: ComparisonDeps) {
     this.#parts = parts;
-    this.sweeps = new Sweeps(new BackgroundJob(parts), parts.sweepCache, () => this.#sweepBase());
+    this.sweeps = new Sweeps(new BackgroundJob(parts, 'the sweep'), parts.sweepCache, () => this.#sweepBase());
     this.sweeps.onStart = (sweep, until) => void this.#open?.setSweep({ sweep, until }).catch(parts.report);
   }
 
@@ -89,7 +91,9 @@ export class Comparisons {
    * those graphs would delay the start of the app.
    */
   atlas(): Promise<Atlas> {
-    return (this.#atlas ??= import('./atlas.ts').then((module) => new module.Atlas(new BackgroundJob(this.#parts))));
+    return (this.#atlas ??= import('./atlas.ts').then(
+      (module) => new module.Atlas(new BackgroundJob(this.#parts, 'the atlas')),
+    ));
   }
 
   /**
@@ -125,7 +129,8 @@ export class Comparisons {
     const { service, journals, version, send, report } = this.#parts;
     const comparison = ++this.#count;
     const playback: Playback = { playing, speed: begin.speed ?? 1 };
-    const thread = this.#parts.start(
+    const thread = new ResumingComparison(
+      this.#parts,
       { comparison, starts: begin.starts, playback },
       {
         frames: ({ frames }) => send('compared-frames', { comparison, frames }),
@@ -329,7 +334,8 @@ export class Comparisons {
     const plan = repeatPlan(plain, until, first, { from: 0, to: REPEAT_SEEDS });
     return this.#parts.service.tasks.run(`Repeating with ${REPEAT_SEEDS} seeds`, async ({ progress, signal }) => {
       const results: SeedResult[] = [];
-      await this.#parts.runList(plan, ({ result }) => progress(results.push(result) / REPEAT_SEEDS), signal);
+      const halt = new Halt('the repeat with other seeds', this.#parts.service);
+      await this.#parts.runList(plan, ({ result }) => progress(results.push(result) / REPEAT_SEEDS), signal, halt);
       signal.throwIfAborted();
       return { seeds: REPEAT_SEEDS, first, until, ...summariseRepeats(plain, results) };
     });

@@ -18,6 +18,7 @@ import type { ClusterService } from '../run/cluster-service.ts';
 import type { StartJob } from './lab.ts';
 import type { RunSoFar } from '../run/handles.ts';
 import { assertSupported } from '../run/recording.ts';
+import { Halt } from '../run/halt.ts';
 import { judgeReplay } from '../run/runs.ts';
 import { isHiddenFlaw, assertSearchable } from '#kit/mutants/hidden-flaw.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
@@ -238,7 +239,8 @@ export class Futures {
       if (news.type === 'finding') findings.push(news.finding);
       else if (news.type === 'progress' && news.progress.done !== null) onProgress(news.progress.done);
     };
-    return { result: await this.#parts.startJob(request, { threads: 1, onNews, signal }), findings };
+    const halt = new Halt('the search for futures', this.#parts.service);
+    return { result: await this.#parts.startJob(request, { threads: 1, onNews, signal, halt }), findings };
   }
 }
 

@@ -107,6 +107,8 @@ export class LabJob {
     const value = progress.counts[0]?.value;
     if (value === undefined) return;
     const at = this.#now();
+    // A piece that starts again after a failure takes its count back, which is no negative rate.
+    if (value < (this.#samples.at(-1)?.value ?? 0)) this.#samples.length = 0;
     this.#samples.push({ at, value });
     while (this.#samples.length > 2 && at - this.#samples[0]!.at > RATE_WINDOW_MS) this.#samples.shift();
   }

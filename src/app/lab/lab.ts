@@ -26,6 +26,8 @@ import type { ClusterService } from '../run/cluster-service.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Files } from '../files/files.ts';
 import { LabJob } from './lab-job.ts';
+import type { JobHalt } from '#host/jobs/job-pool.ts';
+import { Halt } from '../run/halt.ts';
 import { judgeReplay } from '../run/runs.ts';
 import { wallClockFaults } from '#explore/test/stages.ts';
 import type { TestRequest } from '#explore/test/test.ts';
@@ -39,6 +41,7 @@ export type StartJob = (
     readonly threads: number;
     readonly onNews: (news: JobUpdate) => void;
     readonly signal: AbortSignal;
+    readonly halt?: JobHalt | undefined;
     readonly launch?: AllowedLaunch | undefined;
   },
 ) => Promise<JobResult>;
@@ -224,7 +227,16 @@ export class Lab {
     try {
       // One core is left to the cluster and the window.
       const { signal } = job.controller;
-      const result = await startJob(request, { threads: Math.max(1, cores - 1), onNews, signal, launch: job.launch });
+      // The memory of a program on the real clock ends with its processes, and its rounds cannot be repeated.
+      const isWallClock = request.type === 'test' && request.mode === 'wall-clock';
+      const halt = isWallClock ? undefined : new Halt(names[job.kind], this.#parts.service);
+      const result = await startJob(request, {
+        threads: Math.max(1, cores - 1),
+        onNews,
+        signal,
+        halt,
+        launch: job.launch,
+      });
       if (signal.aborted && job.draft !== null) onNews({ type: 'finding', finding: job.draft });
       job.end(result);
     } catch (error) {

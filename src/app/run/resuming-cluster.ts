@@ -3,7 +3,6 @@
  * at its last complete moment. As soon as possible, new threads continue from the replayer's state of that moment, so the
  * failure leaves no trace in the run.
  */
-import type { MainProblem } from '#contract/contract.ts';
 import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Frame, type Playback } from '#engine/cluster/events/frames.ts';
 import type { Run } from '#engine/cluster/run.ts';
@@ -13,11 +12,7 @@ import { programOf } from '#protocols/program/config.ts';
 import type { Expected } from '#scenario/expect.ts';
 import { SystemFailure } from '#util/system-failure.ts';
 import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from './handles.ts';
-
-const RETRY_MS = 1000;
-/** The wait doubles up to this while new threads keep failing, since starting them is costly. */
-const RETRY_MS_MAX = 16_000;
-const HALTED = 'The run is paused by a problem with this computer';
+import { Halt, NO_CRASH, sentence } from './halt.ts';
 
 interface ResumingOptions extends Omit<ClusterStartOptions, 'replayer'> {
   readonly expected: Expected | null;
@@ -36,7 +31,11 @@ export class ResumingCluster implements ClusterHandle {
   #options: ResumingOptions;
   #threads: ClusterHandle;
   #mark: RunMark;
-  #failure: SystemFailure | null = null;
+  readonly #halt = new Halt(
+    'the run',
+    { showProblem: (problem) => this.onProblem({ ...problem, aboutRun: true }) },
+    NO_CRASH,
+  );
   /** The playback to continue with. */
   #playback: Playback;
   #stops: readonly number[] = [];
@@ -46,9 +45,6 @@ export class ResumingCluster implements ClusterHandle {
   #lastFrame: Frame | null = null;
   /** The number of frames that earlier threads sent. */
   #earlierFrames = 0;
-  #retryMs = RETRY_MS;
-  #resumedAt = -Infinity;
-  #wake: () => void = () => {};
 
   private constructor(engine: Engine, replayer: ReplayerHandle, options: ResumingOptions, threads: ClusterHandle) {
     const { resume } = options;
@@ -59,7 +55,7 @@ export class ResumingCluster implements ClusterHandle {
     this.#mark = { end: resume?.end ?? { at: 0, seq: 0 }, digest: null };
     this.#playback = options.playback;
     this.#threads = this.#listenTo(threads);
-    if (this.#canResume) replayer.onFailure = (failure) => this.#halt(failure);
+    if (this.#canResume) replayer.onFailure = (failure) => this.#fail(failure);
   }
 
   static async start(engine: Engine, replayer: ReplayerHandle, options: ResumingOptions): Promise<ResumingCluster> {
@@ -69,7 +65,7 @@ export class ResumingCluster implements ClusterHandle {
 
   /** Why the run is halted, or `null`. */
   get failure(): SystemFailure | null {
-    return this.#failure;
+    return this.#halt.failure;
   }
 
   command: ClusterHandle['command'] = (command, rest) => this.#ask((threads) => threads.command(command, rest));
@@ -101,11 +97,11 @@ export class ResumingCluster implements ClusterHandle {
     this.#stops = stops;
     return this.#ask(
       (threads) => threads.setPlayback(change, stops),
-      (failure) => {
+      () => {
         this.#showPaused();
         if (!change.playing) return;
-        this.onProblem(haltNotice(failure));
-        this.#wake();
+        this.#halt.announce();
+        this.#halt.wake();
       },
     );
   }
@@ -122,8 +118,8 @@ export class ResumingCluster implements ClusterHandle {
     this.#isAttached = true;
     return this.#ask(
       (threads) => threads.attach(),
-      (failure) => {
-        this.onProblem(haltNotice(failure));
+      () => {
+        this.#halt.announce();
         // If the replayer is not ready, the moment is shown once it is.
         this.#showMoment().catch(() => {});
       },
@@ -136,7 +132,7 @@ export class ResumingCluster implements ClusterHandle {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    this.#wake();
+    this.#halt.close();
     return this.#threads.close();
   }
 
@@ -154,7 +150,7 @@ export class ResumingCluster implements ClusterHandle {
     ask: (threads: ClusterHandle) => Promise<T>,
     halted: (failure: SystemFailure) => T | Promise<T> = (failure) => Promise.reject(failure),
   ): Promise<T> {
-    if (this.#failure !== null) return halted(this.#failure);
+    if (this.#halt.failure !== null) return halted(this.#halt.failure);
     try {
       return await ask(this.#threads);
     } catch (error) {
@@ -166,7 +162,7 @@ export class ResumingCluster implements ClusterHandle {
   #listenTo(threads: ClusterHandle): ClusterHandle {
     threads.onProblem = (problem) => this.onProblem(problem);
     threads.onLost = () => this.onLost();
-    threads.onFailure = (failure) => this.#halt(failure);
+    threads.onFailure = (failure) => this.#fail(failure);
     threads.onJournal = (entries, mark) => {
       for (const entry of entries) this.#journal.push(entry);
       this.#mark = mark;
@@ -179,24 +175,21 @@ export class ResumingCluster implements ClusterHandle {
     return threads;
   }
 
-  #halt(failure: SystemFailure): void {
-    if (this.#failure !== null || this.#isClosed) return;
+  #fail(failure: SystemFailure): void {
+    if (this.#halt.failure !== null || this.#isClosed) return;
     this.#showPaused();
     if (!this.#canResume) return this.#giveUp(`${sentence(failure)} A program on the real clock cannot be paused.`);
-    this.#failure = failure;
     this.#earlierFrames = this.#lastFrame?.frame ?? 0;
     // A router that died has not reported its last moment. A frame has it, except for a program's latest output.
     const shown = { at: this.#lastFrame?.now ?? 0, seq: this.#shownEvents };
     const { at, seq } = this.#mark.end;
     if (programOf(this.#options.header) === null && shown.at >= at && shown.seq >= seq)
       this.#mark = { end: shown, digest: null };
-    const isRepeat = performance.now() - this.#resumedAt < RETRY_MS_MAX;
-    this.#retryMs = isRepeat ? Math.min(2 * this.#retryMs, RETRY_MS_MAX) : RETRY_MS;
-    this.onProblem(haltNotice(failure));
+    this.#halt.fail(failure);
     this.#recover().catch((error: unknown) => {
       if (this.#isClosed) return;
       this.#engine.report(error);
-      this.onProblem({ ...haltNotice(failure), resolved: true });
+      this.#halt.close();
       this.#giveUp(sentence(failure));
     });
   }
@@ -212,23 +205,13 @@ export class ResumingCluster implements ClusterHandle {
     while (!this.#isClosed) {
       if (!this.hasLentReplayer) moment ??= await this.#loadMoment().catch(unlessSystemFailure);
       await closing;
-      await this.#sleep();
+      await this.#halt.wait();
       if (moment === null || this.#isClosed) continue;
       if ((await this.#engine.checkRoom?.(this.#options.directory).catch(unlessSystemFailure)) === null) continue;
       if ((await this.#startThreads(moment).catch(unlessSystemFailure)) !== null) return this.#continue();
       [closing, moment] = [this.#threads.close(), null];
-      this.#retryMs = Math.min(2 * this.#retryMs, RETRY_MS_MAX);
+      this.#halt.fail(this.failure!);
     }
-  }
-
-  #sleep(): Promise<void> {
-    return new Promise((resume) => {
-      const timer = setTimeout(resume, this.#isClosed ? 0 : this.#retryMs);
-      this.#wake = () => {
-        clearTimeout(timer);
-        resume();
-      };
-    });
   }
 
   async #loadMoment(): Promise<Resumption> {
@@ -262,11 +245,7 @@ export class ResumingCluster implements ClusterHandle {
 
   async #continue(): Promise<void> {
     if (this.#isClosed) return;
-    this.onProblem({ ...haltNotice(this.#failure!), resolved: true });
-    this.#failure = null;
-    this.#resumedAt = performance.now();
-    const detail = 'The run continues from where it was paused. Nothing is lost.';
-    this.onProblem({ title: 'The problem is over', detail, hint: true, aboutRun: true });
+    this.#halt.resume();
     await Promise.all([
       this.pauseAt(this.#pauseAt),
       this.setPlayback(this.#playback, this.#stops),
@@ -302,17 +281,8 @@ export class ResumingCluster implements ClusterHandle {
     const { at, seq } = this.#mark.end;
     const missed = Math.min(Math.max(0, seq - this.#shownEvents), FRAME_EVENTS_MAX);
     const { world, events, views } = await this.#replayer.seek(seq, missed, 0);
-    if (this.#failure !== null) this.#showStill({ now: at, world, events, views });
+    if (this.#halt.failure !== null) this.#showStill({ now: at, world, events, views });
   }
-}
-
-function haltNotice(failure: SystemFailure): MainProblem {
-  const detail = `${sentence(failure)} No node has crashed because of this. The run continues from this moment as soon as it can.`;
-  return { title: HALTED, detail, aboutRun: true };
-}
-
-function sentence({ message }: SystemFailure): string {
-  return message[0]!.toUpperCase() + message.slice(1);
 }
 
 function unlessSystemFailure(error: unknown): null {

@@ -58,6 +58,27 @@ export interface LiveRun {
   readonly marks: readonly DigestMark[];
 }
 
+/** Where a comparison stands. Together with its edits, this determines its whole state. */
+export interface LiveMoment extends Pick<ComparisonStatus, 'end' | 'playback' | 'seeks'> {
+  /** The past moment that is shown, with the length of each cluster's journal there. */
+  readonly past: { readonly at: number; readonly commands: readonly number[] } | null;
+  /** Whether playback resumes on returning from the past. */
+  readonly resumes: boolean;
+}
+
+/** A request that changed the clusters' commands, or what can be undone. */
+export interface LiveEdit {
+  readonly request: LiveRequest;
+  readonly before: LiveMoment;
+}
+
+/** A message of the thread. It carries what a new thread needs to take over, in case it is the last. */
+export interface LiveReport {
+  readonly message: FromLive;
+  readonly moment: LiveMoment;
+  readonly edit: LiveEdit | null;
+}
+
 export interface LiveRequests {
   /** Makes this cluster's next frame a snapshot. */
   readonly attach: { readonly argument: { readonly cluster: number }; readonly answer: null };
@@ -99,6 +120,8 @@ export interface LiveRequests {
    * the caller must send the request again until the reply is 1.
    */
   readonly restore: { readonly argument: readonly RunFile[] | null; readonly answer: number };
+  /** Runs towards a moment of an earlier thread. The caller must send the request again until the reply is true. */
+  readonly reach: { readonly argument: LiveMoment; readonly answer: boolean };
   /** Sets whether a cluster's snapshots include the preceding events. */
   readonly explain: { readonly argument: { readonly cluster: number; readonly on: boolean }; readonly answer: null };
   /** The virtual time of an event, µs. */

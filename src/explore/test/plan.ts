@@ -15,7 +15,7 @@ const ATTEMPTS = 4;
 export class TestPlan {
   private readonly request: TestRequest;
   private readonly now: () => number;
-  private readonly begun: number;
+  private begun: number;
   private readonly tally: TestTally;
   private readonly stages: readonly StageTally[];
   private readonly running = new Map<TestRound, StageTally>();
@@ -89,6 +89,16 @@ export class TestPlan {
     if (result.state === 'differs') this.failing ??= round;
     if (this.failing === null || this.failing === round) this.tally.add(stage, round.faults, result);
     return [this.update()];
+  }
+
+  restart(round: TestRound): TestRound {
+    const deadline = this.begun + this.request.seconds * 1000;
+    return { ...round, deadline, stageEnd: round.stageEnd + deadline - round.deadline };
+  }
+
+  /** Time that a failure of the computer took does not count against the program. */
+  postpone(ms: number): void {
+    this.begun += ms;
   }
 
   isOver(): boolean {

@@ -3,7 +3,7 @@ import type { JobJournal } from './job-journal.ts';
 import type { PieceAnswer, PieceMessage } from './messages.ts';
 import type { Thread } from '../thread/port.ts';
 import { SystemFailure } from '#util/system-failure.ts';
-import { threadFailure } from '../computer-failures.ts';
+import { isOutOfMemory, isThreadFailure, threadFailure } from '../computer-failures.ts';
 
 export interface JobPlan<Piece, News, Result, Outcome = Result> {
   next(): Piece | null;
@@ -13,7 +13,21 @@ export interface JobPlan<Piece, News, Result, Outcome = Result> {
   isOver?(): boolean;
   /** Returns the updates that were waiting for unfinished pieces, when the job is cancelled. */
   withheld?(): readonly News[];
+  /** Tells a plan with a time limit how long a failure has set it back. */
+  postpone?(ms: number): void;
+  /** Returns what a new thread is sent for an interrupted piece. @default the piece */
+  restart?(piece: Piece): Piece;
   result(): Outcome;
+}
+
+/** Tells the user that a job is paused, and times its attempts to continue. */
+export interface JobHalt {
+  fail(failure: SystemFailure): void;
+  wait(): Promise<void>;
+  /** Called at every sign that the threads work. */
+  resume(): void;
+  /** Called when the job ends. It must end a `wait`. */
+  close(): void;
 }
 
 export interface JobOptions<News> {
@@ -26,96 +40,186 @@ export interface JobOptions<News> {
   readonly signal?: AbortSignal;
   /** Records finished pieces. Those that it already has do not run again. */
   readonly journal?: JobJournal | null;
+  /** With this, a failure of the computer only pauses the job. New threads then repeat the unfinished pieces. */
+  readonly halt?: JobHalt | undefined;
+  /** A paused job waits for as long as this rejects. */
+  readonly checkDisk?: (() => Promise<void>) | undefined;
+}
+
+/** A piece that has begun and not ended. */
+interface Work<Piece> {
+  readonly piece: Piece;
+  /** The number of updates of each type that the plan has taken. A repeat of the piece yields them again. */
+  readonly taken: Map<string, number>;
+  /** The updates for the journal. */
+  readonly news: unknown[];
+  startedAt: number;
+  wasOutOfMemory: boolean;
 }
 
 interface JobThread<Piece> {
   readonly worker: Thread;
-  piece: Piece | null;
-  news: unknown[];
+  work: Work<Piece> | null;
+  /** The number of updates of each type that this thread has sent for its piece. */
+  readonly sent: Map<string, number>;
 }
 
 /**
  * Runs all pieces of a plan.
  * @returns the plan's result, which is partial if the job was cancelled
- * @throws Refusal for an impossible request; SystemFailure if the computer fails; Error if a piece has a bug
+ * @throws Refusal for an impossible request; SystemFailure if the computer fails and the job cannot pause;
+ * Error if a piece has a bug
  */
 export async function runOnPool<Piece, News, Result, Outcome>(
   plan: JobPlan<Piece, News, Result, Outcome>,
-  { spawn, threads, onNews, signal, journal }: JobOptions<News>,
+  options: JobOptions<News>,
 ): Promise<Outcome> {
-  const pool: JobThread<Piece>[] = [];
+  const { onNews, signal, halt, checkDisk = async () => {} } = options;
+  const unfinished = new Set<Work<Piece>>();
+  const closeHalt = (): void => halt?.close();
+  const mustWait = async () =>
+    !signal?.aborted &&
+    checkDisk().then(
+      () => false,
+      () => true,
+    );
+  signal?.addEventListener('abort', closeHalt);
   try {
-    await new Promise<void>((resolve, reject) => {
+    for (;;) {
+      const failure = await runUntilFailure(plan, options, unfinished);
+      if (failure === null) break;
+      if (halt === undefined) throw failure;
+      if (signal?.aborted) break;
+      const lostSince = Math.min(performance.now(), ...[...unfinished].map(({ startedAt }) => startedAt));
+      halt.fail(failure);
+      do await halt.wait();
+      while (await mustWait());
+      plan.postpone?.(performance.now() - lostSince);
+      for (const work of unfinished) work.startedAt = performance.now();
+    }
+  } finally {
+    signal?.removeEventListener('abort', closeHalt);
+    closeHalt();
+  }
+  if (signal?.aborted) for (const news of plan.withheld?.() ?? []) onNews(news);
+  return plan.result();
+}
+
+/**
+ * Runs the unfinished pieces and then the plan's others, on new threads.
+ * @returns a failure that may pass, or `null` if the job is over
+ */
+async function runUntilFailure<Piece, News, Result>(
+  plan: JobPlan<Piece, News, Result, unknown>,
+  { spawn, threads, onNews, signal, journal, halt }: JobOptions<News>,
+  unfinished: Set<Work<Piece>>,
+): Promise<SystemFailure | null> {
+  const pool: JobThread<Piece>[] = [];
+  let isOver = false;
+  let cancel = (): void => {};
+  try {
+    return await new Promise<SystemFailure | null>((resolve, reject) => {
+      const attempt = (step: () => void): void => {
+        try {
+          step();
+        } catch (error) {
+          isOver = true;
+          if (error instanceof SystemFailure) resolve(error);
+          else reject(error);
+        }
+      };
       const emit = (news: readonly News[]): void => {
         for (const one of news) onNews(one);
       };
-      const assign = (thread: JobThread<Piece>, piece: Piece): void => {
-        thread.piece = piece;
-        thread.news = [];
+      const assign = (thread: JobThread<Piece>, work: Work<Piece>, piece = work.piece): void => {
+        thread.work = work;
+        thread.sent.clear();
         thread.worker.postMessage({ piece } satisfies PieceMessage);
       };
-      const next = (): Piece | null => {
+      const begin = (piece: Piece): Work<Piece> => {
+        const work = { piece, taken: new Map(), news: [], startedAt: performance.now(), wasOutOfMemory: false };
+        unfinished.add(work);
+        return work;
+      };
+      const next = (): Work<Piece> | null => {
         for (let piece = plan.next(); piece !== null; piece = plan.next()) {
           const record = journal?.find(piece);
-          if (record == null) return piece;
+          if (record == null) return begin(piece);
           for (const news of record.news) emit(plan.take(piece, news as News));
           emit(plan.end(piece, record.result as Result));
         }
         return null;
       };
       const dispatch = (): void => {
-        if (plan.isOver?.()) return resolve();
+        if (plan.isOver?.()) return resolve(null);
         for (const thread of pool) {
-          const piece = thread.piece === null ? next() : null;
-          if (piece !== null) assign(thread, piece);
+          const work = thread.work === null ? next() : null;
+          if (work !== null) assign(thread, work);
         }
         while (pool.length < threads) {
-          const piece = next();
-          if (piece === null) break;
-          assign(addThread(), piece);
+          const work = next();
+          if (work === null) break;
+          assign(addThread(), work);
         }
-        if (pool.every(({ piece }) => piece === null)) resolve();
+        if (unfinished.size === 0) resolve(null);
       };
       const receive = (thread: JobThread<Piece>, answer: PieceAnswer): void => {
-        const piece = thread.piece!;
+        const work = thread.work!;
+        const { piece, taken } = work;
         if (answer.type === 'failed') throw new SystemFailure(answer.failure);
         if (answer.type === 'error')
           throw answer.refused
             ? new Refusal(answer.message)
             : new Error(`a thread of the job failed: ${answer.message}`);
+        halt?.resume();
         if (answer.type === 'news') {
-          if (journal && answer.news.type !== 'progress') thread.news.push(answer.news);
+          const { type } = answer.news;
+          if (type !== 'progress') {
+            const count = (thread.sent.get(type) ?? 0) + 1;
+            thread.sent.set(type, count);
+            if (count <= (taken.get(type) ?? 0)) return;
+            taken.set(type, count);
+            if (journal) work.news.push(answer.news);
+          }
           emit(plan.take(piece, answer.news as News));
           // A plan may hold its other pieces back until the first has made progress.
           if (pool.length < threads) dispatch();
           return;
         }
-        journal?.add(piece, { news: thread.news, result: answer.result });
-        thread.piece = null;
+        journal?.add(piece, { news: work.news, result: answer.result });
+        thread.work = null;
+        unfinished.delete(work);
         emit(plan.end(piece, answer.result as Result));
         dispatch();
       };
+      const lose = ({ work }: JobThread<Piece>, cause: Error | number): void => {
+        const failure = threadFailure('a thread of the job', cause);
+        const isBug = typeof cause !== 'number' && !isThreadFailure(cause);
+        if (isBug || (isOutOfMemory(cause) && work?.wasOutOfMemory)) return reject(failure);
+        if (work !== null) work.wasOutOfMemory ||= isOutOfMemory(cause);
+        resolve(failure);
+      };
       const addThread = (): JobThread<Piece> => {
-        const thread: JobThread<Piece> = { worker: spawn(), piece: null, news: [] };
+        const thread: JobThread<Piece> = { worker: spawn(), work: null, sent: new Map() };
         pool.push(thread);
         thread.worker.on('message', (answer: PieceAnswer) => {
-          try {
-            if (signal?.aborted !== true && !plan.isOver?.()) receive(thread, answer);
-          } catch (error) {
-            reject(error);
-          }
+          if (!isOver && signal?.aborted !== true && !plan.isOver?.()) attempt(() => receive(thread, answer));
         });
         for (const event of ['error', 'exit'] as const)
-          thread.worker.on(event, (cause: Error | number) => reject(threadFailure('a thread of the job', cause)));
+          thread.worker.on(event, (cause: Error | number) => lose(thread, cause));
         return thread;
       };
-      signal?.addEventListener('abort', () => resolve(), { once: true });
-      if (signal?.aborted === true) resolve();
-      else dispatch();
+      cancel = () => resolve(null);
+      signal?.addEventListener('abort', cancel);
+      if (signal?.aborted === true) return cancel();
+      attempt(() => {
+        for (const work of unfinished) assign(addThread(), work, plan.restart?.(work.piece));
+        dispatch();
+      });
     });
   } finally {
+    isOver = true;
+    signal?.removeEventListener('abort', cancel);
     await Promise.all(pool.map(({ worker }) => worker.terminate()));
   }
-  if (signal?.aborted) for (const news of plan.withheld?.() ?? []) onNews(news);
-  return plan.result();
 }

@@ -13,6 +13,7 @@ import type {
   ComparedCommandResult,
   ComparisonEdit,
   FromLive,
+  LiveMoment,
   LiveRequest,
   LiveRun,
   ToLive,
@@ -91,6 +92,11 @@ export class LiveComparison {
     return this.live.now;
   }
 
+  get moment(): LiveMoment {
+    const { now, past, playback, resumes, seeks } = this;
+    return { end: now, past: past && { at: past.now, commands: past.commands }, playback, resumes, seeks };
+  }
+
   /** Advances playback and sends frames and status. Returns the wall time until the next frame is due, ms. */
   turn(): number {
     const behind = this.playback.playing && this.play();
@@ -156,6 +162,8 @@ export class LiveComparison {
       case 'restore':
         if (argument !== null) this.restoring = this.live.restore(argument);
         return this.restore();
+      case 'reach':
+        return this.reach(argument);
       case 'explain':
         this.assertCluster(argument.cluster);
         this.frames[argument.cluster]!.explains = argument.on;
@@ -192,6 +200,19 @@ export class LiveComparison {
       if (this.clock() >= end) return step.value;
     this.markChanged();
     return 1;
+  }
+
+  /** Runs for a slice of wall time. Returns whether the moment is reached. */
+  private reach({ end, past, playback, resumes, seeks }: LiveMoment): boolean {
+    const sliceEnd = this.clock() + SLICE_MS;
+    while (this.now < end) {
+      this.runUntil(Math.min(end, this.now + STRIDE_US));
+      if (this.clock() >= sliceEnd) return false;
+    }
+    this.past = past && this.live.at(past.at, past.commands);
+    this.setPlayback(playback);
+    [this.resumes, this.seeks] = [resumes, seeks];
+    return true;
   }
 
   private get shown(): ClusterGroup {

@@ -136,14 +136,14 @@ test('repeating a comparison with other seeds gives the range of each measure fo
   expect(spreads[1]!.elections).toBeNull();
 });
 
-test('a comparison whose thread closes or dies is removed, and the window is notified', async () => {
+test('a comparison whose thread closes or meets a bug is removed, and the window is notified', async () => {
   const { comparisons, sent, running, lose, problems } = setUp();
   await comparisons.beginFromChoices(choices);
   await comparisons.close();
   expect([comparisons.state, running(), sent.at(-1)]).toEqual([null, 0, { channel: 'comparison', message: null }]);
   expect(() => comparisons.thread).toThrow('no comparison is open');
   await comparisons.beginFromChoices(choices);
-  lose(new Error('out of memory'));
+  lose(new Error('a bug'));
   expect(comparisons.state).toBeNull();
   expect(problems).toMatchObject([{ title: 'The comparison has ended' }]);
 });
