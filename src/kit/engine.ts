@@ -4,8 +4,11 @@
  * sentence.
  */
 
-/** The engine version of new runs. Once a version is released, any further change to events needs a new version. */
+/** The engine version of new runs. `npm run next-engine` raises it. */
 export const ENGINE_VERSION = 10;
+
+/** The latest released engine version. Events can change only in a later one, which is called open. */
+export const ENGINE_PINNED = 10;
 
 /** The oldest engine version whose runs must replay exactly. Later settings and faults are absent from its runs. */
 export const ENGINE_FIRST_KEPT = 3;

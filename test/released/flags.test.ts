@@ -19,7 +19,7 @@ it.each(['cli.txt', 'engine-4/help.txt'])('the help still lists every flag of %s
   expect(flags.filter(([owner, flag]) => !helpText(owner).includes(`\n  ${flag} `))).toEqual([]);
 });
 
-it.each([5, 6, 7, 8, 9])('every command of engine %i keeps its arguments, flags and choices', (engine) => {
+it.each([5, 6, 7, 8, 9, 10])('every command of engine %i keeps its arguments, flags and choices', (engine) => {
   const pages = readFileSync(join(import.meta.dirname, `engine-${engine}/help.txt`), 'utf8')
     .split(/^(?=Usage: synod [a-z])/m)
     .filter((page) => /^Usage: synod [a-z]/.test(page));

@@ -14,6 +14,7 @@ import {
   ENGINE_7,
   ENGINE_8,
   ENGINE_9,
+  ENGINE_10,
   FILES,
   jsonLines,
   readJson,
@@ -22,6 +23,7 @@ import {
   type CliResult,
 } from './released.ts';
 import { breadth } from '../support/breadth.ts';
+import { REPLAY_ADVICE } from '../support/replay-advice.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 
 interface Summary {
@@ -34,7 +36,7 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ENGINE_9].flatMap((folder) =>
+const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => folder === ENGINE_9 || !/-restored$|^comparison-|^solution$/.test(name))
     .map((name) => [name, folder]),
@@ -57,11 +59,14 @@ const SOME = [
   'trace-impossible',
   'trace-truncated',
   'died',
+  'cut-steps',
 ];
 const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
   // A program's servers are processes, not threads.
-  runs.filter(([name, folder]) => name !== 'lock-step' && folder !== FINDING),
+  runs.filter(
+    ([name, folder]) => !['lock-step', 'labels', 'labels-broken', 'term-falls'].includes(name) && folder !== FINDING,
+  ),
 );
 
 const LONG_RUNS = /^region-fails-|^power-cut$|^like-etcd$|^etcd-|^zookeeper-/;
@@ -72,10 +77,16 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   const { digest, events, at } = saved;
   correctVoters(name, saved.chosen);
   if (saved.service) Object.assign(saved.service, CORRECTED_SERVICE[`${basename(folder)}/${name}`]);
-  expect({ errors, ...summary }, name).toMatchObject({ errors: '', digest, events, at, exact: true });
+  expect({ errors, ...summary }, `${name}: ${REPLAY_ADVICE}`).toMatchObject({
+    errors: '',
+    digest,
+    events,
+    at,
+    exact: true,
+  });
   // Nothing else since engine 5 has been corrected, so those summaries must match in full.
   if (folder !== FILES && folder !== ENGINE_4)
-    expect(summary).toMatchObject([ENGINE_8, ENGINE_9].includes(folder) ? withoutWording(saved) : saved);
+    expect(summary).toMatchObject([ENGINE_8, ENGINE_9, ENGINE_10].includes(folder) ? withoutWording(saved) : saved);
   expect(folder === FINDING || name === 'raft-violation' ? [6] : [0, 5, 6, 7], name).toContain(code);
 }
 

@@ -1,7 +1,10 @@
 /** Builds run headers of an older engine, without the settings and faults that came later. */
 import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import { completeNetwork, defaultNetwork } from '#engine/network/settings.ts';
+import { completeNetwork } from '#engine/network/settings.ts';
+import type { DeclaredValues, SettingTable } from '#kit/config/declaration.ts';
+import { isKnownTo } from '#kit/engine.ts';
 import type { AnyProtocol } from '#kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 
 export function headerOfEngine(
   engine: number,
@@ -10,5 +13,16 @@ export function headerOfEngine(
 ): RunHeader {
   const header = createHeader(protocol, choices);
   const config: unknown = protocol.config(choices.config ?? {}, header.nodes);
-  return { ...header, engine, config, network: completeNetwork(choices.network ?? {}, defaultNetwork(engine)) };
+  return { ...header, engine, config, network: completeNetwork(choices.network ?? {}) };
+}
+
+/** Turns the header of a new run into one of `engine`. */
+export function backdated(header: RunHeader, engine: number): RunHeader {
+  const known = ({ declarations }: SettingTable, config: DeclaredValues): DeclaredValues =>
+    Object.fromEntries(
+      Object.entries(config)
+        .filter(([name]) => isKnownTo(engine, declarations[name]))
+        .map(([name, value]) => [name, declarations[name].table ? known(declarations[name].table, value) : value]),
+    );
+  return { ...header, engine, config: known(protocolNamed(header.protocol).settingTable, header.config) };
 }

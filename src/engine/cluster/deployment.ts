@@ -67,6 +67,14 @@ export const deploymentShape = {
   nonVoting: z.array(z.int().min(1).max(NODES_MAX)).max(NODES_MAX).readonly().exactOptional(),
 };
 
+/** The engine that added each setting. */
+export const deploymentAdditions = {
+  regions: { since: 5 },
+  nonVoting: { since: 5 },
+  presets: { since: 6 },
+  transport: { since: 6 },
+};
+
 export function deploymentOf({ presets, transport, regions = [], nonVoting = [] }: Deployment): Deployment {
   return {
     ...(presets && { presets }),

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { CLIENT_FIRST, CLIENTS_MAX, NODES_MAX, NODES_MIN, ProtocolError } from '#kit/protocol.ts';
 import type { AnyProtocol, Inspection, NodeId } from '#kit/protocol.ts';
 import { withEngineDefaults } from '#kit/config/engines.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_FIRST_KEPT, ENGINE_VERSION } from '#kit/engine.ts';
 import { mutantNamed } from '#protocols/kits.ts';
 import type { NetworkSettings } from '../network/settings.ts';
 import { defaultNetwork } from '../network/settings.ts';
@@ -12,6 +12,7 @@ import { clientDefaults } from './client/client-settings.ts';
 import type { ScriptedCommand } from './script/scripted.ts';
 import { checkDeployment, foundersOf, type Deployment } from './deployment.ts';
 import type { GivenState } from '#kit/given.ts';
+import { checkAdditions } from './additions.ts';
 import { checkGiven } from './given.ts';
 import { validateNames } from './hand/names.ts';
 import type { Challenge } from './run-file/challenge.ts';
@@ -19,7 +20,13 @@ import type { Challenge } from './run-file/challenge.ts';
 export { ENGINE_VERSION };
 
 /** The engines whose runs still replay byte for byte (src/kit/engine.ts). */
-export const EXACT_ENGINES: readonly number[] = [3, 4, 5, 6, 7, 8, 9, ENGINE_VERSION];
+export const EXACT_ENGINES: readonly number[] = Array.from(
+  { length: ENGINE_VERSION - ENGINE_FIRST_KEPT + 1 },
+  (_, index) => ENGINE_FIRST_KEPT + index,
+);
+
+// On loading, so that no run is made or replayed with a declaration that would change it.
+checkAdditions();
 
 export interface RunHeader extends Deployment {
   readonly engine: number;

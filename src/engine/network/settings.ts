@@ -1,6 +1,5 @@
-import { ENGINE_VERSION } from '#kit/engine.ts';
 import type { FaultSettings } from './faults/fault.ts';
-import { defaultsOf } from './faults/fault.ts';
+import { defaultsOf, originalDefaultsOf } from './faults/fault.ts';
 import { completeSettings, plainObject, SettingsError } from './faults/fields.ts';
 import { linkFaults } from './faults/registry.ts';
 
@@ -9,25 +8,27 @@ export const LATENCY_MIN_US = 1;
 
 export { SettingsError };
 
-/** Complete settings by fault name. Only faults added in later engine versions may be absent. */
+/** Complete settings by fault name. Only faults and fields added in later engine versions may be absent. */
 export type NetworkSettings = { readonly [fault: string]: FaultSettings };
 
 /** Partial settings that override the network's for one direction of a link. */
 export type LinkOverride = { readonly [fault: string]: FaultSettings };
 
-/** Returns the default network settings. Faults added in later engine versions are omitted, as in older runs. */
-export function defaultNetwork(engine = ENGINE_VERSION): NetworkSettings {
+/** Returns the default network settings. Faults and fields of later engines are omitted, as in older runs. */
+export function defaultNetwork(): NetworkSettings {
   const first = linkFaults.filter(({ since }) => since === undefined);
-  return Object.fromEntries(first.map((fault) => [fault.name, defaultsOf(fault, engine)]));
+  return Object.fromEntries(first.map((fault) => [fault.name, originalDefaultsOf(fault)]));
 }
 
 const whole = new WeakMap<NetworkSettings, NetworkSettings>();
 
-/** Fills in the defaults of all absent faults, for display. */
+/** Fills in the defaults of all absent faults and fields, for display. */
 export function everyFault(settings: NetworkSettings): NetworkSettings {
   let all = whole.get(settings);
   if (all === undefined) {
-    all = { ...Object.fromEntries(linkFaults.map((fault) => [fault.name, defaultsOf(fault)])), ...settings };
+    all = Object.fromEntries(
+      linkFaults.map((fault) => [fault.name, { ...defaultsOf(fault), ...settings[fault.name] }]),
+    );
     whole.set(settings, all);
   }
   return all;
@@ -50,7 +51,7 @@ export function completeNetwork(given: unknown, base: NetworkSettings = defaultN
   const there = linkFaults.filter(({ name, since }) => since === undefined || name in base || name in faults);
   return Object.fromEntries(
     there.map((fault) => {
-      const before = base[fault.name] ?? defaultsOf(fault);
+      const before = base[fault.name] ?? originalDefaultsOf(fault);
       return [
         fault.name,
         completeSettings(

@@ -2,7 +2,7 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import { foundersOf } from '#engine/cluster/deployment.ts';
 import { actorsOf, clientsOf, type RunHeader } from '#engine/cluster/run.ts';
 import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { defaultsOf } from '#engine/network/faults/fault.ts';
+import { originalDefaultsOf } from '#engine/network/faults/fault.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { completeNetwork } from '#engine/network/settings.ts';
 import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
@@ -141,7 +141,7 @@ function faultsIn(script: readonly TimedCommand[], core: readonly NodeId[]): Com
     if (command.type !== 'fault' || !core.includes(command.node)) continue;
     const fault = nodeFaults.find(({ name }) => name === command.fault)!;
     if (fault.freeze !== undefined) continue;
-    faults.set(`${command.node} ${fault.name}`, { ...command, settings: defaultsOf(fault) });
+    faults.set(`${command.node} ${fault.name}`, { ...command, settings: originalDefaultsOf(fault) });
   }
   return [...faults.values()];
 }

@@ -41,4 +41,5 @@ export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } =
   7: SINCE_5,
   8: SINCE_5,
   9: SINCE_5,
+  10: SINCE_5,
 };

@@ -18,4 +18,7 @@ export function clientSchemaWith(server: z.ZodType<NodeId>) {
 export const clientSchema = clientSchemaWith(serverSchema);
 export type ClientSettings = z.infer<typeof clientSchema>;
 
+/** The engine that added each later setting. These are optional and have no default, so older runs lack them. */
+export const clientAdditions = { demo: { since: 10 } };
+
 export const clientDefaults: ClientSettings = { enabled: true, interval: 5_000_000, proposers: [] };

@@ -5,6 +5,7 @@ import { isKnownTo, ENGINE_FIRST_KEPT } from '#kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import { isOneNode } from '../../network/link-ends.ts';
+import { clientAdditions } from '../client/client-settings.ts';
 import type { Command } from '../commands/commands.ts';
 import type { Run } from '../run.ts';
 
@@ -27,7 +28,7 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
     case 'crash':
       return command.power !== undefined || command.orderly !== undefined;
     case 'client':
-      return command.settings.demo !== undefined;
+      return Object.entries(command.settings).some(([name, value]) => name in clientAdditions && value !== undefined);
     case 'hold':
       return command.endTcp !== undefined;
     case 'configure':

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { mutantNamed, protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
 import { DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '#kit/protocol.ts';
-import { completeNetwork, defaultNetwork } from '../../network/settings.ts';
+import { completeNetwork } from '../../network/settings.ts';
 import { nodesAt } from '../../network/link-ends.ts';
 import { clientSchema } from '../client/client-settings.ts';
 import { commandSchema, scriptCommandSchema, type Command, type JournalEntry } from '../commands/commands.ts';
@@ -94,10 +94,7 @@ export function checkHeader(checker: FileChecker, given: unknown, path: FieldPat
     if (checker.attempt(check, [...path, field]) === null) return null;
   }
   const config = checker.attempt(() => protocol.config(header.config, foundersOf(header)), [...path, 'config']);
-  const network = checker.attempt(
-    () => completeNetwork(header.network, defaultNetwork(header.engine)),
-    [...path, 'network'],
-  );
+  const network = checker.attempt(() => completeNetwork(header.network), [...path, 'network']);
   const clients = checker.attempt(() => checkClients(protocol, header.clients), [...path, 'clients']);
   const client = proposingClient(protocol, header.client);
   const stranger = client.proposers.findIndex((node) => node > header.nodes.length);

@@ -1,8 +1,11 @@
 /**
  * The interfaces of faults: link faults, node faults and cut patterns. To add one, write a file in this folder and list
  * it in registry.ts; panels, menus, scenarios and the fuzzer pick it up from there.
+ *
+ * A new fault, or a new field of a fault, needs `since`: the open engine, which `npm run next-engine` opens after a
+ * release. Without it, Synod refuses to start, because saved runs would change.
  */
-import { ENGINE_VERSION, isKnownTo } from '#kit/engine.ts';
+import { ENGINE_FIRST_KEPT, ENGINE_VERSION, isKnownTo } from '#kit/engine.ts';
 import type { NodeId } from '#kit/protocol.ts';
 import type { Random } from '#util/random.ts';
 import type { Choice, Conditional, NumberRange, Unit } from '#kit/settings.ts';
@@ -29,7 +32,7 @@ export interface ListField extends Conditional {
   readonly meaning: string;
 }
 
-/** A fault's setting. `since` is the engine version that added it; the fault must handle older runs that lack it. */
+/** A fault's setting. `since` is the engine version that added it; a run can lack it, which means its default. */
 export type FaultField = (FaultNumberField | ChoiceField | ListField) & { readonly since?: number };
 export type FieldValue = number | string | readonly number[];
 
@@ -39,7 +42,7 @@ interface FaultBase {
   readonly name: string;
   /**
    * The engine that added the fault. Older runs lack its settings, and only the fuzzer's full plan draws it
-   * (docs/reference/compatibility.md).
+   * (docs/reference/compatibility.md). Only the faults of the first release have none.
    */
   readonly since?: number;
   readonly label: string;
@@ -138,4 +141,9 @@ export function defaultsOf(
 ): FaultSettings {
   const known = Object.entries(fault.fields).filter(([, field]) => isKnownTo(engine, field));
   return Object.fromEntries(known.map(([name, field]) => [name, field.default]));
+}
+
+/** Returns the defaults of the fields that the fault began with, which are safe to store in a run of any engine. */
+export function originalDefaultsOf(fault: Fault): FaultSettings {
+  return defaultsOf(fault, fault.since ?? ENGINE_FIRST_KEPT);
 }

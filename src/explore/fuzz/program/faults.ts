@@ -2,7 +2,7 @@ import type { Command } from '#engine/cluster/commands/commands.ts';
 import { crashPoints } from '#engine/cluster/events/events.ts';
 import { programNetwork } from '#engine/cluster/program.ts';
 import type { NodeId } from '#kit/protocol.ts';
-import { defaultsOf, type FaultSettings } from '#engine/network/faults/fault.ts';
+import { originalDefaultsOf, type FaultSettings } from '#engine/network/faults/fault.ts';
 import { nodeFaults } from '#engine/network/faults/registry.ts';
 import { directionsWhere } from '#engine/network/topology.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
@@ -77,7 +77,7 @@ export function repairOf(command: Command, nodes: readonly NodeId[]): Command | 
     }
     case 'fault':
       if (command.fault === 'freeze') return null;
-      return { ...command, settings: defaultsOf(nodeFaults.find(({ name }) => name === command.fault)!) };
+      return { ...command, settings: originalDefaultsOf(nodeFaults.find(({ name }) => name === command.fault)!) };
     default:
       return null;
   }

@@ -17,6 +17,9 @@ import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 
+// The example is added whether or not an engine is open.
+vi.mock(import('#engine/cluster/additions.ts'), () => ({ checkAdditions: () => {} }));
+
 vi.mock(import('#engine/network/faults/registry.ts'), async (original) => {
   const registry = await original();
   const { naps } = await import('#test/support/naps.ts');

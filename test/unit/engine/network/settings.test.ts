@@ -24,7 +24,7 @@ describe('network settings', () => {
     expect(completeNetwork({})).toEqual(defaultNetwork());
     for (const fault of linkFaults.filter(({ since }) => since === undefined)) {
       for (const [name, field] of Object.entries(fault.fields)) {
-        expect(defaultNetwork()[fault.name]![name]).toBe(field.default);
+        expect(defaultNetwork()[fault.name]![name]).toBe(field.since === undefined ? field.default : undefined);
       }
     }
   });

@@ -17,6 +17,9 @@ import { createRandom } from '#util/random.ts';
 import { sections } from '#test/manual/sections.ts';
 import { ENGINE_4 } from '#test/released/released.ts';
 
+// The example is added whether or not an engine is open.
+vi.mock(import('#engine/cluster/additions.ts'), () => ({ checkAdditions: () => {} }));
+
 vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
   const config = await original();
   const { defineSettings } = await import('#kit/config/table.ts');

@@ -3,6 +3,7 @@ import { clientDefaults } from '#engine/cluster/client/client-settings.ts';
 import { runFileText } from '#engine/cluster/run-file/run-file.ts';
 import { ENGINE_VERSION, EXACT_ENGINES } from '#engine/cluster/run.ts';
 import { linkFaults } from '#engine/network/faults/registry.ts';
+import { ENGINE_PINNED } from '#kit/engine.ts';
 import { ENGINE_CHALLENGES, headerInEngine } from '#teaching/challenge/engines.ts';
 import { identify, readChallenge } from '#teaching/challenge/library.ts';
 import { releasedDefaults } from '#teaching/challenge/released-defaults.ts';
@@ -33,7 +34,7 @@ function change(target: object, key: string, value: unknown): void {
 }
 
 test('the defaults of every released engine with challenges are recorded', () => {
-  const released = EXACT_ENGINES.filter((engine) => engine >= ENGINE_CHALLENGES && engine < ENGINE_VERSION);
+  const released = EXACT_ENGINES.filter((engine) => engine >= ENGINE_CHALLENGES && engine <= ENGINE_PINNED);
   expect(Object.keys(releasedDefaults).map(Number)).toEqual(released);
 });
 
