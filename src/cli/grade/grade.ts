@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { rejected } from '#teaching/challenge/grade.ts';
 import { gradeFile, type TitledSetup } from '#teaching/challenge/grade-file.ts';
 import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
@@ -23,7 +24,7 @@ import { followRunNames } from '../names.ts';
 import { guardCommand } from '../command-outputs.ts';
 import { fileIdentity } from '#headless/files/output-guard.ts';
 import { startOf } from '#host/run-file.ts';
-import { listPath, type Listed } from './listing.ts';
+import { isNamedAsSubmission, listPath, type Listed } from './listing.ts';
 import { SubmissionReader, type Submission } from './submissions.ts';
 
 /** Grading lets Ctrl+C through after this many time slices or steps. */
@@ -55,10 +56,8 @@ export async function grade(options: GradeOptions): Promise<number> {
   const lackText = ({ file, lack }: Listed): string => printableLine(`${file}: ${lack}`);
   const absent = listed.filter(({ lack }) => lack !== undefined).map(lackText);
   printWarnings(absent);
-  if (absent.length === listed.length)
-    throw new Refusal(
-      `no submission was found, so nothing was graded. Name .synod files${takesTraces ? ' or traces' : ''}, or a folder that holds them`,
-    );
+  const noneFound = `no submission was found, so nothing was graded. Name .synod files${takesTraces ? ' or traces' : ''}, or a folder that holds them`;
+  if (absent.length === listed.length) throw new Refusal(noneFound);
   const runs = listed.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
     guardCommand({ ...options, files: runs });
@@ -80,10 +79,12 @@ export async function grade(options: GradeOptions): Promise<number> {
       if ('lack' in submission) ungraded.push(lackText(submission));
     }
   }
-  // After an interruption, print the incomplete table instead of saving it, so that it does not replace grades that
-  // were saved earlier.
+  const hasSubmission =
+    rows.some(({ outcome }) => outcome !== 'damaged') || listed.some((one) => isNamedAsSubmission(one, takesTraces));
+  // A table that is incomplete or holds no grade is printed, so that it does not replace grades that were saved earlier.
+  const keepsEarlier = signal.aborted || (!hasSubmission && out !== null && existsSync(out));
   await printOrSave(
-    signal.aborted ? null : out,
+    keepsEarlier ? null : out,
     reports[format]({
       title,
       par: header.challenge.par,
@@ -92,6 +93,7 @@ export async function grade(options: GradeOptions): Promise<number> {
     }),
   );
   if (signal.aborted) return EXIT_INTERRUPTED;
+  if (!hasSubmission) throw new Refusal(keepsEarlier ? `${noneFound}. ${out} is unchanged` : noneFound);
   const doubts = rows.flatMap((row) => gradeWarnings(row).map((warning) => printableLine(`${row.file}: ${warning}`)));
   if (format !== 'json' || out !== null) printWarnings(doubts);
   // A printed table says so itself.

@@ -16,6 +16,12 @@ export interface Listed {
   readonly isFound?: boolean;
 }
 
+/** Whether a file counts as a submission even if it cannot be graded: the teacher named it, or its ending says so. */
+export function isNamedAsSubmission({ file, lack, isFound }: Listed, takesTraces: boolean): boolean {
+  if (lack !== undefined) return false;
+  return !isFound || /\.synod$/i.test(file) || (takesTraces && /\.(?:ya?ml|json|txt|trace)$/i.test(file));
+}
+
 /**
  * Returns the entries of a folder or zip that get a row, sorted: its files, and the students' folders without one.
  * @param entries named with `/` between the parts, and at the end of a folder

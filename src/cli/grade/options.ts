@@ -9,7 +9,7 @@ export const gradeCommand = declareCommand(
     name: 'grade',
     summary: 'Grade saved runs and traces against a challenge',
     details:
-      'Every file gets a row. The exit code is 0 whatever the grades are, and 2 if no file is found. An --out that ends in .csv, .json or .jsonl implies that format.',
+      'Every file gets a row. The exit code is 0 whatever the grades are, and 2 if no submission is found. An --out that ends in .csv, .json or .jsonl implies that format.',
     leading: { syntax: '<CHALLENGE>', help: 'a challenge of the library, or a scenario file with a challenge' },
     operand: {
       syntax: '<FILE...>',

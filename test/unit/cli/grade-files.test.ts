@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { gzipSync, zipSync } from 'fflate';
@@ -13,6 +13,7 @@ type Files = Record<string, string | Uint8Array>;
 const CHALLENGE = `{ synod: 1, title: Lab, protocol: paxos, nodes: 3, trace: [],
   challenge: { goal: n1 crashes, moves: [deliver, crash], par: 1 } }`;
 const STEP = 'n1 crashes\n';
+const PDF = '%PDF-1.7\n';
 const RUN = new Player(readChallenge(CHALLENGE, 'lab').header).steps(STEP).text;
 
 let folder = '';
@@ -34,13 +35,19 @@ function edited(bytes: Buffer, field: keyof typeof FIELDS, value: number): Buffe
   return bytes;
 }
 
-/** Returns, by file, `solved` or the reason. */
-async function rowsOf(files: Files): Promise<Record<string, string>> {
+function handIn(files: Files): void {
   for (const [name, data] of Object.entries({ ...files, 'lab.yaml': CHALLENGE })) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), data);
   }
-  const { output } = await inProcess('grade', join(folder, 'lab.yaml'), folder);
+}
+
+const grade = (...args: string[]) => inProcess('grade', join(folder, 'lab.yaml'), ...args);
+
+/** Returns, by file, `solved` or the reason. */
+async function rowsOf(files: Files): Promise<Record<string, string>> {
+  handIn(files);
+  const { output } = await grade(folder);
   const rows = output
     .trim()
     .split('\n')
@@ -72,7 +79,7 @@ test('a solution is graded whatever its name and encoding', async () => {
 
 test('a file that is no solution is called what it is', async () => {
   const files = {
-    'a PDF': '%PDF-1.7\n',
+    'a PDF': PDF,
     'a picture': Buffer.from('89504e470d0a1a0a00', 'hex'),
     'a Word document': zip({ '[Content_Types].xml': '', 'word/document.xml': STEP }),
     'rich text': `{\\rtf1\n${STEP}}`,
@@ -82,9 +89,28 @@ test('a file that is no solution is called what it is', async () => {
     'not a text file': Buffer.from([0, 0, 0xff, 1]),
     empty: '',
   };
-  expect(await rowsOf(files)).toEqual(
-    Object.fromEntries(Object.keys(files).map((kind) => [kind, saying(` is ${kind}`)])),
-  );
+  expect(await rowsOf({ ...files, run: RUN })).toEqual({
+    ...Object.fromEntries(Object.keys(files).map((kind) => [kind, saying(` is ${kind}`)])),
+    ...solved('run'),
+  });
+});
+
+test('a folder without a submission is refused after its rows, which replace no earlier grades', async () => {
+  handIn({ 'a.pdf': PDF, 'b.zip': zip({ 'b.pdf': PDF }), 'notes.md': 'See the attachment.', 'old.csv': 'grades' });
+  const [old, fresh] = [join(folder, 'old.csv'), join(folder, 'new.csv')];
+  await expect(grade(folder, '--out', old)).rejects.toThrow(/nothing was graded.*old\.csv is unchanged/);
+  expect(readFileSync(old, 'utf8')).toBe('grades');
+  await expect(grade(folder, '--strict', '--out', fresh)).rejects.toThrow('nothing was graded');
+  expect(readFileSync(fresh, 'utf8').match(/this is a PDF/g)).toHaveLength(2);
+});
+
+test.each([
+  ['a.pdf', 'a.pdf'],
+  ['a.synod', '.'],
+  ['a.txt', '.'],
+])('the damaged file %s is a submission when %s is graded', async (name, path) => {
+  handIn({ [name]: PDF });
+  expect(await grade(join(folder, path))).toMatchObject({ code: 0, output: saying('this is a PDF') });
 });
 
 test('the zip of a class gives a row for each student, and none for clutter or earlier grades', async () => {
