@@ -1,13 +1,28 @@
 #!/usr/bin/env node
 // The command `synod`. The npm package holds everything ready built; a checkout is brought up to date first.
-import { existsSync } from 'node:fs';
+import { existsSync, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 
-if (existsSync(new URL('build.mjs', import.meta.url))) await import('./checkout.mjs');
-else {
-  const cli = require('../out/cli/cli.cjs');
-  await cli.finished;
-  if (cli.windowArguments !== null) await require('../out/app/app.cjs').main(cli.windowArguments);
+// Worded here as in src/host/system-errors.ts, because after these errors no other file can be loaded.
+const FAILURES = new Map([
+  ['EMFILE', 'too many files are open. Close other programs or raise the limit (ulimit -n), and try again.'],
+  ['ENFILE', 'too many files are open. Close other programs, and try again.'],
+  ['ENOMEM', 'the computer is out of memory. Close other programs, and try again.'],
+  ['EIO', 'the disk reports an error. Check the disk.'],
+]);
+const STDERR = 2;
+
+try {
+  if (existsSync(new URL('build.mjs', import.meta.url))) await import('./checkout.mjs');
+  else {
+    const cli = require('../out/cli/cli.cjs');
+    await cli.finished;
+    if (cli.windowArguments !== null) await require('../out/app/app.cjs').main(cli.windowArguments);
+  }
+} catch (error) {
+  if (!FAILURES.has(error?.code)) throw error;
+  writeSync(STDERR, `synod: cannot start: ${FAILURES.get(error.code)}\n`);
+  process.exitCode = 1;
 }
