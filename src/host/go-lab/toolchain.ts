@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { Refusal } from '#util/refusal.ts';
 import { failureWithCode } from '../computer-failures.ts';
+import { memoryFailure, MemoryKills, UNKNOWN_KILLER } from '../memory-kills.ts';
 
 const RELEASE_MIN = 18;
 const INSTALL = 'Install Go 1.22 or later from https://go.dev/dl, and check that "go version" works.';
@@ -44,6 +45,7 @@ export function runGo(
   { cwd, env, signal, onStderr }: GoOptions,
 ): Promise<{ ok: boolean; stdout: string; stderr: string }> {
   return new Promise((resolve, reject) => {
+    const memoryKills = new MemoryKills();
     // Go prefers PWD to the real path, which the overlay uses.
     const child = spawn('go', args, {
       cwd,
@@ -65,6 +67,11 @@ export function runGo(
       stderr += chunk;
       onStderr?.(stderr);
     });
-    child.on('close', (code) => resolve({ ok: code === 0, stdout, stderr }));
+    child.on('close', (code, endedBy) => {
+      const byMemory = code === 0 ? 'no' : memoryKills.explains({ code, signal: endedBy, stderr });
+      if (byMemory === 'yes') reject(memoryFailure('Go'));
+      else if (byMemory === 'unknown') reject(new Refusal(`Go was killed. ${UNKNOWN_KILLER}`));
+      else resolve({ ok: code === 0, stdout, stderr });
+    });
   });
 }

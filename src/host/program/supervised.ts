@@ -10,6 +10,7 @@ import { prepareFolder } from './node-folder.ts';
 import { cutLine, StreamLines } from './stream-lines.ts';
 import type { SystemFailure } from '#util/system-failure.ts';
 import { computerFailure, failureCodeIn } from '../computer-failures.ts';
+import { memoryFailure, MemoryKills, UNKNOWN_KILLER } from '../memory-kills.ts';
 import { checkRoom } from '../storage/check-room.ts';
 import { pathRemover } from './private-paths.ts';
 
@@ -52,6 +53,7 @@ export class SupervisedProcess {
   private silentTicks = 0;
   private dropsLogUntil = 0;
   private batch: { stdout: string[]; stderr: string[]; error: string | null } | null = null;
+  private readonly memoryKills = new MemoryKills();
   private readonly stdout = new StreamLines();
   private readonly stderr = new StreamLines();
   private readonly lines = new TokenBucket(10_000, 5000);
@@ -66,6 +68,7 @@ export class SupervisedProcess {
   async run(folder: string, erase: boolean): Promise<void> {
     const ticker = setInterval(() => {
       this.watchSilence();
+      this.memoryKills.sample();
       // A program may survive a failed write, and only stop serving.
       if (this.mode !== 'lock-step') this.diskCheck ??= this.checkDisk(folder).finally(() => (this.diskCheck = null));
     }, this.supervisor.patienceMs / PATIENCE_TICKS);
@@ -127,10 +130,20 @@ export class SupervisedProcess {
       // `setImmediate` lets the pipes be read once more, in case this thread was not scheduled during the timeout.
       child.once('exit', () => setTimeout(() => setImmediate(closeOutputs), DRAIN_MS).unref());
       child.once('close', (code, signal) => {
-        this.cause ??= exitedText(code, signal);
+        this.cause ??= this.judgeExit(code, signal);
         resolve();
       });
     });
+  }
+
+  /** Returns the cause of an end that Synod did not bring about, and reports it if the computer is to blame. */
+  private judgeExit(code: number | null, signal: string | null): string {
+    const byMemory = this.memoryKills.explains({ code, signal, stderr: this.stderr.lastLines('standard error') });
+    if (byMemory === 'yes')
+      this.supervisor.fail(
+        memoryFailure('the program', 'If it happens again, check how much memory the program uses.'),
+      );
+    return exitedText(code, signal) + (byMemory === 'unknown' ? ` ${UNKNOWN_KILLER}` : '');
   }
 
   private onStdout(chunk: string): void {
