@@ -97,6 +97,8 @@ export async function runOnPool<Piece, News, Result, Outcome>(
       plan.postpone?.(performance.now() - lostSince);
       for (const work of unfinished) work.startedAt = performance.now();
     }
+    // A failure at the very end leaves no piece to repeat, and so no thread to report.
+    if (!signal?.aborted) halt?.resume();
   } finally {
     signal?.removeEventListener('abort', closeHalt);
     closeHalt();
@@ -193,6 +195,7 @@ async function runUntilFailure<Piece, News, Result>(
         dispatch();
       };
       const lose = ({ work }: JobThread<Piece>, cause: Error | number): void => {
+        isOver = true;
         const failure = threadFailure('a thread of the job', cause);
         const isBug = typeof cause !== 'number' && !isThreadFailure(cause);
         if (isBug || (isOutOfMemory(cause) && work?.wasOutOfMemory)) return reject(failure);
