@@ -84,7 +84,7 @@ async function main() {
     return measured;
   };
   const rows = await (chosen.every((name) => STANDALONE.has(name)) ? measure(process.env) : withApp(measure));
-  if (rows.length === 0 && failures.length === 0) failures.push(`no row matches ${values.rows}; docs/reference/performance.md shows their names`);
+  if (rows.length === 0 && failures.length === 0) failures.push(`no row matches ${values.rows}; without --rows, the bench prints their names`);
   if (values.json || rows.length > 0) process.stdout.write(values.json ? `${JSON.stringify(rows, null, 2)}\n` : table(rows));
   for (const failure of failures) process.stderr.write(`${failure}\n`);
   if (values.write) writeFileSync(PAGE, withFigures(readFileSync(PAGE, 'utf8'), rows, about));

@@ -1,8 +1,12 @@
-/** Measures the CPU time of a run beside that of its first tenth: played, opened and exported. */
+/**
+ * Measures the CPU time of a run beside that of its first tenth. A row is named `PROTOCOL WORKLOAD CLUSTER, USE`, as in
+ * `--rows "raft trace (tcp|large), (played|handout)"`. growth/workloads.ts has the workloads. A cluster is `plain` (five
+ * nodes), `tcp` or `large` (15). A run is `played` inline, `opened` by the replayer, shown in the real `window`, or exported.
+ */
 import { play, usesOfSaved } from './growth/uses.ts';
 import { cpuMsInWindow } from './growth/window.ts';
 import { workloads, type Workload } from './growth/workloads.ts';
-import type { BenchRow } from './row.ts';
+import { worstRow, type BenchRow } from './row.ts';
 
 /** The other rows, which `--rows` selects, have another protocol, TCP, 15 nodes or another format. */
 const USUAL = new RegExp(
@@ -76,7 +80,7 @@ async function run(wanted = USUAL): Promise<BenchRow[]> {
   const rows: BenchRow[] = [];
   for (const workload of workloads)
     rows.push(...(await rowsOf(workload, wanted)), ...(await windowRowsOf(workload, wanted)));
-  return rows;
+  return rows.length === 0 ? [] : [...rows, worstRow(rows)];
 }
 
 export default { name: 'growth', run };

@@ -19,3 +19,9 @@ export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)]!;
 }
+
+/** The row with the highest ratio, which the manual shows in place of them all. */
+export function worstRow(rows: readonly BenchRow[]): BenchRow {
+  const worst = rows.reduce((one, other) => (other.ratio! > one.ratio! ? other : one));
+  return { ...worst, metric: `worst of ${rows.length}: ${worst.metric}` };
+}

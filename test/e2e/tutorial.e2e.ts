@@ -23,12 +23,32 @@ async function propose(page: Page, value: string): Promise<void> {
   await expect(field).toHaveValue('');
 }
 
-test("the tutorial's steps for a value, rival values, a crash, packet loss and time travel work @slow", async ({
+test("the tutorial's steps for an experiment, a value, rival values, a crash, packet loss and time travel work @slow", async ({
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ seed: 7, client: {} });
+  await person.begin({ seed: 7, client: { demo: true } });
   await app.advance(5);
+  const results = page.getByRole('group', { name: 'Results' }).getByRole('row');
+  await tutorialStep('**Drag n5 into the water.**', async () => {
+    await person.dragOffIsland(5);
+    await app.advance(30);
+  });
+  await tutorialStep('n5 has no quorum, so its request still waits', async () => {
+    await person.show('Results');
+    await expect(results.filter({ hasText: 'no quorum' })).toContainText(/n5.*over \d/);
+  });
+  await tutorialStep('its messages are *Lost at the cut*', async () => {
+    await app.node(5).locator('.disc').click();
+    await expect(page.getByRole('group', { name: 'Log of n5' })).toContainText('Lost at the cut');
+  });
+  await tutorialStep('Press `Esc` to return to *Story*, and click *Heal*', async () => {
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('group', { name: 'Log of n5' })).toHaveCount(0);
+    await page.getByRole('button', { name: /^Heal/ }).click();
+    await app.advanceUntil(results.filter({ hasText: 'n5 caught up' }));
+  });
+  await tutorialStep('Return to the tab *Ballots*', () => page.getByRole('tab', { name: 'Ballots' }).click());
   await tutorialStep('Type a word into *Your value* and press `Enter`', async () => {
     await propose(page, 'mine');
     await app.advanceUntil(page.locator('.fate', { hasText: 'Mine is chosen' }));
@@ -44,7 +64,7 @@ test("the tutorial's steps for a value, rival values, a crash, packet loss and t
     await click(dialog, 'Start');
     await expect(dialog).toHaveCount(0);
   });
-  await tutorialStep('Drag n5 into the water', async () => {
+  await tutorialStep('Drag n5 into the water again', async () => {
     await person.dragOffIsland(5);
     await expect(person.island(1, 2, 3, 4)).toContainText(/can choose/i);
   });

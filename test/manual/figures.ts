@@ -26,7 +26,10 @@ export function headlineFigures(): string {
     return protocols.reduce((sum, cells) => sum + Number(cells[heads.indexOf(head)]), 0);
   };
   const caught = `${total('Caught from every seed')} of ${total('Mutants')}`;
-  return table(['Measured', 'Value'], [...measured, ['Bugs planted in the protocols that the fuzzer finds', caught]]);
+  return table(
+    ['Measured', 'Value'],
+    [...measured, ['Bugs that we planted in Synod’s own protocols, found by its fuzzer', caught]],
+  );
 }
 
 function rowsAfter(page: string, marker: string): string[][] {

@@ -10,11 +10,13 @@ const PART = /^(<!-- generated: (\S+)(?: (\S+))? -->\n)[\s\S]*?^(<!-- end -->)$/
  * Returns the page with its sections regenerated.
  * @throws Error if a section has no generator
  */
-export function fillSections(page: string): string {
-  return page.replace(PART, (_part, begin: string, name: string, about: string | undefined, end: string) => {
-    const section = sections[name];
+export async function fillSections(page: string): Promise<string> {
+  const filled: string[] = [];
+  for (const [, begin, name, about, end] of page.matchAll(PART)) {
+    const section = sections[name!];
     if (section === undefined)
       throw new Error(`nothing generates ${name}; there are ${Object.keys(sections).join(', ')}`);
-    return `${begin}\n${section(about ?? '').trim()}\n\n${end}`;
-  });
+    filled.push(`${begin}\n${(await section(about ?? '')).trim()}\n\n${end}`);
+  }
+  return page.replace(PART, () => filled.shift()!);
 }

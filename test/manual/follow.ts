@@ -49,7 +49,7 @@ export async function follow(page: ManualPage, { prepare, env = process.env }: O
       } else if (block.file !== undefined) save(join(folder, block.file), block.body);
       else if (block.info === 'sh')
         for (const line of commandLines(block.body)) {
-          const command = line.replace(/^npx --no (?:-- )?/, '');
+          const command = line.replace(/^npx --no -- /, '');
           last = isRunnable(command) ? await type(command, folder, env) : null;
           if (last !== null && !VERDICTS.includes(last.code)) unexplained.add(last);
         }

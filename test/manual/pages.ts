@@ -73,7 +73,7 @@ export function headingsOf({ text }: ManualPage): string[] {
 export function commandsOf(page: ManualPage): string[] {
   const typed = blocksOf(page, 'sh').flatMap(commandLines);
   const prose = page.text.replaceAll(/^```[^]*?^```$/gm, '');
-  const named = [...prose.matchAll(/`((?:npx --no |npx |xvfb-run -a )?(?:synod|npm|node) [^`\n]+)`/g)].map(
+  const named = [...prose.matchAll(/`((?:npx --no -- |npx |xvfb-run -a )?(?:synod|npm|node) [^`\n]+)`/g)].map(
     (match) => match[1]!,
   );
   return [...typed, ...named];

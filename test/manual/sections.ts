@@ -13,12 +13,13 @@ import { stepMeanings } from '#scenario/step-schema.ts';
 import { scenarioSchema } from '#scenario/schema.ts';
 import { inUnits } from '#scenario/units.ts';
 import { headlineFigures } from './figures.ts';
+import { exampleRunFile } from './run-file.ts';
 import { ruleSource } from './source-parts.ts';
 import { code, table } from './table.ts';
 import { givenKitOf } from '#engine/cluster/given.ts';
 
 /** Each generator takes the argument after its name in the marker and returns Markdown. */
-export const sections: { readonly [name: string]: (about: string) => string } = {
+export const sections: { readonly [name: string]: (about: string) => string | Promise<string> } = {
   checks: (protocol) =>
     rulesText(['Check', 'What must hold'], protocol, (one) =>
       checksOf(one).map(({ name, meaning, group }) => [
@@ -75,6 +76,7 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       ['Preset', 'Meaning', 'Settings'],
       presets.map(({ name, meaning, network }) => [code(name), meaning, settingsText(network)]),
     ),
+  'run-file': exampleRunFile,
   'twophase-rule': () => `\`\`\`ts\n${ruleSource()}\n\`\`\``,
   steps: () =>
     table(

@@ -19,5 +19,5 @@ it('the npm package installs from a git URL with NODE_ENV=production', async () 
   const cwd = emptyFolder('project');
   const installed = await run('npm', ['install', `git+file://${repository}`], cwd, { NODE_ENV: 'production' });
   expect(installed.code, installed.error).toBe(0);
-  await expectCommands(['npx', '--no', 'synod'], cwd);
+  await expectCommands(['npx', '--no', '--', 'synod'], cwd);
 });

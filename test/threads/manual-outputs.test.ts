@@ -15,7 +15,7 @@ describe.runIf(POSIX)('the manual', () => {
   test('a wrong output, a failed command and an output without a command are each reported', async () => {
     const text = [
       'Save this as `a.yaml`:\n~yaml\n{ synod: 1, title: A title of my own, protocol: paxos, nodes: 3, until: 1 s }\n~',
-      '~sh\nsynod run missing.yaml\nnpx --no synod run a.yaml # plays it\n~',
+      '~sh\nsynod run missing.yaml\nnpx --no -- synod run a.yaml # plays it\n~',
       '~text output\nA title of my own, and of nobody else\n…\n~',
       '~text output\n…\n~',
       '~sh\nsynod app a.yaml\n~\n~text output\nThe window opens.\n~',

@@ -18,7 +18,7 @@ const example = /^(?:FILE|SCENARIO|NAME|DIR|[\w-]+\.(?:synod|ya?ml|json|svg|deb|
 function understand(words: readonly string[]): void {
   const [program, ...rest] = words;
   if (program === 'xvfb-run') return understand(rest.slice(rest[0] === '-a' ? 1 : 0));
-  if (program === 'npx') return understandNpx(rest);
+  if (program === 'npx') return understand(rest.slice(rest[0] === '--no' ? 2 : 0));
   if (program === 'synod') return understandSynod(rest);
   if (program === 'npm') return understandNpm(rest);
   if (program === 'sudo' && rest[0] === 'apt') return;
@@ -28,12 +28,8 @@ function understand(words: readonly string[]): void {
   throw new Error(`the manual uses an unexpected program: ${program}`);
 }
 
-/** Without `--no`, npx would download an unrelated package of that name. */
-function understandNpx(rest: readonly string[]): void {
-  if (rest[0] === '--no') return understand(rest.slice(rest[1] === '--' ? 2 : 1));
-  if (rest[0] === 'synod') throw new Error('write npx --no synod: there is no package of ours on the registry');
-  understand(rest);
-}
+/** Without `--no`, npx may download an unrelated package. Without `--`, npm answers `synod --version` itself. */
+const NPX_SYNOD = 'npx --no -- synod';
 
 function understandSynod(rest: readonly string[]): void {
   if (![...commandNames, WINDOW_COMMAND].includes(rest[0]!)) return void readAppOptions(rest);
@@ -69,6 +65,14 @@ test('CONTRIBUTING.md explains every test stage', () => {
   const guide = read('CONTRIBUTING.md');
   for (const stage of ['types', 'lint', ...VITEST_PROJECTS, 'windows', 'go', 'packaging', 'e2e'])
     expect(guide).toMatch(new RegExp(`^\\| .*\`${stage}\``, 'm'));
+});
+
+test(`every page starts the command of a checkout as ${NPX_SYNOD}`, () => {
+  const forms = pages.flatMap(({ name, text }) =>
+    [...text.matchAll(/\bnpx(?:\s+-\S+)*\s+synod\b/g)].map(([form]) => ({ name, form })),
+  );
+  expect(forms).not.toEqual([]);
+  expect(forms.filter(({ form }) => form !== NPX_SYNOD)).toEqual([]);
 });
 
 test('every example of --program has quotes that cmd.exe reads', () =>

@@ -7,13 +7,13 @@ import { read, repositoryFiles, root } from './files.ts';
 
 const HINT = 'run "npm run manual" to write it anew';
 
-// The lists of lessons and challenges parse them all.
+// The lists of lessons and challenges parse them all, and the example of a run file loads the library.
 for (const name of repositoryFiles(/\.md$/))
   test(
     `the generated sections of ${name} are up to date`,
-    slowUnless(!/guide\/(lessons|challenges)/.test(name)),
+    slowUnless(!/guide\/(lessons|challenges)|run-files/.test(name)),
     async () => {
-      await expect(fillSections(read(name)), HINT).toMatchFileSnapshot(`${root}/${name}`);
+      await expect(await fillSections(read(name)), HINT).toMatchFileSnapshot(`${root}/${name}`);
     },
   );
 

@@ -1,4 +1,4 @@
-/** Writes real and predicted figures into the manual's page. */
+/** Writes into the manual how many predictions miss, and the cases in which they do. */
 import { table } from '../../manual/table.ts';
 import { isMiss, SYSTEMS, TITLES, type System } from './cases.ts';
 import type { Series } from './real.ts';
@@ -17,7 +17,9 @@ export function withTable(page: string, measured: readonly MeasuredCase[], real:
   if (!PART.test(page)) throw new Error('the page has no <!-- written by the reality bench --> … <!-- end -->');
   const names = [...new Set(measured.map(({ name }) => name))];
   const head = ['Case', 'Servers/clients/ms', 'Figure', ...SYSTEMS.flatMap((system) => [TITLES[system], 'Predicted'])];
-  const rows = names.map((name) => {
+  const misses = measured.filter((one) => isMiss(one.predicted, one.real));
+  const count = `Of ${measured.length} predictions in ${names.length} cases, ${misses.length} miss. These are the cases with a miss:`;
+  const rows = [...new Set(misses.map(({ name }) => name))].map((name) => {
     const own = measured.filter((one) => one.name === name);
     const { title, values, figure: kind } = own[0]!;
     const { unit } = FIGURES[kind];
@@ -29,10 +31,12 @@ export function withTable(page: string, measured: readonly MeasuredCase[], real:
     ];
   });
   const machines = [...new Set(names.map((name) => real[name]!.machine))].join(', and with ');
-  const lateMs = Math.max(...names.flatMap((name) => SYSTEMS.map((system) => real[name]![system]?.lateMs ?? 0)));
-  const method = `Measured with ${machines}.\nIn the worst trial, packets were ${lateMs} ms late on average.`;
+  const method = `Measured with ${machines}.`;
   const known = systems.flatMap(({ differences }) => Object.values(differences).map((text) => `- ${text}`)).join(';\n');
-  return page.replace(PART, () => `\n${table(head, rows)}\n\n${method}\n\nKnown differences:\n\n${known}.\n\n`);
+  return page.replace(
+    PART,
+    () => `\n${count}\n\n${table(head, rows)}\n\n${method}\n\nKnown differences:\n\n${known}.\n\n`,
+  );
 }
 
 function cells(one: MeasuredCase | undefined): string[] {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { benchesOf, withFigures } from '#build/bench-page.mjs';
+import { worstRow } from '#test/bench/row.ts';
 
 const part = (name, text) => `<!-- measured: ${name} -->\n\n${text}\n\n<!-- end -->\n`;
 const page = `${part('fuzz', 'old')}Prose.\n${part('search ^(speed|size)', 'old')}`;
@@ -39,4 +40,10 @@ test('a row with a text is shown as that sentence', () => {
   expect(withFigures(page, told, 'new')).toContain(
     part('search ^(speed|size)', 'It is fast.\n\nBench `search` at new.'),
   );
+});
+
+test('a long bench is written as its worst row', () => {
+  const all = [9, 14, 11].map((ratio) => ({ bench: 'growth', metric: `run ${ratio}`, value: 1, unit: 'ms', ratio }));
+  const written = withFigures(part('growth ^worst', 'old'), [...all, worstRow(all)], 'new');
+  expect(written.match(/^.* ms .*$/gm)).toEqual(['| worst of 3: run 14 | 1 ms | 14 |']);
 });

@@ -411,11 +411,7 @@ test('the example run file in the docs replays exactly', () => {
   const page = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/run-files.md'), 'utf8');
   const example = /```json\n([^]*?)```/.exec(page)![1]!;
   const opened = openRunFile(example, 'docs/reference/run-files.md');
-  expect(opened).toMatchObject({
-    title: 'Majority and minority',
-    readOnly: '',
-    expected: { list: [{ text: 'never minority chosen' }] },
-  });
+  expect(opened).toMatchObject({ readOnly: '', run: { header: { engine: ENGINE_VERSION } } });
   const again = replay(opened.run, opened.end.at);
   expect([again.run().journal, again.scheduler.log.seq, again.digest]).toEqual([
     opened.run.journal,
