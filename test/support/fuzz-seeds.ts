@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { executing } from '#explore/fuzz/execute.ts';
 import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
 import { finish } from '#simulator/replay.ts';
+import { backdated } from './older-run.ts';
 
 type ReleasedPlan = 'basic' | 'deep';
 
@@ -14,7 +15,7 @@ export const releasedSeeds: Record<ReleasedPlan, Record<string, { draws: string;
 function runsOf(protocol: string, plan: ReleasedPlan, count: number) {
   return Array.from({ length: count }, (_, index) => {
     const run = sampleFuzzRun({ protocol, mutant: null, plan }, index + 1);
-    return { ...run, header: { ...run.header, engine: 5 } };
+    return { ...run, header: backdated(run.header, 5) };
   });
 }
 

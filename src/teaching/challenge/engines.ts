@@ -77,9 +77,12 @@ function translate(settings: SettingsTree, translation: Translation): SettingsTr
 
 /** @returns `undefined` if the setting is left out */
 function translateOne(name: string, value: unknown, { from, to, implied, stated }: Translation): unknown {
-  const isStated = stated === null ? !sameJson(value, from[name]) : Object.hasOwn(stated, name);
+  // A fault stores its later fields only when they are set.
+  const equals = (usual: unknown) =>
+    sameJson(isFields(value) && isFields(usual) ? { ...usual, ...value } : value, usual);
+  const isStated = stated === null ? !equals(from[name]) : Object.hasOwn(stated, name);
   const isLater = from[name] !== undefined && to[name] === undefined;
-  if (isLater) return !isStated || sameJson(value, implied[name]) ? undefined : value;
+  if (isLater) return !isStated || equals(implied[name]) ? undefined : value;
   const isStatedWhole = stated !== null && isStated && !isFields(stated[name]);
   if (isStatedWhole) return value;
   if (isFields(value)) {
