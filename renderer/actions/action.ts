@@ -81,5 +81,10 @@ export interface Action {
   readonly needs?: Feature;
   /** Returns why the action is unavailable now, or `null`. */
   readonly blocked?: (context: ActionContext) => string | null;
+  /**
+   * Whether `blocked` only greys the controls, and a key leaves the refusal to the main process. Its messages can arrive
+   * after the frame that shows a change, and even after a later reply.
+   */
+  readonly asksAnyway?: boolean;
   readonly perform: (context: ActionContext) => unknown;
 }

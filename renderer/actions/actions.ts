@@ -166,7 +166,7 @@ export function useActions() {
     if (lock !== null) return run.refuse('', lock);
     const about = context(node, key);
     const blocked = action.blocked?.(about) ?? null;
-    if (blocked === null) void action.perform(about);
+    if (blocked === null || action.asksAnyway) void action.perform(about);
     else ui.toast({ tone: 'hint', title: blocked, detail: '' });
   }
 

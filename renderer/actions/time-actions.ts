@@ -85,7 +85,8 @@ export const timeActions: readonly Action[] = [
     icon: Undo2,
     needs: 'undo',
     chords: ['Mod+Z'],
-    blocked: ({ branches }) => (branches.isExhausted('undo') ? 'There is nothing to undo.' : null),
+    asksAnyway: true,
+    blocked: ({ branches }) => (branches.undoLabels?.undo === '' ? 'There is nothing to undo.' : null),
     perform: ({ branches }) => branches.undo(),
   },
   {
@@ -96,7 +97,8 @@ export const timeActions: readonly Action[] = [
     icon: Redo2,
     needs: 'undo',
     chords: ['Mod+Shift+Z', 'Mod+Y'],
-    blocked: ({ branches }) => (branches.isExhausted('redo') ? 'There is nothing to redo.' : null),
+    asksAnyway: true,
+    blocked: ({ branches }) => (branches.undoLabels?.redo === '' ? 'There is nothing to redo.' : null),
     perform: ({ branches }) => branches.redo(),
   },
   {

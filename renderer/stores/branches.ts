@@ -2,7 +2,6 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { mainMessages } from '#contract/index.ts';
 import type { Branch, Comparison, UndoLabels } from '#engine/cluster/timeline.ts';
-import { capital } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
@@ -17,8 +16,6 @@ export const useBranches = defineStore('branches', () => {
 
   /** Descriptions of the next undo and redo; `null` until the main process reports them. */
   const undoLabels = shallowRef<UndoLabels | null>(null);
-  /** How many undos and redos have not finished. The main process queues them, and only then reports new labels. */
-  const retracing = shallowRef(0);
 
   bridge.on('undoLabels', (message) => {
     const told = mainMessages.undoLabels.safeParse(message);
@@ -64,19 +61,8 @@ export const useBranches = defineStore('branches', () => {
     return answer.ok ? answer.value : null;
   }
 
-  /** Whether there is certainly nothing to undo, or to redo. */
-  function isExhausted(way: keyof UndoLabels): boolean {
-    return retracing.value === 0 && undoLabels.value?.[way] === '';
-  }
-
-  function retrace(way: keyof UndoLabels) {
-    retracing.value++;
-    const request = bridge.request(`session:${way}`, undefined).finally(() => retracing.value--);
-    return run.withErrorToast(capital(way), request);
-  }
-
   async function undo(): Promise<void> {
-    const answer = await retrace('undo');
+    const answer = await run.withErrorToast('Undo', bridge.request('session:undo', undefined));
     if (!answer.ok) return;
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to undo.', detail: '' });
     else
@@ -89,7 +75,7 @@ export const useBranches = defineStore('branches', () => {
   }
 
   async function redo(): Promise<void> {
-    const answer = await retrace('redo');
+    const answer = await run.withErrorToast('Redo', bridge.request('session:redo', undefined));
     if (!answer.ok) return;
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to redo.', detail: '' });
     else ui.toast({ tone: 'done', title: `Redone: ${answer.value}`, detail: '' });
@@ -103,5 +89,5 @@ export const useBranches = defineStore('branches', () => {
     },
   );
 
-  return { list, undoLabels, current, switchTo, rename, remove, compare, isExhausted, undo, redo };
+  return { list, undoLabels, current, switchTo, rename, remove, compare, undo, redo };
 });

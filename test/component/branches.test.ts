@@ -134,6 +134,17 @@ describe('branches', () => {
     expect([on.run.world!.nodes.get(2)!.up, on.ui.toasts.at(-1)!.title]).toEqual([true, 'Undone: crash of n2']);
   });
 
+  it('Undo and Redo act although their labels have not arrived yet', SLOW, async () => {
+    await on.run.command({ type: 'crash', node: 2 });
+    await settled();
+    for (const action of ['undo', 'redo']) {
+      on.bridge.emit('undoLabels', { undo: '', redo: '' });
+      useActions().perform(action);
+      await settled();
+      expect(on.run.world!.nodes.get(2)!.up, action).toBe(action === 'undo');
+    }
+  });
+
   it('Undo and Redo name their target, or the reason why they are blocked', async () => {
     on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
     await settled();

@@ -37,6 +37,8 @@ export class RunTree {
   readonly #branches: Branches;
   readonly #undo = new UndoStack();
   readonly #verdicts = new Map<number, ReplayVerdict>();
+  /** Settles once the latest command is on the undo stack, or refused. */
+  #lastCommand: Promise<unknown> = Promise.resolve();
 
   /** @param branches a saved tree whose current branch is the session's; `null` for a new tree */
   constructor(host: TreeHost, branches: Branches | null) {
@@ -111,7 +113,13 @@ export class RunTree {
     return this.#branches.list();
   }
 
-  async command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
+  command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
+    const applying = this.#applyCommand(command, rest);
+    this.#lastCommand = applying.catch(() => undefined);
+    return applying;
+  }
+
+  async #applyCommand(command: Command, rest: readonly Command[]): Promise<CommandPlace> {
     const session = this.#host.session();
     const place = await session.command(command, rest);
     if (whyUnavailable(session.header, 'undo') === null)
@@ -215,6 +223,7 @@ export class RunTree {
 
   /** Changes nothing on failure. @returns the undone action as a noun phrase; empty if there is none */
   async undo(): Promise<string> {
+    await this.#lastCommand;
     const action = this.#latest();
     if (action === null) {
       assertSupported(this.#host.session().header, 'undo');
@@ -226,6 +235,7 @@ export class RunTree {
 
   /** Changes nothing on failure. @returns the redone action as a noun phrase; empty if there is none */
   async redo(): Promise<string> {
+    await this.#lastCommand;
     const undone = this.#undo.next;
     if (undone === null) return '';
     this.#undo.redone(await this.#applyRedo(undone));

@@ -1,3 +1,4 @@
+import { setImmediate as turn } from 'node:timers/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { createHeader } from '#engine/cluster/run.ts';
 import type { Branch, TimelineUpdate } from '#engine/cluster/timeline.ts';
@@ -187,6 +188,25 @@ describe('a branch', () => {
 });
 
 describe('undo', () => {
+  test.each([
+    ['undo', 'crash of n3'],
+    ['redo', ''],
+  ] as const)('%s waits for a command that the cluster has not answered yet', async (way, label) => {
+    await play(1, 2);
+    await service.undo();
+    const command = live().command.bind(live());
+    let answer!: () => void;
+    const answered = new Promise<void>((resolve) => (answer = resolve));
+    live().command = (...given) => command(...given).finally(() => answered);
+    const crashed = service.command(crash(3));
+    await turn();
+    const retraced = service[way]();
+    await turn();
+    answer();
+    await crashed;
+    expect(await retraced).toBe(label);
+  });
+
   test('undoing a command continues the run from just before it', async () => {
     await play(1, 2);
     const { at, seq } = live().journal[1]!;
