@@ -8,15 +8,11 @@ test('pausing stops the clock and the packets, and each press of One step says s
   await person.begin({ seed: 31, client: { enabled: true } });
   await person.app.withMotion();
   await person.app.advanceToChosen(1);
-  await person.play();
-  await person.pause();
-  await expect.poll(() => packetsStayInPlace(person, 30), 'no packet moves').toBe(true);
-  const paused = await person.clock();
-  expect(await packetsStayInPlace(person, 30)).toBe(true);
-  expect(await person.clock()).toBe(paused);
 
+  // The steps come first, because the moment of a pause depends on the machine.
   const said = page.locator('.headline .why');
-  let before = paused;
+  const start = await person.clock();
+  let before = start;
   for (let presses = 0; presses < 10; presses++) {
     const shown = await said.innerText();
     await page.getByRole('button', { name: 'One step' }).click();
@@ -25,9 +21,16 @@ test('pausing stops the clock and the packets, and each press of One step says s
     expect(now).toBeGreaterThanOrEqual(before);
     before = now;
   }
-  expect(before).toBeGreaterThan(paused);
+  expect(before).toBeGreaterThan(start);
+
   await person.play();
-  await expect.poll(() => person.clock()).toBeGreaterThan(before + 1000);
+  await person.pause();
+  await expect.poll(() => packetsStayInPlace(person, 30), 'no packet moves').toBe(true);
+  const paused = await person.clock();
+  expect(await packetsStayInPlace(person, 30)).toBe(true);
+  expect(await person.clock()).toBe(paused);
+  await person.play();
+  await expect.poll(() => person.clock()).toBeGreaterThan(paused + 1000);
 });
 
 test('the speed setting changes how fast virtual time passes, up to the maximum @long', async ({ person }) => {

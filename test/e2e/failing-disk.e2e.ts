@@ -9,6 +9,8 @@ if (POSIX)
     const app = await launch({ args: ['--seed', '1', '--nodes', '3'] });
     const { page, userData } = app;
     const notice = page.getByText('The run is paused by a problem with this computer');
+    // A node that is up has opened its disk.
+    for (const node of [1, 2, 3]) await expect(app.node(node)).toHaveAccessibleName(/\bup\b/);
     await app.request('session:command', { type: 'crash', node: 2, point: 'now' });
     const disk = readdirSync(userData, { recursive: true, encoding: 'utf8' }).find((path) =>
       path.endsWith(`${sep}n2`),

@@ -172,17 +172,20 @@ test('the knife cuts the link it is drawn across, one way with Shift, and all cu
 test('a node that is dropped between two islands is a bridge, also while the run plays @slow', async ({ person }) => {
   const { app, page } = person;
   const heal = page.getByRole('button', { name: 'Heal', exact: true });
+  async function dropBetween(): Promise<void> {
+    await person.waitForStillStage();
+    const { x, y, width, height } = (await heal.boundingBox())!;
+    await app.drag(3, { x: x + width / 2, y: y + height / 2 }, () =>
+      expect(person.preview).toContainText('a bridge: n3 reaches both sides'),
+    );
+    await expect(person.story).toContainText('n3 is a bridge');
+  }
   await person.begin({ seed: 7, client: {} });
   await person.dragOffIsland(1);
   await person.dragOntoIsland(2, 1);
   await app.advance(5);
-  await person.waitForStillStage();
-  const { x, y, width, height } = (await heal.boundingBox())!;
-  await app.playAt(1);
-  await app.drag(3, { x: x + width / 2, y: y + height / 2 }, () =>
-    expect(person.preview).toContainText('a bridge: n3 reaches both sides'),
-  );
-  await expect(page.getByLabel('Story')).toContainText('n3 is a bridge');
+  // The first drop is in the paused run, so that the screen that is judged is always the same.
+  await dropBetween();
   await app.advance(5);
   await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
   await expectReadable(person, 'a bridge');
@@ -190,6 +193,14 @@ test('a node that is dropped between two islands is a bridge, also while the run
   await page.keyboard.press('ControlOrMeta+z');
   await app.expectIslands([[1, 2], [3, 4, 5]]); // prettier-ignore
   await page.keyboard.press('ControlOrMeta+Shift+z');
+  await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
+
+  await page.keyboard.press('ControlOrMeta+z');
+  await app.expectIslands([[1, 2], [3, 4, 5]]); // prettier-ignore
+  await expect(person.story).not.toContainText('n3 is a bridge');
+  await app.playAt(1);
+  await dropBetween();
+  await app.advance(5);
   await app.expectIslands([[1, 2, 3], [3, 4, 5]]); // prettier-ignore
   await heal.click();
   await app.expectIslands([[1, 2, 3, 4, 5]]);

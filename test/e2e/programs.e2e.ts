@@ -11,9 +11,9 @@ const APART = [
   [3, 18],
 ];
 
-async function begin({ app }: Person, file: string): Promise<void> {
+async function begin({ app }: Person, file: string, switches?: readonly string[]): Promise<void> {
   await app.begin({ nodes: 3, seed: 1 });
-  await startProgram(app, file);
+  await startProgram(app, file, switches);
   await expectProgram(app, file);
 }
 
@@ -28,9 +28,7 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
 }) => {
   const { app, page } = person;
   const file = copyRaft(folder);
-  await begin(person, file);
-  await person.pause();
-  // Which columns are folded depends on how long the run played before the pause.
+  await begin(person, file, ['Start paused']);
   await app.advanceUntil(page.locator('[data-column][data-chosen]').nth(2), 1);
   await expect(page.locator('.headline')).toContainText(/n\d reports that it leads term/);
   await expect(person.rows.locator('[data-log-cell]').first()).toBeVisible();

@@ -136,7 +136,8 @@ test('an invalid run file is refused with its line, and the current run stays @l
 test('after SIGKILL, the app restores the session with all its branches @slow', async ({ launch, folder }) => {
   const userData = join(folder, 'data');
   const first = await launch({ userData, args: ['--seed', '7'] });
-  await first.waitForChosen(1);
+  await first.begin({ seed: 7, client: {} });
+  await first.advanceToChosen(1);
   await crash(first, 2);
   const { run } = await session(first);
   await listen(first);

@@ -33,6 +33,8 @@ async function expectLaidOut(person: Person, what: string, parts: readonly strin
   await person.page.evaluate(
     () => navigator.maxTouchPoints > 0 && dispatchEvent(new PointerEvent('pointerdown', { pointerType: 'touch' })),
   );
+  // A part that comes late moves the others.
+  for (const part of parts) await person.page.locator(part).waitFor();
   await person.waitForStillStage();
   for (const part of parts) await expect.soft(person.page.locator(part), what).toBeInViewport({ ratio: 0.98 });
   const faults = [

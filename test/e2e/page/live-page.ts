@@ -56,8 +56,10 @@ export class LivePage extends SynodApp {
     await expect(this.page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   }
 
-  override resize(width: number, height: number): Promise<void> {
-    return this.page.setViewportSize({ width, height });
+  override async resize(width: number, height: number): Promise<void> {
+    await this.page.setViewportSize({ width, height });
+    // Resize observers run only with the next frame.
+    await this.waitForPaint();
   }
 
   override async waitForZoom(isPresenting: boolean): Promise<void> {

@@ -11,6 +11,7 @@ test('a finger drags, heals, crashes, restarts, opens a menu, undoes and steps @
   await app.resize(390, 664);
   await app.node(5).tap({ trial: true });
 
+  await person.waitForStillStage();
   const from = await app.centre(5);
   await touch(page, [from, { x: 12, y: from.y }]);
   await app.expectIslands([[1, 2, 3, 4], [5]]);
@@ -28,6 +29,7 @@ test('a finger drags, heals, crashes, restarts, opens a menu, undoes and steps @
   await expect(app.node(2)).not.toHaveAccessibleName(/crashed/);
 
   const menu = page.getByRole('menu');
+  await person.waitForStillStage();
   await touch(page, [await app.centre(3)], () => expect(menu).toContainText(/^n3/));
   await menu.getByRole('menuitem', { name: 'Cut link to' }).tap();
   await expect(menu).toBeInViewport({ ratio: 1 });
@@ -52,6 +54,7 @@ test('a slider takes a tap and a slide, and a swipe across it only scrolls @page
   const thumb = person.slider('Loss').first();
   const value = async () => Number(await thumb.getAttribute('aria-valuenow'));
   const level = async () => (await thumb.boundingBox())!.y + 12;
+  await person.waitForStillStage();
   const y = await level();
 
   await touch(page, [{ x: 100, y }]);
