@@ -38,6 +38,8 @@ export class ResumingCluster implements ClusterHandle {
   );
   /** The playback to continue with. */
   #playback: Playback;
+  /** How many changes of the playback await their answer. Until then, frames still tell of the earlier playback. */
+  #playbackRequests = 0;
   #stops: readonly number[] = [];
   #pauseAt: number | null = null;
   #isAttached = false;
@@ -95,6 +97,7 @@ export class ResumingCluster implements ClusterHandle {
   setPlayback(change: Partial<Playback>, stops: readonly number[] = []): Promise<void> {
     this.#playback = { ...this.#playback, ...change };
     this.#stops = stops;
+    this.#playbackRequests++;
     return this.#ask(
       (threads) => threads.setPlayback(change, stops),
       () => {
@@ -103,7 +106,7 @@ export class ResumingCluster implements ClusterHandle {
         this.#halt.announce();
         this.#halt.wake();
       },
-    );
+    ).finally(() => this.#playbackRequests--);
   }
 
   pauseAt(at: number | null): Promise<void> {
@@ -169,7 +172,7 @@ export class ResumingCluster implements ClusterHandle {
       this.onJournal(entries, mark);
     };
     threads.onFrame = (frame) => {
-      this.#playback = frame.playback;
+      if (this.#playbackRequests === 0) this.#playback = frame.playback;
       this.#show(this.#earlierFrames === 0 ? frame : { ...frame, frame: frame.frame + this.#earlierFrames });
     };
     return threads;
