@@ -161,8 +161,10 @@ describe('random draws', () => {
       do settings = fault.swarm(random);
       while (!fault.active(settings));
       const other = parts({ [fault.name]: settings });
+      // A fault may lose packets of its own.
+      const alone = parts({ loss: {}, [fault.name]: settings });
       expect(other.map(({ latency, lostAfter }) => [latency, lostAfter])).toEqual(
-        calm.map(({ latency, lostAfter }) => [latency, lostAfter]),
+        calm.map(({ latency, lostAfter }, i) => [latency, lostAfter ?? alone[i]!.lostAfter]),
       );
     }
     const late = parts({ jitter: { max: 999 }, bandwidth: { rate: 1000, queue: 10_000 }, order: { ordering: 'fifo' } });

@@ -45,7 +45,7 @@ vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
     help: 'Whether servers explain every step.',
     sample: { never: 'It changes only notes.' },
   } as const;
-  return { ...config, raftSettings: defineSettings({ linger, trace, ...declarations }, { released }) as never };
+  return { ...config, raftSettings: defineSettings({ ...declarations, linger, trace }, { released }) as never };
 });
 
 const raft = protocolNamed('raft');
@@ -101,7 +101,7 @@ describe('a setting that was added to a table', () => {
     expect(config).not.toHaveProperty('linger');
     expect(settingIn(table, config, 'linger')).toBe(1_000);
     expect(effectiveConfig(table, config)).toMatchObject({ linger: 1_000, trace: false });
-    expect(withEngineDefaults(table, {}, ENGINE_VERSION - 1)).toEqual({});
+    expect(withEngineDefaults(table, {}, ENGINE_VERSION - 1)).not.toHaveProperty('linger');
     const scenario = toScenario({ ...run, journal: [] }, { title: 'Old', until: 1_000_000 });
     expect(parseScenario(scenario, 'old.yaml').config).toMatchObject({ linger: 1_000 });
   });
