@@ -7,7 +7,7 @@ import { read, repositoryFiles } from './files.ts';
 const GUIDE = 'docs/internals/add-a-protocol.md';
 const page = read(GUIDE);
 /** A frozen record of past releases, in which a new protocol has no entry. */
-const RELEASED_DEFAULTS = 'src/protocols/released-defaults.ts';
+const RELEASE_RECORDS = ['src/protocols/released-defaults.ts', 'src/protocols/released-settings.ts'];
 
 /** Lessons and challenges use a protocol, but are no part of adding one. */
 const isExercise = (name: string) => /^src\/protocols\/(\w+\/)?(lessons|challenges)\b/.test(name);
@@ -34,7 +34,7 @@ it('the guide shows the lines for the two registries, and no other source names 
     ).toEqual(added);
   }
   const others = repositoryFiles(/^(src|electron|renderer|build)\/.*\.(ts|vue|mjs|css)$/).filter(
-    (name) => !name.startsWith(folder) && !isExercise(name) && name !== RELEASED_DEFAULTS,
+    (name) => !name.startsWith(folder) && !isExercise(name) && !RELEASE_RECORDS.includes(name),
   );
   expect(others.filter((name) => /two-?phase/i.test(read(name)))).toEqual(registries.map(([, file]) => file));
 });
