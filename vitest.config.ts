@@ -15,16 +15,17 @@ const root = fileURLToPath(new URL('.', import.meta.url));
 
 /** Each of these files gets its own process, because it mocks modules, handles signals or runs all fake timers. */
 const ISOLATED = [
-  'test/unit/cli/{atlas/atlas,interrupted}.test.ts',
+  'test/unit/features/experiments/cli/atlas/atlas.test.ts',
+  'test/unit/entry/cli/interrupted.test.ts',
   'test/unit/build/frames.test.ts',
   'test/unit/build/setup/electron-retry.test.ts',
 ];
 /** These mock what the engine imports, so vitest must load the engine too, which takes seconds. */
 const MOCKED_ENGINE = [
-  'test/unit/engine/network/own-fault.test.ts',
-  'test/unit/explore/small-batches.test.ts',
-  'test/unit/host/program/windows.test.ts',
-  'test/unit/kit/config/own-setting.test.ts',
+  'test/unit/cluster/network/own-fault.test.ts',
+  'test/unit/features/search/small-batches.test.ts',
+  'test/unit/features/programs/processes/windows.test.ts',
+  'test/unit/protocols/kit/config/own-setting.test.ts',
 ];
 const SET_UP = ['test/support/native/register.mjs', 'test/support/fast-equality.ts'];
 /** For tests that start many processes and use no network: every Node process parses extra CA certificates at start. */
@@ -36,7 +37,7 @@ const STARTS_BUNDLES = {
 /** The build of Vue that the window ships is faster. The long suite uses the one that prints warnings. */
 const VUE_BUILD = breadth<object>({ env: { NODE_ENV: 'production' }, execArgv: ['--conditions=production'] }, {});
 /** In `npm test`, each worker needs nearly all of the window sooner or later. A single file does not. */
-const PRELOAD = TIER === 'quick' ? ['test/component/preload.ts'] : [];
+const PRELOAD = TIER === 'quick' ? ['test/component/support/preload.ts'] : [];
 const LONG_ONLY = breadth(['**/*.long.test.ts'], []);
 const OTHER_TIER = globSync('test/**/*.test.ts', { cwd: root }).filter(
   (file) => !hasTestsOf(TIER, readFileSync(join(root, file), 'utf8')),
@@ -95,7 +96,7 @@ export default defineConfig({
         include: ISOLATED,
         exclude: OTHER_TIER,
         isolate: true,
-        server: native('src/(?!cli/)'),
+        server: native('src/(?!entry/cli/|features/[a-z]+/cli/|session/terminal/)'),
       }),
       project('mocked-engine', { include: MOCKED_ENGINE, exclude: OTHER_TIER, isolate: true, server: {} }),
       project('threads', { env: STARTS_BUNDLES, globalSetup: ['test/support/build-threads.ts'] }),
@@ -108,7 +109,11 @@ export default defineConfig({
       ].filter(({ test }) => process.argv.some((one) => one.replaceAll('\\', '/').includes(`test/${test.name}`))),
       project(
         'component',
-        { environment: 'happy-dom', setupFiles: [...SET_UP, 'test/component/setup.ts', ...PRELOAD], ...VUE_BUILD },
+        {
+          environment: 'happy-dom',
+          setupFiles: [...SET_UP, 'test/component/support/setup.ts', ...PRELOAD],
+          ...VUE_BUILD,
+        },
         [withoutStyles, vue()],
       ),
     ],

@@ -15,14 +15,14 @@ const TITLE = 'build';
 const BUNDLES = {
   main: { entry: 'electron/main/index.ts', file: 'main/main.cjs' },
   program: { entry: 'electron/main/program.ts', file: 'main/program.cjs', split: true },
-  router: { entry: 'src/host/thread/router-worker.ts', file: 'main/router-worker.cjs' },
-  node: { entry: 'src/host/thread/node-worker.ts', file: 'main/node-worker.cjs' },
-  replayer: { entry: 'src/workers/replayer-worker.ts', file: 'main/replayer-worker.cjs' },
-  job: { entry: 'src/workers/job-worker.ts', file: 'main/job-worker.cjs' },
-  compare: { entry: 'src/workers/compare-worker.ts', file: 'main/compare-worker.cjs' },
-  pipes: { entry: 'src/host/program/worker.ts', file: 'main/program-worker.cjs' },
+  router: { entry: 'src/entry/workers/router-worker.ts', file: 'main/router-worker.cjs' },
+  node: { entry: 'src/entry/workers/node-worker.ts', file: 'main/node-worker.cjs' },
+  replayer: { entry: 'src/entry/workers/replayer-worker.ts', file: 'main/replayer-worker.cjs' },
+  job: { entry: 'src/entry/workers/job-worker.ts', file: 'main/job-worker.cjs' },
+  compare: { entry: 'src/entry/workers/compare-worker.ts', file: 'main/compare-worker.cjs' },
+  pipes: { entry: 'src/entry/workers/program-worker.ts', file: 'main/program-worker.cjs' },
   preload: { entry: 'electron/preload/index.ts', file: 'preload/preload.cjs' },
-  cli: { entry: 'src/cli/index.ts', file: 'cli/cli.cjs', split: true },
+  cli: { entry: 'src/entry/cli/index.ts', file: 'cli/cli.cjs', split: true },
 };
 const COMMON_INPUTS = ['package.json', 'package-lock.json', 'build/build.mjs', 'src'];
 

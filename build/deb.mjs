@@ -95,7 +95,7 @@ function control(version, architecture, kibibytes) {
  * there, such as a system bus, is no news to them.
  */
 function launcher() {
-  const commands = JSON.parse(readFileSync(join(root, 'src', 'launch', 'command-names.json'), 'utf8'));
+  const commands = JSON.parse(readFileSync(join(root, 'src', 'session', 'launch', 'command-names.json'), 'utf8'));
   return [
     '#!/bin/sh',
     'for word in "$@"; do',

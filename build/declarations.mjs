@@ -9,7 +9,7 @@ const ts = createRequire(import.meta.url)('typescript');
 /**
  * Translates each file on its own, which needs no type check of the engine.
  * @param {string} folder receives `index.d.cts` and the rest
- * @throws {Error} if an export has no explicit type, or exposes a type from outside src/api
+ * @throws {Error} if an export has no explicit type, or exposes a type from outside src/entry/library
  */
 export function writeDeclarations(folder) {
   const files = new Set([join(root, 'src', 'index.ts')]);
@@ -18,7 +18,7 @@ export function writeDeclarations(folder) {
     if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, ts.createCompilerHost({})));
     const text = outputText.replace(/ from '(.+)';$/gm, (_, path) => {
       const imported = join(dirname(fileName), path);
-      if (dirname(imported) !== join(root, 'src', 'api')) throw new Error(`${fileName} exposes a type of ${path}`);
+      if (dirname(imported) !== join(root, 'src', 'entry', 'library')) throw new Error(`${fileName} exposes a type of ${path}`);
       files.add(imported);
       return ` from './${basename(path, '.ts')}.cjs';`;
     });

@@ -11,6 +11,6 @@ await runCommand(async () => {
   return runShown(process.execPath, [
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     // --update takes an optional value, so it must follow the file.
-    'run', 'test/tidy/manual.test.ts', 'test/component/manual-keys.test.ts', '--update',
+    'run', 'test/tidy/manual.test.ts', 'test/component/actions/manual-keys.test.ts', '--update',
   ], { cwd: root });
 });

@@ -7,7 +7,7 @@ import { root } from './setup/paths.mjs';
 import { SetupError, runCommand } from './setup/steps.mjs';
 
 const TITLE = 'next engine';
-export const ENGINE_FILE = 'src/kit/engine.ts';
+export const ENGINE_FILE = 'src/protocols/kit/engine.ts';
 
 /**
  * @param {string} source the text of `ENGINE_FILE`

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { findOption, helpLines, launchConflict, optionsOf, valueProblem } from '../src/launch/options.mjs';
-import { nameInSourcePath } from '../src/launch/source-path.mjs';
+import { findOption, helpLines, launchConflict, optionsOf, valueProblem } from '../src/session/launch/options.mjs';
+import { nameInSourcePath } from '../src/session/launch/source-path.mjs';
 
 /** How the app is started from a checkout. */
 export const START = 'npm start --';

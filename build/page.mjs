@@ -65,7 +65,7 @@ export async function writePageTemplate(file) {
 async function hostBundle() {
   const { output } = await rolldown({
     cwd: root,
-    input: join(root, 'src', 'page', 'index.ts'),
+    input: join(root, 'src', 'entry', 'page', 'index.ts'),
     platform: 'browser',
     write: false,
     transform: { target: BROWSERS },

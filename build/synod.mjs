@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 
-// Worded here as in src/host/system-errors.ts, because after these errors no other file can be loaded.
+// Worded here as in src/util/system/system-errors.ts, because after these errors no other file can be loaded.
 const FAILURES = new Map([
   ['EMFILE', 'too many files are open. Close other programs or raise the limit (ulimit -n), and try again.'],
   ['ENFILE', 'too many files are open. Close other programs, and try again.'],

@@ -6,7 +6,7 @@
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef } from 'vue';
-import { mainMessages } from '#contract/index.ts';
+import { mainMessages } from '#session/contract/index.ts';
 import { useActions } from './actions/actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';
@@ -18,7 +18,7 @@ import { useChecks } from './stores/checks.ts';
 import { useColumn } from './stores/column.ts';
 import { useFiles } from './stores/files.ts';
 import { useLecture } from './stores/lecture.ts';
-import { useProgress } from './stores/progress.ts';
+import { useProgress } from '#renderer/features/teaching/progress.ts';
 import { useNotes } from './stores/notes.ts';
 import { useRun } from './stores/run.ts';
 import { useStage } from './stores/stage.ts';

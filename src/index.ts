@@ -1,9 +1,9 @@
 /** Synod as a library (docs/reference/library.md). Every name here must keep working in later versions. */
-export { checkHistory } from './api/check-history.ts';
-export { startCluster } from './api/cluster.ts';
-export { SynodError } from './api/error.ts';
-export { runScenario } from './api/run-scenario.ts';
-export { testProgram } from './api/test-program.ts';
+export { checkHistory } from './entry/library/check-history.ts';
+export { startCluster } from './entry/library/cluster.ts';
+export { SynodError } from './entry/library/error.ts';
+export { runScenario } from './entry/library/run-scenario.ts';
+export { testProgram } from './entry/library/test-program.ts';
 export type {
   Cluster,
   ClusterOptions,
@@ -16,4 +16,4 @@ export type {
   Source,
   TestOptions,
   TestResult,
-} from './api/types.ts';
+} from './entry/library/types.ts';

@@ -5,22 +5,22 @@
  */
 export const REASONS = [
   {
-    file: 'test/component/find.test.ts',
+    file: 'test/component/dialogs/find.test.ts',
     title: 'Find runs an action on a typed node',
     reason: 'it mounts the whole window, because Find searches its actions and views',
   },
   {
-    file: 'test/component/lecture.test.ts',
+    file: 'test/component/panels/timeline/lecture.test.ts',
     title: 'rests on each step, and stops at a question',
     reason: 'it plays a lecture to its end in the whole window, and rebuilds the past at each step',
   },
   {
-    file: 'test/component/lesson-panel.test.ts',
+    file: 'test/component/features/teaching/lesson-panel.test.ts',
     title: 'given logs show their entries but not which are committed',
     reason: 'it is the one quick test that searches the whole window for a verdict while a question is open',
   },
   {
-    file: 'test/component/past.property.test.ts',
+    file: 'test/component/window/past.property.test.ts',
     title: 'a past place says what the run says when it ends there',
     reason: 'it is the one quick case of the law Past, and reads everything that the window says twice at each place',
   },
@@ -35,17 +35,17 @@ export const REASONS = [
     reason: 'it is the one quick journey with a log, and the one that opens every view and runs axe',
   },
   {
-    file: 'test/property/claims.property.test.ts',
+    file: 'test/property/view/claims.property.test.ts',
     title: 'every claim holds in',
     reason: 'each is the one quick case of the oracle for its kind of run, and checks every sentence at every event',
   },
   {
-    file: 'test/property/exact.property.test.ts',
+    file: 'test/property/features/search/exact.property.test.ts',
     title: 'the answers in a short run of',
     reason: 'it is the one quick comparison of the exact analysis with a search',
   },
   {
-    file: 'test/property/linearizability.property.test.ts',
+    file: 'test/property/cluster/checks/linearizability.property.test.ts',
     title: 'gives the same verdict as trying every permutation',
     reason: 'every verdict on a history rests on this checker, and its reference is brute force',
   },
@@ -65,12 +65,12 @@ export const REASONS = [
     reason: 'it is the one quick test of the built library with a real process, and runs the TypeScript compiler',
   },
   {
-    file: 'test/unit/api/options.test.ts',
+    file: 'test/unit/entry/library/options.test.ts',
     title: 'the types have every option of the command line',
     reason: 'only the TypeScript compiler can check the published declarations',
   },
   {
-    file: 'test/unit/teaching/challenge/grade.test.ts',
+    file: 'test/unit/features/teaching/challenge/grade.test.ts',
     title: 'the grader does not trust a submitted file to state the digests',
     reason: 'it guards a rule of test/rules, which only a quick test can',
   },

@@ -24,7 +24,7 @@ export class Times {
     }
   }
 
-  /** Adds to the time of a test file, such as `test/unit/engine/cluster/run-file/run-file.test.ts`. */
+  /** Adds to the time of a test file, such as `test/unit/cluster/run-file/run-file.test.ts`. */
   file(path, ms) {
     add(this.#files, path.replaceAll('\\', '/'), ms);
   }

@@ -5,8 +5,8 @@ import { beginStep, say } from '../setup/steps.mjs';
 /** A program skips the files of those that it `trusts`, which check them with fewer globals. */
 const PROGRAMS = [
   { folder: 'src', trusts: [] },
-  { folder: 'src/cli', trusts: ['src'] },
-  { folder: 'electron', trusts: ['src', 'src/cli'] },
+  { folder: 'src/entry', trusts: ['src'] },
+  { folder: 'electron', trusts: ['src', 'src/entry'] },
   { folder: 'renderer', trusts: ['src'] },
 ];
 

@@ -1,6 +1,6 @@
 /** The main process accesses the clipboard for the page, which has no clipboard permission. */
 import { clipboard, ClipboardItem, nativeImage, type NativeImage } from 'electron';
-import type { WindowOutput } from '#contract/contract.ts';
+import type { WindowOutput } from '#session/contract/contract.ts';
 
 /** The clipboard API before Electron 44. */
 interface LegacyClipboard {

@@ -8,8 +8,8 @@ import {
   type OpenDialogOptions,
 } from 'electron';
 import { isUnattended } from './failures.ts';
-import type { DocumentKind } from '#app/files/document.ts';
-import type { Dialogs } from '#app/files/file-access.ts';
+import type { DocumentKind } from '#session/files/document.ts';
+import type { Dialogs } from '#session/files/file-access.ts';
 import { consentText } from './own/consent-text.ts';
 import type { ProgramDialogs } from './own/user-programs.ts';
 import { LastFolder } from './files/last-folder.ts';

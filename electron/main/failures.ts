@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
-import { systemCode, systemFault } from '#host/system-errors.ts';
+import { systemCode, systemFault } from '#util/system/system-errors.ts';
 import { SystemFailure } from '#util/system-failure.ts';
 
 export const EXIT_FAILED = 1;

@@ -1,8 +1,8 @@
 /** The application menu. Actions are forwarded to the page, which handles them like its own buttons. */
 import type { MenuItemConstructorOptions } from 'electron';
-import type { MenuAction } from '#contract/contract.ts';
+import type { MenuAction } from '#session/contract/contract.ts';
 import { dateText, recentText } from '#util/format.ts';
-import type { RecentRun } from '#engine/cluster/timeline.ts';
+import type { RecentRun } from '#cluster/timeline.ts';
 
 interface MenuOptions {
   act(action: MenuAction): void;

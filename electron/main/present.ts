@@ -1,5 +1,5 @@
 import type { BrowserWindow, Event } from 'electron';
-import { presentationScale } from '#contract/presentation.ts';
+import { presentationScale } from '#view/presentation.ts';
 
 export function createPresentationToggle(window: BrowserWindow): (on: boolean) => void {
   let before: { readonly factor: number; readonly full: boolean } | null = null;

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { BrowserWindow, nativeTheme, screen, type Rectangle } from 'electron';
-import type { DocumentState } from '#app/files/document.ts';
+import type { DocumentState } from '#session/files/document.ts';
 import { APP_PAGE } from './security/asset.ts';
 import { zoomWithKeys } from './zoom.ts';
 

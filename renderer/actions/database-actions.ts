@@ -1,5 +1,5 @@
 import { Database, Ticket } from '@lucide/vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { protocols } from '#protocols/kits.ts';
 import type { Action, ActionContext } from './action.ts';
 

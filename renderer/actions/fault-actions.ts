@@ -1,6 +1,6 @@
-import type { CommandPlace } from '#contract/index.ts';
-import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RunStore } from '../stores/run.ts';
 
 type FaultCommandResult = Promise<CommandPlace | null>;

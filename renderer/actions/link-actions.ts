@@ -1,10 +1,10 @@
 import { Waypoints } from '@lucide/vue';
-import type { CommandPlace } from '#contract/index.ts';
-import type { CutFault } from '#engine/network/faults/fault.ts';
-import { cutFaults } from '#engine/network/faults/registry.ts';
-import type { LinkOverride, presets } from '#engine/network/settings.ts';
-import type { Direction } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import type { CutFault } from '#cluster/network/faults/fault.ts';
+import { cutFaults } from '#cluster/network/faults/registry.ts';
+import type { LinkOverride, presets } from '#cluster/network/settings.ts';
+import type { Direction } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';
 

@@ -1,6 +1,6 @@
 import { CirclePlus, Replace, Trash2, Undo2, Zap } from '@lucide/vue';
-import { isMember } from '#engine/cluster/members/membership.ts';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import { isMember } from '#cluster/members/membership.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 
 const fixed = 'This protocol cannot change its servers.';

@@ -1,6 +1,6 @@
 import { CircleStop, Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
-import type { Groups } from '#engine/network/topology.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 import { afterMove, isAlone, islandsOf, moveToIsland, rearrange } from './partition.ts';
 import { hostHas } from '../lib/host.ts';

@@ -1,9 +1,9 @@
 import { Copy, Hand, Play, Send, Trash2 } from '@lucide/vue';
 import type { Component } from 'vue';
-import type { CommandPlace } from '#contract/index.ts';
-import type { PacketAction } from '#engine/cluster/commands/commands.ts';
-import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
-import { isClient, type AnyProtocol } from '#kit/protocol.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import type { PacketAction } from '#cluster/commands/commands.ts';
+import type { PacketWorld, World } from '#cluster/world/world.ts';
+import { isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { isBlocked } from '#view/model/links.ts';
 import type { RunStore } from '../stores/run.ts';

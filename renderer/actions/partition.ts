@@ -1,10 +1,10 @@
 /** Sends the commands that change the islands. If one is refused, the nodes on the stage return to where they were. */
-import type { CommandPlace } from '#contract/index.ts';
-import type { ChallengeMove, CommandInput } from '#engine/cluster/commands/moves.ts';
-import { shownIslands } from '#engine/network/bridges.ts';
-import { unpartitioned, type Groups } from '#engine/network/topology.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import type { ChallengeMove, CommandInput } from '#cluster/commands/moves.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import { unpartitioned, type Groups } from '#cluster/network/topology.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { companionsOf } from '#protocols/program/names.ts';
 import { commandsBetween, inStepSizes, movedTo, topologyWith } from '#view/model/island-moves.ts';
 import type { RunStore } from '../stores/run.ts';

@@ -1,5 +1,5 @@
 import { ChevronLast, CirclePause, CirclePlay, FastForward, Focus, Rewind, StepForward } from '@lucide/vue';
-import { speeds } from '#engine/cluster/events/frames.ts';
+import { speeds } from '#cluster/events/frames.ts';
 import type { Action, ActionContext } from './action.ts';
 
 function changeSpeed({ run }: ActionContext, by: 1 | -1): unknown {

@@ -3,8 +3,8 @@
  * regions.
  */
 import { CloudOff, RotateCcw, Unplug, ZapOff } from '@lucide/vue';
-import { regionText } from '#contract/command-text.ts';
-import { LEADERS_REGION } from '#engine/network/regions.ts';
+import { regionText } from '#view/text/command-text.ts';
+import { LEADERS_REGION } from '#cluster/network/regions.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { regionStatuses, type RegionStatus } from '#view/model/regions.ts';
 import type { Action, ActionContext } from './action.ts';

@@ -1,6 +1,6 @@
 import { CircleDashed, Hand, RotateCcw, Slice, Users } from '@lucide/vue';
-import { allowsByHand } from '#engine/cluster/commands/challenge-rules.ts';
-import { hasQuorums } from '#kit/votes/quorum.ts';
+import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action, ActionContext } from './action.ts';
 

@@ -1,9 +1,9 @@
 /** Sends a write to a leader that is cut off, so that it holds an entry which it cannot commit. */
 import { PenLine } from '@lucide/vue';
 import { computed, type ComputedRef } from 'vue';
-import type { World } from '#engine/cluster/world/world.ts';
-import { shownIslands } from '#engine/network/bridges.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { reachableVoters } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { termOf } from '#view/model/leader.ts';

@@ -2,7 +2,7 @@
 /** A button for a registered action. Its tooltip shows the shortcut, or why the action is blocked. */
 import { computed } from 'vue';
 import { useActions } from '../actions/actions.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import IconButton from './IconButton.vue';
 import UiTip from './UiTip.vue';
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/timeline.ts';
 
 defineProps<{ of: ExpectationState }>();
 </script>

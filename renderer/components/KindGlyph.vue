@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The legend's glyph for a packet kind. It is uncoloured, because colours identify nodes. */
 import { computed } from 'vue';
-import type { MessageKind } from '#kit/protocol.ts';
-import { hasLetter, isHollow, letterDrop, shapePath } from '#picture/signs.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '#view/picture/signs.ts';
 
 const { kind } = defineProps<{ kind: MessageKind }>();
 const path = computed(() => shapePath(kind.shape, 9));

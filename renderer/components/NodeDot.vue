@@ -3,8 +3,8 @@
  * A node's marker: a disc with a server's number or initials, a square for a client. `hollow` draws only the outline, for example
  * for a node that is down or outside a quorum. `unnamed` is for a node of a run that has yet to start.
  */
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
-import { initialsOf } from '#kit/face/initials.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
 
 defineProps<{ node: NodeId; hollow?: boolean; small?: boolean; unnamed?: boolean }>();
 </script>

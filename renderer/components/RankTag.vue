@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A term, epoch or round number such as `3.1`, in the colour of the node that issued it, with a tooltip. */
-import type { ShownRank } from '#kit/face/face.ts';
+import type { ShownRank } from '#protocols/kit/face/face.ts';
 
 defineProps<{
   rank: ShownRank | null;

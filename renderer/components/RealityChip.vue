@@ -2,8 +2,8 @@
 /** Says whether a run with `like` has been measured on real servers. A click shows the details. */
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed } from 'vue';
-import { realitySentences, statusText } from '#check/reality/text.ts';
-import { realityOf } from '#check/reality/verdict.ts';
+import { realitySentences, statusText } from '#cluster/checks/reality/text.ts';
+import { realityOf } from '#cluster/checks/reality/verdict.ts';
 import type { RunStore } from '../stores/run.ts';
 
 const props = defineProps<{ run: RunStore; namesSystem?: boolean }>();

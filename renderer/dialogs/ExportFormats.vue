@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import type { ExportFormat } from '#contract/index.ts';
-import { placeOfStep } from '#engine/cluster/place.ts';
+import type { ExportFormat } from '#session/contract/index.ts';
+import { placeOfStep } from '#cluster/place.ts';
 import { typedMoment } from './typed-moment.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
@@ -9,7 +9,7 @@ import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 import { usePlaces } from '../stores/places.ts';
 import { hostHas } from '../lib/host.ts';
-import { useLesson } from '../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 
 const emit = defineEmits<{ close: []; scenario: [] }>();
 

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** The "Find or do" command palette. */
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { useActions } from '../actions/actions.ts';
 import SearchField from '../components/SearchField.vue';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
-import { useCatalogue } from '../learn/use-catalogue.ts';
+import { useCatalogue } from '#renderer/features/teaching/use-catalogue.ts';
 import { isTouch } from '../lib/pointer.ts';
 import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
-import { useLesson } from '../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { usePeriods } from '../stores/periods.ts';
 import { useRun } from '../stores/run.ts';

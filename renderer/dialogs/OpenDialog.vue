@@ -7,12 +7,12 @@ import NoteDialog from './NoteDialog.vue';
 import ProposeDialog from './ProposeDialog.vue';
 
 // Find, Note and Propose load eagerly: keys typed before their text field exists would be lost.
-const CompareDialog = onDemand(() => import('./CompareDialog.vue'));
+const CompareDialog = onDemand(() => import('#renderer/features/experiments/CompareDialog.vue'));
 const ExportDialog = onDemand(() => import('./ExportDialog.vue'));
 const GivenDialog = onDemand(() => import('./given/GivenDialog.vue'));
 const HistoryDialog = onDemand(() => import('../panels/history/HistoryDialog.vue'));
-const LabDialog = onDemand(() => import('../panels/lab/LabDialog.vue'));
-const LearnDialog = onDemand(() => import('../learn/LearnDialog.vue'));
+const LabDialog = onDemand(() => import('#renderer/features/fuzz/LabDialog.vue'));
+const LearnDialog = onDemand(() => import('#renderer/features/teaching/LearnDialog.vue'));
 const HelpDialog = onDemand(() => import('./manual/HelpDialog.vue'));
 const NewRunDialog = onDemand(() => import('./NewRunDialog.vue'));
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { slotWord } from '#view/model/words.ts';
 import UiDialog from '../components/UiDialog.vue';

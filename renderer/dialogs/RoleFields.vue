@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Chooses whether every node has all roles, or how many nodes have each one. */
 import { computed } from 'vue';
-import { NODES_MAX } from '#kit/protocol.ts';
-import { nodeCountOf, roleCountsProblem, roleCountsText } from '#kit/separate-roles.ts';
-import type { RoleCounts, SeparateRoles } from '#kit/separate-roles.ts';
+import { NODES_MAX } from '#protocols/kit/protocol.ts';
+import { nodeCountOf, roleCountsProblem, roleCountsText } from '#protocols/kit/separate-roles.ts';
+import type { RoleCounts, SeparateRoles } from '#protocols/kit/separate-roles.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
 import UiSegments from '../components/UiSegments.vue';

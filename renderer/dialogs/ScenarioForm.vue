@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Saves the run as a scenario, with a title, a description, and expectations suggested from the run. */
 import { computed, onMounted, ref, useTemplateRef } from 'vue';
-import { ABOUT_MAX } from '#engine/cluster/run-file/schema.ts';
+import { ABOUT_MAX } from '#cluster/run-file/schema.ts';
 import { slotWord } from '#view/model/words.ts';
-import { readable } from '#kit/face/face.ts';
-import { namedMembers } from '#kit/named-text.ts';
+import { readable } from '#protocols/kit/face/face.ts';
+import { namedMembers } from '#protocols/kit/named-text.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';

@@ -1,11 +1,11 @@
 /** Builds and searches the command palette's entries: actions, views, nodes, protocols, scenarios and settings. */
-import { speeds } from '#engine/cluster/events/frames.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
-import { presets } from '#engine/network/settings.ts';
-import { gossipIn, nameOf, type NodeId } from '#kit/protocol.ts';
+import { speeds } from '#cluster/events/frames.ts';
+import { nodeFaults } from '#cluster/network/faults/registry.ts';
+import { presets } from '#cluster/network/settings.ts';
+import { gossipIn, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { kits, protocols } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import type { CatalogueEntry } from '../learn/use-catalogue.ts';
+import type { CatalogueEntry } from '#renderer/features/teaching/use-catalogue.ts';
 import type { useActions } from '../actions/actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';

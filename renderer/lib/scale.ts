@@ -2,7 +2,7 @@
  * Enlarges a presentation where the host cannot zoom, by a transform of `#app`. Pointers and bounding rectangles are then
  * in the screen's pixels, so code that places something inside `#app` converts them here. Menus and dialogs are outside.
  */
-import { presentationScale } from '#contract/presentation.ts';
+import { presentationScale } from '#view/presentation.ts';
 
 let scale = 1;
 let presentation: AbortController | undefined;

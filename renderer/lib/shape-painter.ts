@@ -1,4 +1,4 @@
-import type { Shape } from '#picture/shapes.ts';
+import type { Shape } from '#view/picture/shapes.ts';
 import type { Colour } from './tokens.ts';
 
 const TAU = 2 * Math.PI;

@@ -1,5 +1,5 @@
 /** Interpolates virtual time between frames, for painters that draw at their own rate. */
-import type { Playback } from '#engine/cluster/events/frames.ts';
+import type { Playback } from '#cluster/events/frames.ts';
 
 /** The longest extrapolation past the last frame, wall ms. */
 const AHEAD_MAX_MS = 150;

@@ -3,12 +3,19 @@
  * notifies the stores. A hidden window neither commits nor acknowledges, so the main process later sends it a snapshot
  * instead of an unbounded queue.
  */
-import { logRow, lossIn, mainMessages, type LogRow, type MainProblem, type SynodBridge } from '#contract/index.ts';
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import type { Frame, SessionInfo, Playback } from '#engine/cluster/events/frames.ts';
-import { splitEvents, type PackedEvents } from '#engine/cluster/events/packed-events.ts';
-import type { TimelineMoment } from '#engine/cluster/timeline.ts';
-import { applyEvent, applyView, createWorld, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
+import {
+  logRow,
+  lossIn,
+  mainMessages,
+  type LogRow,
+  type MainProblem,
+  type SynodBridge,
+} from '#session/contract/index.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
+import { splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';
+import type { TimelineMoment } from '#cluster/timeline.ts';
+import { applyEvent, applyView, createWorld, type PacketWorld, type World } from '#cluster/world/world.ts';
 import { LogRows, type EventRecord } from './log-rows.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 

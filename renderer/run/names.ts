@@ -1,5 +1,5 @@
 import { onScopeDispose, shallowRef, type Ref } from 'vue';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
 import { followNames } from '#util/names.ts';
 import { stableList } from '../lib/stable.ts';
 

@@ -2,7 +2,7 @@
  * Optimistic playback state: the main process's last report, overlaid with unconfirmed requests. Frames in flight may
  * still carry the old state, and frames and replies arrive in either order.
  */
-import type { Playback } from '#engine/cluster/events/frames.ts';
+import type { Playback } from '#cluster/events/frames.ts';
 
 export class OptimisticPlayback {
   #asked: { -readonly [K in keyof Playback]?: Playback[K] } = {};

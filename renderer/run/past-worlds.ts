@@ -2,8 +2,8 @@
  * Recent worlds of the past, from which nearby moments are built with events alone. By hand, a world holds every step
  * and waiting message, so it is too large to fetch for each move on the timeline.
  */
-import type { SynodBridge } from '#contract/index.ts';
-import { forkWorld, type World } from '#engine/cluster/world/world.ts';
+import type { SynodBridge } from '#session/contract/index.ts';
+import { forkWorld, type World } from '#cluster/world/world.ts';
 
 /** A world is kept if its `seq` is a multiple of this. */
 const WORLD_SPACING = 250;

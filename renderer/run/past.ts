@@ -1,7 +1,7 @@
 /** A past moment of the run, built by folding the events around it as for the live run. */
-import { lossIn, type LogRow } from '#contract/index.ts';
-import type { TimelineMoment } from '#engine/cluster/timeline.ts';
-import { applyView, forkWorld, type World } from '#engine/cluster/world/world.ts';
+import { lossIn, type LogRow } from '#session/contract/index.ts';
+import type { TimelineMoment } from '#cluster/timeline.ts';
+import { applyView, forkWorld, type World } from '#cluster/world/world.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { foldRows, type RecentArrival, type RecentLoss } from './feed.ts';
 import type { PastWorlds } from './past-worlds.ts';

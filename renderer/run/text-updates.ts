@@ -1,5 +1,5 @@
 /** Throttles the text about a playing run, which updates less often than the stage is painted. */
-import { isFast, isSlow, type Playback } from '#engine/cluster/events/frames.ts';
+import { isFast, isSlow, type Playback } from '#cluster/events/frames.ts';
 import type { FeedState } from './feed.ts';
 import { inOwnFrame } from '../lib/animation-frames.ts';
 import { throttledTogether } from '../lib/throttle.ts';

@@ -2,8 +2,8 @@
 /** The stage's headline: the situation or a failure in one sentence. Below it is the phase or, while paused, the detail. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
-import { violationText } from '#kit/proofs/violation-text.ts';
-import { foundWith, tellViolations } from '#engine/cluster/violations/telling.ts';
+import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { foundWith, tellViolations } from '#cluster/violations/telling.ts';
 import { breachText, isHarm } from '#view/model/disaster.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';
@@ -30,7 +30,7 @@ const WRAPPED_LINE = 18;
 /** A sentence that must be shown takes two smaller lines if need be. They hold this many times as much. */
 const SMALL_LINES = 2.2;
 
-const ProgramVerdict = onDemand(() => import('../panels/program/ProgramVerdict.vue'));
+const ProgramVerdict = onDemand(() => import('#renderer/features/programs/ProgramVerdict.vue'));
 
 const props = defineProps<{
   slotNumber: number;

@@ -8,8 +8,8 @@ import {
   ContextMenuSeparator,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useActions } from '../actions/actions.ts';
 import { afterMove, allowsBridge, islandsOf, moveToIsland, rearrange } from '../actions/partition.ts';
 import UiKeys from '../components/UiKeys.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The tooltip of a packet, a link or a node on the stage. */
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { shortened } from '#util/graphemes.ts';
 import { fateOf } from '#view/model/words.ts';
 import { useRun } from '../stores/run.ts';

@@ -3,7 +3,7 @@
 import { Hand } from '@lucide/vue';
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
 import { computed, provide, ref, useTemplateRef, watch } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { heldCount } from '../actions/packet-actions.ts';
 import { isTouch } from '../lib/pointer.ts';
 import { stableList } from '../lib/stable.ts';

@@ -1,13 +1,13 @@
 /**
  * Builds screen reader announcements of violations, decisions, leaders, network faults, crashes and membership changes.
  */
-import { bridgeText, nodeChanges } from '#engine/cluster/events/fault-text.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { bridgesOf } from '#engine/network/bridges.ts';
-import { sameGroups, type Groups } from '#engine/network/topology.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { foundWith, tellViolations } from '#engine/cluster/violations/telling.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { bridgeText, nodeChanges } from '#cluster/events/fault-text.ts';
+import type { World } from '#cluster/world/world.ts';
+import { bridgesOf } from '#cluster/network/bridges.ts';
+import { sameGroups, type Groups } from '#cluster/network/topology.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { foundWith, tellViolations } from '#cluster/violations/telling.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { chosenStatement, isDecided } from '#view/model/chosen.ts';
 import { faceIn } from '#view/model/cluster.ts';
@@ -15,7 +15,7 @@ import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
 import { fateOf, slotWord } from '#view/model/words.ts';
-import { inRank, readable } from '#kit/face/face.ts';
+import { inRank, readable } from '#protocols/kit/face/face.ts';
 
 /** With more decisions than this at once, only their number is announced. */
 const DECISIONS_MAX = 3;

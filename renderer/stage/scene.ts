@@ -1,7 +1,7 @@
 import type { InjectionKey } from 'vue';
 import type { StageScene } from '#view/stage/scene.ts';
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import type { IslandStatus } from '#kit/face/face.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import type { LinkPair } from '#view/model/links.ts';
 import type { ShownIsland } from './islands/shores.ts';
 

@@ -9,11 +9,11 @@ import {
   type ComponentPublicInstance,
   type Ref,
 } from 'vue';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { CLIENT_FIRST, type NodeId } from '#kit/protocol.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
-import { packetInks } from '#picture/inks.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { CLIENT_FIRST, type NodeId } from '#protocols/kit/protocol.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
+import { packetInks } from '#view/picture/inks.ts';
 import { useCone } from '../stores/cone.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useTimeline } from '../stores/timeline.ts';

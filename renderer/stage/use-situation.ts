@@ -1,5 +1,5 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import { latencyQuantile } from '#engine/network/faults/latency.ts';
+import { latencyQuantile } from '#cluster/network/faults/latency.ts';
 import { phaseProgress } from '#view/model/phases.ts';
 import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
 import { useRun } from '../stores/run.ts';

@@ -1,7 +1,7 @@
 /** The leader or candidate for which clicks in the logs act, By hand. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { actingServer, hasLogSteps, isContender, type PickedServer } from '#view/model/acting-server.ts';
 import { useRun } from './run.ts';
 import { useSelection } from './selection.ts';

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages } from '#contract/index.ts';
-import type { Branch, Comparison, UndoLabels } from '#engine/cluster/timeline.ts';
+import { mainMessages } from '#session/contract/index.ts';
+import type { Branch, Comparison, UndoLabels } from '#cluster/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

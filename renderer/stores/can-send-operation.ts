@@ -1,5 +1,5 @@
-import { ProtocolError } from '#kit/protocol.ts';
-import type { Operation } from '#service/operation.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
 import type { RunStore } from './run.ts';
 
 /** Whether a client can send the operation. Shows a hint if the run's program does not support it. */

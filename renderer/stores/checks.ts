@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { GroupedCheck } from '#contract/index.ts';
-import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import type { GroupedCheck } from '#session/contract/index.ts';
+import type { ViolationWorld } from '#cluster/world/world.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { isHarm } from '#view/model/disaster.ts';

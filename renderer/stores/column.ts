@@ -1,11 +1,11 @@
 /** What stands beside the stage: the side, with one panel at a time, and the card of a task or a finding. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { FINDING_TITLE } from '#contract/index.ts';
-import { missingIndexIn } from '#check/incident/laggard.ts';
+import { FINDING_TITLE } from '#session/contract/index.ts';
+import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
-import { useLesson } from './lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';

@@ -1,9 +1,9 @@
 /** The step selected in the diagram, and its causal cone: the packets that led to it or followed from it. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { coneOf, type ConeDirection } from '#picture/diagram/causes.ts';
-import type { NumberMarker } from '#picture/diagram/drawn.ts';
-import type { Flight, DiagramStep } from '#picture/diagram/trace.ts';
+import { coneOf, type ConeDirection } from '#view/picture/diagram/causes.ts';
+import type { NumberMarker } from '#view/picture/diagram/drawn.ts';
+import type { Flight, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { useRun } from './run.ts';
 
 const DEPTH_MAX = 40;

@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import type { CommandPlace } from '#contract/index.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { Operation, ReadMode } from '#service/operation.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { Operation, ReadMode } from '#protocols/log-service/operation.ts';
 import { canSendOperation } from './can-send-operation.ts';
 import { useRun } from './run.ts';
 

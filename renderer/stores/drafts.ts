@@ -1,7 +1,7 @@
 /** Keeps what the user entered in a dialog that was closed by Esc, a click beside it or another dialog. */
 import { defineStore } from 'pinia';
 import { watch, type Ref } from 'vue';
-import { DRAFT_EXCERPT_MAX } from '#contract/contract.ts';
+import { DRAFT_EXCERPT_MAX } from '#session/contract/contract.ts';
 
 interface DialogDraft {
   /** Only the edited fields, so that the others still get fresh defaults. */

@@ -4,17 +4,17 @@
  */
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, watch } from 'vue';
-import type { HistoryEvidence } from '#check/linearizability/answered.ts';
-import type { LinearizabilityVerdict } from '#check/linearizability/check.ts';
-import type { FaultSpan } from '#check/linearizability/faults.ts';
-import type { Call } from '#check/linearizability/history.ts';
-import type { Linearization } from '#check/linearizability/linearization.ts';
-import { layOut, type HistoryPicture } from '#check/linearizability/picture/layout.ts';
-import type { IpcResult } from '#contract/index.ts';
+import type { HistoryEvidence } from '#cluster/checks/linearizability/answered.ts';
+import type { LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
+import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
+import type { Call } from '#cluster/checks/linearizability/history.ts';
+import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
+import { layOut, type HistoryPicture } from '#view/history/layout.ts';
+import type { IpcResult } from '#session/contract/index.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
-import { useLesson } from './lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

@@ -1,13 +1,13 @@
 /** The store for adding, removing and replacing servers. The engine carries out the steps. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { CommandPlace } from '#contract/index.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import type { Membership } from '#engine/cluster/members/membership.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import type { Membership } from '#cluster/members/membership.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { membershipOf, nextServerNumber } from '#view/model/members.ts';
 import { asSentences } from '#view/model/moment-text.ts';
-import { namedText } from '#kit/named-text.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

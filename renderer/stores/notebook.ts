@@ -1,6 +1,6 @@
 /** What the notes of a run and of a comparison have in common: the list, the editor, the open note and its votes. */
 import { computed, ref, shallowRef, type UnwrapNestedRefs } from 'vue';
-import { compareNotes, type RunNote } from '#engine/cluster/run-file/notes.ts';
+import { compareNotes, type RunNote } from '#cluster/run-file/notes.ts';
 import { sameJson } from '#util/json.ts';
 
 export type NotePlace = Pick<RunNote, 'at' | 'seq' | 'step'>;

@@ -1,12 +1,12 @@
 /** The store of timeline notes. A note appears when its place is reached; a question also pauses the run. */
 import { defineStore } from 'pinia';
 import { computed, nextTick, shallowRef, watch } from 'vue';
-import { mainMessages } from '#contract/index.ts';
-import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import { mainMessages } from '#session/contract/index.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
 import { momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { noteReached } from '#view/model/notes.ts';
-import { placeOfStep } from '#engine/cluster/place.ts';
+import { placeOfStep } from '#cluster/place.ts';
 import { eventsUpTo } from '../run/past.ts';
 import { createNotebook, type NotePlace } from './notebook.ts';
 import { useTimeline } from './timeline.ts';

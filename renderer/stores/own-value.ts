@@ -1,8 +1,8 @@
 /** The user's values and writes: where a new one goes, and how each has ended at the shown moment. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { UserRequest } from '#engine/cluster/world/world.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { UserRequest } from '#cluster/world/world.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { isScripted, ownValueOf, rivalsOfLatest, type OwnValue } from '#view/model/own-value.ts';
 import {
   freshSlot,
@@ -14,7 +14,7 @@ import {
 } from '#view/model/proposal-slot.ts';
 import { slotWord } from '#view/model/words.ts';
 import { pickProposalSender } from './proposal.ts';
-import { useLesson } from './lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from './run.ts';
 
 export const useOwnValue = defineStore('own-value', () => {

@@ -1,7 +1,7 @@
 /** The packet kinds hidden on the stage and in the story. Gossip is hidden by default. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { gossipIn } from '#kit/protocol.ts';
+import { gossipIn } from '#protocols/kit/protocol.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

@@ -1,11 +1,11 @@
 /** The periods of the run up to the shown moment, for Results, Story, the headline and the timeline. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { momentTexts } from '#check/service/period-table.ts';
-import type { Period } from '#check/service/period.ts';
+import { momentTexts } from '#cluster/results/period-table.ts';
+import type { Period } from '#cluster/results/period.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
-import { placeText } from '#engine/cluster/place.ts';
+import { placeText } from '#cluster/place.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { useShownPlace, type ShownPlace } from './shown-place.ts';

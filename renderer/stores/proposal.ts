@@ -1,8 +1,8 @@
 /** Turns a typed value into a proposal, or into a client's write if the protocol serves a database. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '#service/operation.ts';
+import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '#protocols/log-service/operation.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { rolesOf } from '#view/model/voters.ts';

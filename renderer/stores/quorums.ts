@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { hasQuorums, type Phase } from '#kit/votes/quorum.ts';
+import { hasQuorums, type Phase } from '#protocols/kit/votes/quorum.ts';
 import { useRun } from './run.ts';
 import { useSelection } from './selection.ts';
 import { useUi } from './ui.ts';

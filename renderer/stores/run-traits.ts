@@ -1,13 +1,13 @@
 /** The capabilities of the shown run. A built-in protocol declares them; a program's are inferred from its reports. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { lastSlotOf } from '#view/model/proposal-slot.ts';
-import { hidesVotes } from '#kit/face/face.ts';
+import { hidesVotes } from '#protocols/kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';
 
 export function runTraits(

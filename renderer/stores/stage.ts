@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { Direction } from '#engine/network/topology.ts';
+import type { Direction } from '#cluster/network/topology.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

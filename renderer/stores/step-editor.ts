@@ -1,8 +1,8 @@
 /** *Edit as text*. The draft is kept here, because the editor can be off screen. */
 import { defineStore } from 'pinia';
 import { computed, nextTick, onScopeDispose, shallowRef, watch } from 'vue';
-import type { StepsText, TextRemark } from '#contract/steps.ts';
-import type { StepsDraft } from '#engine/cluster/run-file/written.ts';
+import type { StepsText, TextRemark } from '#session/contract/steps.ts';
+import type { StepsDraft } from '#cluster/run-file/written.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { isScenarioText, rebasedDraft, splitCluster, withPasted } from '#view/model/step-draft.ts';
 import { useDialogDraft } from './drafts.ts';

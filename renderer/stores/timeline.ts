@@ -4,12 +4,12 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { Incident } from '#check/incident/incident.ts';
-import { mainMessages } from '#contract/index.ts';
-import { STRETCH_EVENTS } from '#engine/cluster/events/overview.ts';
-import { readEvents } from '#engine/cluster/events/packed-events.ts';
-import type { RunPlace } from '#engine/cluster/run.ts';
-import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { Incident } from '#cluster/checks/incident/incident.ts';
+import { mainMessages } from '#session/contract/index.ts';
+import { STRETCH_EVENTS } from '#cluster/events/overview.ts';
+import { readEvents } from '#cluster/events/packed-events.ts';
+import type { RunPlace } from '#cluster/run.ts';
+import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#cluster/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { withMoments } from '#util/format.ts';
 import { hostHas } from '../lib/host.ts';

@@ -1,9 +1,9 @@
 /** The window's UI state: theme, toasts, panels and dialogs. Preferences persist in localStorage. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { CheckedFile } from '#check/linearizability/check-file.ts';
-import type { MainProblem, WindowArgument } from '#contract/index.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { CheckedFile } from '#cluster/checks/linearizability/check-file.ts';
+import type { MainProblem, WindowArgument } from '#session/contract/index.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Cover } from './cover.ts';
 import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';

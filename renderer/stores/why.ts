@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DisagreementForecast, FutureAnswer, FoundFuture } from '#contract/index.ts';
-import type { ViolationWorld } from '#engine/cluster/world/world.ts';
-import type { Flight } from '#picture/diagram/trace.ts';
+import type { DisagreementForecast, FutureAnswer, FoundFuture } from '#session/contract/index.ts';
+import type { ViolationWorld } from '#cluster/world/world.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { slotInFocus, urgentSlot } from '#view/model/slots.ts';

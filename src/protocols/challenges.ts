@@ -25,7 +25,7 @@ export const challenges: { readonly [name: string]: string } = {
 
 /**
  * For each challenge, describes the exhaustive search that proves its best score (par).
- * test/unit/teaching/challenge/par.test.ts repeats the searches.
+ * test/unit/features/teaching/challenge/par.test.ts repeats the searches.
  */
 export const parProofs: { readonly [name: string]: string } = {
   'fewest-cuts': 'The search tried every set of up to 7 links, cut both ways at the start.',

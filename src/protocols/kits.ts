@@ -2,12 +2,12 @@
  * The registry of protocols. Checkers and search models are listed separately in proofs.ts, so that most threads need
  * not load them.
  */
-import type { Face } from '#kit/face/face.ts';
-import type { Kit } from '#kit/kit.ts';
-import { concealFlaw, revealFlaw } from '#kit/mutants/hidden-flaw.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
+import type { Face } from './kit/face/face.ts';
+import type { Kit } from './kit/kit.ts';
+import { concealFlaw, revealFlaw } from './kit/mutants/hidden-flaw.ts';
+import type { Mutant } from './kit/mutants/mutant.ts';
 import { validNamesText } from '#util/listed.ts';
-import { ProtocolError, type AnyProtocol } from '#kit/protocol.ts';
+import { ProtocolError, type AnyProtocol } from './kit/protocol.ts';
 import { multipaxosKit } from './multipaxos/kit.ts';
 import { paxosKit } from './paxos/kit.ts';
 import { decidingProgramKit, programKit } from './program/kit.ts';

@@ -1,9 +1,9 @@
-import type { AnyChecker, Check } from '#kit/proofs/checker.ts';
-import type { AnyExactKit } from '#kit/proofs/exact.ts';
-import type { AnyFuzzProfile } from '#kit/proofs/fuzz.ts';
-import type { Outlook } from '#kit/proofs/outlook.ts';
-import type { GroupedCheck, Missing, Proofs, ProofSummary, Searchable } from '#kit/proofs/proofs.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import type { AnyChecker, Check } from './kit/proofs/checker.ts';
+import type { AnyExactKit } from './kit/proofs/exact.ts';
+import type { AnyFuzzProfile } from './kit/proofs/fuzz.ts';
+import type { Outlook } from './kit/proofs/outlook.ts';
+import type { GroupedCheck, Missing, Proofs, ProofSummary, Searchable } from './kit/proofs/proofs.ts';
+import { ProtocolError } from './kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { multipaxosProofs } from './multipaxos/proofs/proofs.ts';
 import { paxosProofs } from './paxos/proofs/proofs.ts';

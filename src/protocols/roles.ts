@@ -1,6 +1,6 @@
 /** The scenario field that lists the nodes that vote: the short form of the setting `roles`. */
-import { ProtocolError, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { ProtocolError, type AnyProtocol, type NodeId } from './kit/protocol.ts';
+import { majorityOf } from './kit/votes/quorum.ts';
 
 export const VOTERS_FIELD = 'acceptors';
 

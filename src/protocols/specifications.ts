@@ -1,5 +1,5 @@
-import type { SpecKit, SpecMutant, SpecScope } from '#kit/spec/kit.ts';
-import { ScopeError, type Specification } from '#kit/spec/specification.ts';
+import type { SpecKit, SpecMutant, SpecScope } from './kit/spec/kit.ts';
+import { ScopeError, type Specification } from './kit/spec/specification.ts';
 import { multipaxosSpecKit } from './multipaxos/spec/kit.ts';
 import { consensusSpecKit, paxosSpecKit, votingSpecKit } from './paxos-family/spec/kits.ts';
 import { raftSpecKit } from './raft/spec/kit.ts';

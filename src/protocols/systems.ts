@@ -1,5 +1,5 @@
 /** The real systems that `like` can name. */
-import type { RealSystem } from '#kit/system.ts';
+import type { RealSystem } from './kit/system.ts';
 import { kits } from './kits.ts';
 
 export interface KnownSystem extends RealSystem {

@@ -1,9 +1,9 @@
 /** Finds the servers that a trace's `add D` brings in, before the file is validated and its steps are read. */
-import { isKeyword } from '#engine/cluster/hand/grammar/vocabulary.ts';
-import { wordsOf } from '#engine/cluster/hand/grammar/words.ts';
-import { hidesIds } from '#engine/cluster/hand/names.ts';
-import { STEP_LENGTH_MAX } from '#engine/cluster/hand/read-step.ts';
-import { actorNamed, idOf, NODES_MAX } from '#kit/protocol.ts';
+import { isKeyword } from '#cluster/by-hand/vocabulary.ts';
+import { wordsOf } from '#cluster/by-hand/words.ts';
+import { hidesIds } from '#cluster/names.ts';
+import { STEP_LENGTH_MAX } from './trace/read-step.ts';
+import { actorNamed, idOf, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
 import { isPlain, type Plain } from './units.ts';
 

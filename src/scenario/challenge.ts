@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { challengeFields, type Challenge } from '#engine/cluster/run-file/challenge.ts';
-import { readerOf } from '#engine/cluster/world/votes.ts';
+import { challengeFields, type Challenge } from '#cluster/run-file/challenge.ts';
+import { readerOf } from '#cluster/world/votes.ts';
 import { ConditionError, type ConditionVocabulary } from './conditions.ts';
 import { whyNotEvaluated } from './evaluated.ts';
 import { readExpectation, type Expectation } from './expectations.ts';

@@ -1,7 +1,7 @@
 import { isMap, isSeq, parseDocument } from 'yaml';
-import type { RunNote } from '#engine/cluster/run-file/notes.ts';
-import type { Run } from '#engine/cluster/run.ts';
-import { idOf, type AnyProtocol } from '#kit/protocol.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
+import type { Run } from '#cluster/run.ts';
+import { idOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { sameJson } from '#util/json.ts';
 import { titlesOf } from './comparison.ts';

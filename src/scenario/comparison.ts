@@ -2,8 +2,8 @@
  * Parses comparisons: files with `compare` in place of `protocol`. Each entry yields a scenario, and all other fields
  * are shared.
  */
-import { fieldText, schemaProblems } from '#engine/cluster/commands/schema-problems.ts';
-import { PROBLEMS_MAX, type FileProblem } from '#engine/cluster/run-file/error.ts';
+import { fieldText, schemaProblems } from '#cluster/commands/schema-problems.ts';
+import { PROBLEMS_MAX, type FileProblem } from '#cluster/run-file/error.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { comparedListSchema, type ComparedEntry } from './compared.ts';
 import {
@@ -18,7 +18,7 @@ import {
 import { translateShared } from './translate.ts';
 import type { Plain } from './units.ts';
 import { systemNamed } from '#protocols/systems.ts';
-import type { Presets } from '#engine/cluster/deployment.ts';
+import type { Presets } from '#cluster/deployment.ts';
 
 interface ComparedScenario {
   /** Unique within the comparison. */

@@ -1,11 +1,11 @@
 /** Parses conditions such as `red chosen` or `n3 learns`. docs/reference/scenarios.md lists them. */
-import type { NamedRank, Pattern } from '#engine/cluster/script/patterns.ts';
-import { actorNamed, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import type { NamedRank, Pattern } from '#cluster/script/patterns.ts';
+import { actorNamed, nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { checkNames } from '#protocols/proofs.ts';
-import { canNodeExist, noNodeText } from '#engine/cluster/run-file/schema.ts';
-import { slotWord } from '#kit/face/face.ts';
+import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
+import { slotWord } from '#protocols/kit/face/face.ts';
 import { validNamesText } from '#util/listed.ts';
 import { pluralOf } from '#util/plural.ts';
 import { Refusal } from '#util/refusal.ts';

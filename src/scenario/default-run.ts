@@ -1,10 +1,10 @@
-import type { Transport } from '#engine/cluster/deployment.ts';
-import { applyPresets, timingFor } from '#engine/cluster/presets.ts';
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import { longestRoundTrip, speedFor } from '#engine/cluster/timer-presets.ts';
-import { REGION_NETWORK } from '#engine/network/region-presets.ts';
-import { defaultNetwork } from '#engine/network/settings.ts';
-import { roleCountsText, roleOfEachNode } from '#kit/separate-roles.ts';
+import type { Transport } from '#cluster/deployment.ts';
+import { applyPresets, timingFor } from '#cluster/presets.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { longestRoundTrip, speedFor } from '#cluster/timer-presets.ts';
+import { REGION_NETWORK } from '#cluster/network/region-presets.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
+import { roleCountsText, roleOfEachNode } from '#protocols/kit/separate-roles.ts';
 import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';

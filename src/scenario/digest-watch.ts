@@ -1,5 +1,5 @@
-import { Digest, type DigestMark } from '#engine/cluster/events/digest.ts';
-import { splitEvents, type PackedEvents } from '#engine/cluster/events/packed-events.ts';
+import { Digest, type DigestMark } from '#cluster/events/digest.ts';
+import { splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';
 import type { OpenedRun } from './run-file.ts';
 
 /** A run file stores a digest of its events after every this many events. */

@@ -1,6 +1,6 @@
-import { LINEARIZABILITY } from '#check/linearizability/check.ts';
-import type { Pattern } from '#engine/cluster/script/patterns.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
+import type { Pattern } from '#cluster/script/patterns.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { checkNames } from '#protocols/proofs.ts';
 import type { Expectation } from './expectations.ts';
 

@@ -2,8 +2,8 @@
  * Parses expectations about every future of a state, such as `red can be chosen` or `entry 2 is safe`. No single run
  * can decide them, so only lessons have them: teaching/lesson/exact-judge.ts asks the exact analysis.
  */
-import type { NamedRank } from '#engine/cluster/script/patterns.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NamedRank } from '#cluster/script/patterns.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { ConditionError, formPattern, nodeOf, readCondition, withIds, type ConditionVocabulary } from './conditions.ts';
 
 /** A slot's outcome, named by its value or by the rank that created the entry. Both are null for any outcome. */

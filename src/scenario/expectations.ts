@@ -1,7 +1,7 @@
 /** Parses expectations such as `never two values` or `n5 learns within 5 s after heal`. expect.ts evaluates them. */
-import type { Pattern } from '#engine/cluster/script/patterns.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { LINEARIZABILITY } from '#check/linearizability/check.ts';
+import type { Pattern } from '#cluster/script/patterns.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import {
   conditionForms,
   ConditionError,

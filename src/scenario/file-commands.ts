@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { changedConfig } from '#kit/config/change.ts';
+import { changedConfig } from '#protocols/kit/config/change.ts';
 import {
   isClient,
   ACTORS_MAX,
@@ -8,24 +8,24 @@ import {
   NODES_MAX,
   type AnyProtocol,
   type NodeId,
-} from '#kit/protocol.ts';
-import { completeFault, nodeFaultNamed } from '#engine/network/faults/conditions.ts';
-import { isOneNode, joinsNothing, type LinkEnds } from '#engine/network/link-ends.ts';
-import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
-import { completeNetwork, presets, type NetworkSettings } from '#engine/network/settings.ts';
-import { checkGroups, TopologyError } from '#engine/network/topology.ts';
-import { clientSchema } from '#engine/cluster/client/client-settings.ts';
-import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
-import { POWER_CUT_IS_IMMEDIATE } from '#engine/cluster/commands/crash.ts';
-import { FOLLOWER, isRole, LEADER } from '#engine/cluster/script/leader.ts';
-import { withRole } from '#engine/cluster/script/leader-placeholder.ts';
-import { canNodeExist, noNodeText } from '#engine/cluster/run-file/schema.ts';
-import { STEP_LENGTH_MAX } from '#engine/cluster/hand/read-step.ts';
+} from '#protocols/kit/protocol.ts';
+import { completeFault, nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
+import { isOneNode, joinsNothing, type LinkEnds } from '#cluster/network/link-ends.ts';
+import { cutFaults, linkFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
+import { completeNetwork, presets, type NetworkSettings } from '#cluster/network/settings.ts';
+import { checkGroups, TopologyError } from '#cluster/network/topology.ts';
+import { clientSchema } from '#cluster/client/client-settings.ts';
+import { commandSchema, type Command } from '#cluster/commands/commands.ts';
+import { POWER_CUT_IS_IMMEDIATE } from '#cluster/commands/crash.ts';
+import { FOLLOWER, isRole, LEADER } from '#cluster/script/leader.ts';
+import { withRole } from '#cluster/script/leader-placeholder.ts';
+import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
+import { STEP_LENGTH_MAX } from './trace/read-step.ts';
 import { CONDITION_LENGTH_MAX } from './conditions.ts';
 import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
-import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#engine/network/regions.ts';
-import { STOP_STANDS_ALONE } from '#engine/cluster/commands/stop.ts';
+import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#cluster/network/regions.ts';
+import { STOP_STANDS_ALONE } from '#cluster/commands/stop.ts';
 import { FieldError } from '#util/field-error.ts';
 import { shownNames } from '#util/names.ts';
 import { plural } from '#util/plural.ts';

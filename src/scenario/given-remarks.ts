@@ -1,7 +1,7 @@
 /** Warnings about a scenario's initial state (`given`). */
-import { givenReach, givenRecords } from '#engine/cluster/given.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { givenReach, givenRecords } from '#cluster/given.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import type { Scenario } from './schema.ts';
 import { scenarioRun } from './start.ts';

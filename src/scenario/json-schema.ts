@@ -3,16 +3,16 @@
  * parser.
  */
 import * as z from 'zod';
-import type { Fault, FaultField } from '#engine/network/faults/fault.ts';
-import { cutFaults, linkFaults, nodeFaults } from '#engine/network/faults/registry.ts';
-import { presets } from '#engine/network/settings.ts';
-import { FLAW_CODE } from '#kit/mutants/hidden-flaw.ts';
-import { effectiveConfig, withEngineDefaults } from '#kit/config/engines.ts';
+import type { Fault, FaultField } from '#cluster/network/faults/fault.ts';
+import { cutFaults, linkFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
+import { presets } from '#cluster/network/settings.ts';
+import { FLAW_CODE } from '#protocols/kit/mutants/hidden-flaw.ts';
+import { effectiveConfig, withEngineDefaults } from '#protocols/kit/config/engines.ts';
 import { kits, mutantsOf, protocols } from '#protocols/kits.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { program } from '#protocols/program/machine.ts';
-import { stepForms } from '#engine/cluster/hand/read-step.ts';
-import { TRACE_STEPS_MAX } from '#kit/trace.ts';
+import { stepForms } from './trace/read-step.ts';
+import { TRACE_STEPS_MAX } from '#protocols/kit/trace.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { assumedProgram } from './program.ts';
 import { conditionForms } from './conditions.ts';

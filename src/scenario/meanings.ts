@@ -1,5 +1,5 @@
 /** Descriptions of scenario fields, commands and conditions, for the manual and the JSON Schema. */
-import type { CommandType } from '#engine/cluster/commands/commands.ts';
+import type { CommandType } from '#cluster/commands/commands.ts';
 import { VOTERS_FIELD, VOTERS_MEANING } from '#protocols/roles.ts';
 
 /** Top-level fields, in the order in which to write them. */

@@ -1,7 +1,7 @@
 /** The key `native`: settings in a real system's own names and units. */
 import * as z from 'zod';
-import { ProtocolError } from '#kit/protocol.ts';
-import type { NativeSetting } from '#kit/system.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
+import type { NativeSetting } from '#protocols/kit/system.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { systemNamed, type KnownSystem } from '#protocols/systems.ts';
 import { matchName, parseSwitch } from '#util/spelling.ts';

@@ -1,9 +1,9 @@
 /** The field `notes`: each note stands at a time, or after a step of By hand. */
 import * as z from 'zod';
-import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
-import { stepAtEnd, stepEntries } from '#engine/cluster/place.ts';
-import { compareNotes, noteTexts, RUN_NOTES_MAX, type RunNote } from '#engine/cluster/run-file/notes.ts';
-import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
+import type { JournalEntry } from '#cluster/commands/commands.ts';
+import { stepAtEnd, stepEntries } from '#cluster/place.ts';
+import { compareNotes, noteTexts, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes.ts';
+import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { plural } from '#util/plural.ts';
 import { TIME_MAX_US, timeSchema, timeText } from './quantity.ts';
 

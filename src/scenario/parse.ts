@@ -10,22 +10,22 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
-import { schemaProblems, fieldText } from '#engine/cluster/commands/schema-problems.ts';
+import { schemaProblems, fieldText } from '#cluster/commands/schema-problems.ts';
 import {
   fileProblemText,
   problemsText,
   PROBLEMS_MAX,
   RunFileError,
   type FileProblem,
-} from '#engine/cluster/run-file/error.ts';
-import { readJson } from '#engine/cluster/run-file/json.ts';
-import { newerVersionText, type FileFormat } from '#engine/cluster/run-file/versions.ts';
-import type { LineComment } from '#engine/cluster/run-file/written.ts';
+} from '#cluster/run-file/error.ts';
+import { readJson } from '#cluster/run-file/json.ts';
+import { newerVersionText, type FileFormat } from '#cluster/run-file/versions.ts';
+import type { LineComment } from '#cluster/run-file/written.ts';
 import { Refusal } from '#util/refusal.ts';
 import { bareNodeRemarks } from './bare-nodes.ts';
 import { commandHint } from './command-hints.ts';
 import { expandShorthands } from './expand.ts';
-import { commentsOfFile } from './hand/comments.ts';
+import { commentsOfFile } from './trace/comments.ts';
 import { namesIn, pathInFile, withNodeIds } from './names.ts';
 import { namingServers } from './file-commands.ts';
 import { predictMissingEvidence } from './judge/foresight.ts';

@@ -1,15 +1,9 @@
 import * as z from 'zod';
-import {
-  checkDeployment,
-  foundersOf,
-  regionNameSchema,
-  transports,
-  type Deployment,
-} from '#engine/cluster/deployment.ts';
-import { clientsOf } from '#engine/cluster/run.ts';
+import { checkDeployment, foundersOf, regionNameSchema, transports, type Deployment } from '#cluster/deployment.ts';
+import { clientsOf } from '#cluster/run.ts';
 import { sameJson } from '#util/json.ts';
-import { ACTORS_MAX, idOf, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
+import { ACTORS_MAX, idOf, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { assignToRegions, regionPresets } from '#cluster/network/region-presets.ts';
 import {
   noRegionText,
   regionNamed,
@@ -17,7 +11,7 @@ import {
   ROUND_TRIP_MAX_US,
   roundTripsOf,
   type Region,
-} from '#engine/network/regions.ts';
+} from '#cluster/network/regions.ts';
 import { nodeSchema } from './file-commands.ts';
 import { timeSchema, timeText } from './quantity.ts';
 import type { Plain } from './units.ts';

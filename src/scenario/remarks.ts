@@ -1,21 +1,21 @@
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { isRole } from '#engine/cluster/script/leader.ts';
-import { nameOf } from '#kit/actors.ts';
-import { isShown } from '#kit/settings.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { isRole } from '#cluster/script/leader.ts';
+import { nameOf } from '#protocols/kit/actors.ts';
+import { isShown } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
-import type { Fault } from '#engine/network/faults/fault.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import type { NetworkSettings } from '#engine/network/settings.ts';
+import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
+import type { Fault } from '#cluster/network/faults/fault.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import type { NetworkSettings } from '#cluster/network/settings.ts';
 import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark } from './bare-times.ts';
 import { timeText } from './quantity.ts';
 import { nodesOf, type Scenario } from './schema.ts';
 import { fromUnits, isPlain, expandFaultShorthands, type Plain } from './units.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
+import { foundersOf } from '#cluster/deployment.ts';
 import { givenRemarks } from './given-remarks.ts';
 import { systemOf } from '#protocols/systems.ts';
-import { applyPresets } from '#engine/cluster/presets.ts';
-import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import { applyPresets } from '#cluster/presets.ts';
+import { longestRoundTrip } from '#cluster/timer-presets.ts';
 
 interface Remark {
   readonly path: readonly PropertyKey[];

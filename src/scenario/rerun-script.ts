@@ -1,11 +1,11 @@
 /** The script with which an edited program gets the commands and steps of an earlier run. */
-import { isHostWritten, lastGiven } from '#engine/cluster/commands/commands.ts';
-import type { Written } from '#engine/cluster/run-file/written.ts';
-import type { Run } from '#engine/cluster/run.ts';
-import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
-import type { ScriptedCommand, TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { endOfScript } from './hand/lines.ts';
-import { readHandText } from './hand/text.ts';
+import { isHostWritten, lastGiven } from '#cluster/commands/commands.ts';
+import type { Written } from '#cluster/run-file/written.ts';
+import type { Run } from '#cluster/run.ts';
+import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
+import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
+import { endOfScript } from './trace/lines.ts';
+import { readHandText } from './trace/text.ts';
 
 /** @param written has the lines that the earlier program could not play, and the edited one may */
 export function rerunScript(run: Run, { unplayed }: Written = {}): ScriptedCommand[] {

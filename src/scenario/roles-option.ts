@@ -1,5 +1,5 @@
 /** Reads the option `--roles`, for the command line, the window's launch and the library alike. */
-import { nodeCountOf, roleCountsProblem, type RoleCounts } from '#kit/separate-roles.ts';
+import { nodeCountOf, roleCountsProblem, type RoleCounts } from '#protocols/kit/separate-roles.ts';
 import { kitNamed, kits } from '#protocols/kits.ts';
 import { pluralOf } from '#util/plural.ts';
 import { didYouMean } from '#util/spelling.ts';

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { FileProblem } from '#engine/cluster/run-file/error.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import { actorNamed } from '#kit/protocol.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import type { FileProblem } from '#cluster/run-file/error.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import { actorNamed } from '#protocols/kit/protocol.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';
 import { namesAtStart, namesIn } from './names.ts';

@@ -1,7 +1,7 @@
 /** A proposal without a `slot` goes to the next free one. A beginner often meant it to compete for the first. */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { ScriptedCommand } from '#cluster/script/scripted.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { ExpectationSubject } from './expectations.ts';
 
 /** Returns the values of the proposals that name no slot; `null` for one that names no value either. */

@@ -1,4 +1,4 @@
-/** The shape of a scenario's `sweep`. Names and values are checked when the grid is made (src/experiments/sweep/grid.ts). */
+/** The shape of a scenario's `sweep`. Names and values are checked when the grid is made (src/features/experiments/sweep/grid.ts). */
 import * as z from 'zod';
 
 export const SEEDS_MAX = 10_000;

@@ -1,21 +1,21 @@
 import { Document, isMap, isSeq, type YAMLMap } from 'yaml';
-import { changeForCurrentEngine } from '#kit/config/change.ts';
-import { withEngineDefaults, withLegacyDefaults, effectiveConfig } from '#kit/config/engines.ts';
-import { QUOTES_SINCE } from '#service/check.ts';
+import { changeForCurrentEngine } from '#protocols/kit/config/change.ts';
+import { withEngineDefaults, withLegacyDefaults, effectiveConfig } from '#protocols/kit/config/engines.ts';
+import { QUOTES_SINCE } from '#protocols/log-service/check.ts';
 import { sameJson } from '#util/json.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { Refusal } from '#util/refusal.ts';
-import { defaultNetwork, presets, type NetworkSettings } from '#engine/network/settings.ts';
-import { clientDefaults, type ClientSettings } from '#engine/cluster/client/client-settings.ts';
-import { isHandCommand, isHostWritten, type Command } from '#engine/cluster/commands/commands.ts';
-import { programClients, programNetwork } from '#engine/cluster/program.ts';
+import { defaultNetwork, presets, type NetworkSettings } from '#cluster/network/settings.ts';
+import { clientDefaults, type ClientSettings } from '#cluster/client/client-settings.ts';
+import { isHandCommand, isHostWritten, type Command } from '#cluster/commands/commands.ts';
+import { programClients, programNetwork } from '#cluster/program.ts';
 import { programOf } from '#protocols/program/config.ts';
-import type { RunNote } from '#engine/cluster/run-file/notes.ts';
-import type { Written } from '#engine/cluster/run-file/written.ts';
-import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
+import type { Written } from '#cluster/run-file/written.ts';
+import type { Run, RunHeader } from '#cluster/run.ts';
 import { withoutBareNodes } from './bare-nodes.ts';
-import { writeComments } from './hand/comments.ts';
-import { savedLines } from './hand/saved.ts';
+import { writeComments } from './trace/comments.ts';
+import { savedLines } from './trace/saved.ts';
 import {
   clientInUnits,
   networkInUnits,
@@ -29,13 +29,13 @@ import { namesIn, withNamedNodes } from './names.ts';
 import { timeText } from './quantity.ts';
 import { SCENARIO_COMMANDS_MAX } from './schema.ts';
 import { traceIn } from './trace.ts';
-import { tracePrinter } from '#engine/cluster/hand/trace-printer.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import { REGION_NETWORK } from '#engine/network/region-presets.ts';
+import { tracePrinter } from './trace/trace-printer.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import { REGION_NETWORK } from '#cluster/network/region-presets.ts';
 import { writtenDeployment } from './regions.ts';
-import { journalWithLeaderPlaceholders } from '#engine/cluster/script/leader-faults.ts';
-import { applyPresets, presetChoiceOf } from '#engine/cluster/presets.ts';
-import { longestRoundTrip } from '#engine/cluster/timer-presets.ts';
+import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
+import { applyPresets, presetChoiceOf } from '#cluster/presets.ts';
+import { longestRoundTrip } from '#cluster/timer-presets.ts';
 import { writtenPlace } from './notes.ts';
 
 interface ScenarioNotes {

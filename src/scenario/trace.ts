@@ -1,19 +1,19 @@
 /** The field `trace`: steps that a run plays By hand at time 0, before anything else happens (docs/guide/trace.md). */
 import * as z from 'zod';
-import type { Command, JournalEntry } from '#engine/cluster/commands/commands.ts';
-import { isBlank, readTrace, type StepScope } from '#engine/cluster/hand/read-step.ts';
-import type { ScriptedCommand, TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { operationFor } from '#engine/cluster/hand/plan-step.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
+import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
+import { isBlank, readTrace, type StepScope } from './trace/read-step.ts';
+import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
+import { operationFor } from '#cluster/by-hand/plan-step.ts';
+import type { RunHeader } from '#cluster/run.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
-import { sortOf, textOfOperation } from '#service/command.ts';
-import type { Operation } from '#service/operation.ts';
-import { isOperationText } from '#service/text.ts';
+import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
+import { isOperationText } from '#protocols/log-service/text.ts';
 import type { FileCommand } from './file-commands.ts';
 import type { Expectation } from './expectations.ts';
-import { actorNamed } from '#kit/protocol.ts';
+import { actorNamed } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
-import { TRACE_STEPS_MAX, type TraceStep } from '#kit/trace.ts';
+import { TRACE_STEPS_MAX, type TraceStep } from '#protocols/kit/trace.ts';
 
 /** A trace decides every delivery itself, so it gets one seed, and with it one digest. */
 export const TRACE_SEED_DEFAULT = 1;

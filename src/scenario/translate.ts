@@ -2,7 +2,7 @@
  * Translates a comparison's shared script for each protocol. Faults need no translation; for a log, a proposal becomes
  * a client's write.
  */
-import { actorNamed, CLIENT_FIRST, isClient, type AnyProtocol } from '#kit/protocol.ts';
+import { actorNamed, CLIENT_FIRST, isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
 import { namesIn } from './names.ts';
 import { isPlain, type Plain } from './units.ts';

@@ -1,7 +1,7 @@
-import type { FaultField, FieldValue } from '#engine/network/faults/fault.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
-import type { Setting } from '#kit/settings.ts';
+import type { FaultField, FieldValue } from '#cluster/network/faults/fault.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import type { Setting } from '#protocols/kit/settings.ts';
 import { rangeEnds, rate, rateText, share, shareText, timeText, timeUs } from './quantity.ts';
 
 export type Plain = { readonly [field: string]: unknown };

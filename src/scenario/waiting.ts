@@ -1,12 +1,12 @@
 /** Lists the scripted commands that had not run when a run ended, and says why. */
-import { isHandCommand, type Command } from '#engine/cluster/commands/commands.ts';
-import type { Run } from '#engine/cluster/run.ts';
-import { isRole } from '#engine/cluster/script/leader.ts';
-import { patternText } from '#engine/cluster/script/pattern-text.ts';
-import type { ScriptProgress } from '#engine/cluster/script/script.ts';
-import type { ScriptedCommand, Trigger } from '#engine/cluster/script/scripted.ts';
-import { ENGINE_EXACT_CONDITIONS } from '#kit/engine.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { isHandCommand, type Command } from '#cluster/commands/commands.ts';
+import type { Run } from '#cluster/run.ts';
+import { isRole } from '#cluster/script/leader.ts';
+import { patternText } from '#cluster/script/pattern-text.ts';
+import type { ScriptProgress } from '#cluster/script/script.ts';
+import type { ScriptedCommand, Trigger } from '#cluster/script/scripted.ts';
+import { ENGINE_EXACT_CONDITIONS } from '#protocols/kit/engine.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from './quantity.ts';

@@ -1,11 +1,11 @@
 /** Writes a command as a scenario has it: with the names of nodes, with units, and without defaults. */
-import type { ClientSettings } from '#engine/cluster/client/client-settings.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import { nodeFaultNamed } from '#engine/network/faults/conditions.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import { isOneNode, type LinkEnd, type LinkEnds } from '#engine/network/link-ends.ts';
-import { isRole } from '#engine/cluster/script/leader.ts';
+import type { ClientSettings } from '#cluster/client/client-settings.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import { isOneNode, type LinkEnd, type LinkEnds } from '#cluster/network/link-ends.ts';
+import { isRole } from '#cluster/script/leader.ts';
 import { timeText } from './quantity.ts';
 import { inUnits } from './units.ts';
 

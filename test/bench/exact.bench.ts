@@ -1,9 +1,9 @@
 /** Measures *Can it still change?* on undecided slots of fuzzed runs, and holds it against the exhaustive search. */
-import { exactOutcomes } from '#explore/exact/analysis.ts';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { RunMoment } from '#explore/moment.ts';
-import { searchOutcomes } from '#explore/outlook.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { exactOutcomes } from '#features/search/futures/exact/analysis.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { RunMoment } from '#features/search/futures/moment.ts';
+import { searchOutcomes } from '#features/search/futures/outlook.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
 import { eventsOf } from '../support/events.ts';

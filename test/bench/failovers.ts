@@ -1,6 +1,6 @@
-import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
-import { experiments } from '#experiments/sweep/experiments.ts';
-import { sweepIn } from '#experiments/sweep/read.ts';
+import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
+import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { sweepIn } from '#features/experiments/sweep/read.ts';
 
 const STEP_US = 100_000;
 

@@ -1,7 +1,7 @@
 /** Measures fuzz runs per second on one core, with and without the live checks. */
-import { executing } from '#explore/fuzz/execute.ts';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { finish } from '#simulator/replay.ts';
+import { executing } from '#features/fuzz/execute.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { finish } from '#cluster/inline/replay.ts';
 import { protocols } from '#protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';
 

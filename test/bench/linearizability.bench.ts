@@ -1,5 +1,5 @@
 /** Measures CPU time and visited states of the linearizability check by number of concurrent clients. */
-import { checkHistory } from '#check/linearizability/check.ts';
+import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { simulatedHistory } from '../support/simulated-history.ts';
 import { median, type BenchRow } from './row.ts';
 

@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { programHeader } from '#engine/cluster/program.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { startPrograms } from '#host/program/processes.ts';
-import { makeWorkFolder } from '#host/work-folder.ts';
-import type { Programs } from '#kit/programs.ts';
+import { programHeader } from '#cluster/program.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { startPrograms } from '#features/programs/processes/processes.ts';
+import { makeWorkFolder } from '#util/system/work-folder.ts';
+import type { Programs } from '#protocols/kit/programs.ts';
 import { median, type BenchRow } from './row.ts';
 
 const NODES = [1, 2, 3];
@@ -61,7 +61,7 @@ function feed(programs: Programs, inputs: Inputs): void {
 }
 
 async function measure({ name, command, echo }: (typeof SUBJECTS)[number], folder: string): Promise<BenchRow[]> {
-  const options = { cwd: 'src/protocols/program/examples', folder, worker: resolve('out/main/program-worker.cjs') };
+  const options = { cwd: 'src/features/programs/examples', folder, worker: resolve('out/main/program-worker.cjs') };
   const nodes = startPrograms({ ...options, command });
   const echoes = startPrograms({ ...options, command: echo });
   const children = NODES.map(() => spawn(echo, { shell: true }));

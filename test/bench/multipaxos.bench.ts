@@ -1,11 +1,11 @@
 /** Measures commands per second of Multi-Paxos and Raft, inline and on threads, beside the consensus libraries of npm. */
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { serveRouter } from '#host/thread/router-server.ts';
+import { serveRouter } from '#cluster/threads/router-server.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { serveMeasuredNode, withCluster, type BenchWorkload } from './multipaxos/cluster.ts';
 import { liferaft, paxosPackage } from './multipaxos/peers.ts';
 import { median, type BenchRow } from './row.ts';
-import { ThreadNodes } from '#host/thread/thread-nodes.ts';
+import { ThreadNodes } from '#cluster/threads/thread-nodes.ts';
 
 /** The first rounds are slower, until the code is compiled. */
 const ROUNDS = 5;

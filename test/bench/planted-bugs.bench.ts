@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { cp, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { makeWorkFolder } from '#host/work-folder.ts';
-import { EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { makeWorkFolder } from '#util/system/work-folder.ts';
+import { EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { edited, EXAMPLES, paxosBugs, raftBugs } from '../support/program-bugs.ts';
 import { median, type BenchRow } from './row.ts';
 

@@ -1,9 +1,9 @@
 /** Measures `synod practice`: the CPU time for a set of ten, how well wrong rules score, and the diagnosis. */
-import { finish } from '#simulator/replay.ts';
+import { finish } from '#cluster/inline/replay.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
-import { lessonFileOf } from '#teaching/practice/lesson-file.ts';
-import { preparePractice } from '#teaching/practice/prepare.ts';
-import { sampleSet } from '#teaching/practice/set.ts';
+import { lessonFileOf } from '#features/teaching/practice/lesson-file.ts';
+import { preparePractice } from '#features/teaching/practice/prepare.ts';
+import { sampleSet } from '#features/teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
 import { beliefScores, diagnosedShare } from '../support/students.ts';

@@ -3,16 +3,22 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { _electron, type ElectronApplication, type Locator, type Page } from '@playwright/test';
-import type { IpcResult, SynodBridge, WindowArgument, WindowChannel, WindowResults } from '#contract/contract.ts';
+import type {
+  IpcResult,
+  SynodBridge,
+  WindowArgument,
+  WindowChannel,
+  WindowResults,
+} from '#session/contract/contract.ts';
 import { expect } from './expect.ts';
 import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { waitForLazyParts } from './loaded.ts';
-import type { Speed } from '#engine/cluster/events/frames.ts';
+import type { Speed } from '#cluster/events/frames.ts';
 import { breadth } from '../support/breadth.ts';
 import { STATE_MS } from '../support/timeouts.ts';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
 import { removeData } from '../support/live-folders.ts';
 
 declare global {

@@ -1,4 +1,4 @@
-import type { Json } from '#kit/protocol.ts';
+import type { Json } from '#protocols/kit/protocol.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 import { expectReadable, FRAME } from './readable/index.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import stringWidth from 'string-width';
 import { parse as parseYaml } from 'yaml';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { breadth } from '../support/breadth.ts';
 import { printed, stories, synod, test, xmlTexts } from './exports/readers.ts';
 import { expect } from './fixtures.ts';

@@ -1,6 +1,6 @@
 /** Reads the run's state from the window's store: what every part of the screen must agree with. */
 import type { Page } from '@playwright/test';
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 
 export interface ChosenRow {
   readonly slot: number;

@@ -64,7 +64,7 @@ async function search({ page }: Person) {
 }
 
 test('the open program is fuzzed, and its finding opens @long', async ({ launch }) => {
-  const file = fileURLToPath(new URL('../../src/protocols/program/examples/javascript/node.mjs', import.meta.url));
+  const file = fileURLToPath(new URL('../../src/features/programs/examples/javascript/node.mjs', import.meta.url));
   const app = await launch({ args: ['--program', `"${process.execPath}" "${file}" --bug`, '--nodes', '1'] });
   const { page } = app;
   await page.keyboard.press('ControlOrMeta+e');

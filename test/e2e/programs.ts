@@ -36,7 +36,7 @@ export function writeProgram(folder: string, source: string): string {
 
 /** Copies the lock-step Raft example, so that a test can edit it. */
 export function copyRaft(folder: string): string {
-  cpSync(resolve(import.meta.dirname, '../../src/protocols/program/examples/javascript'), folder, { recursive: true });
+  cpSync(resolve(import.meta.dirname, '../../src/features/programs/examples/javascript'), folder, { recursive: true });
   return join(folder, 'raft.mjs');
 }
 

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import type { Branch, TimelineUpdate } from '#engine/cluster/timeline.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import type { Branch, TimelineUpdate } from '#cluster/timeline.ts';
 import { expect, test } from './fixtures.ts';
 import { programArguments, type SynodApp } from './app.ts';
 

@@ -1,7 +1,7 @@
 /** Takes the pictures in docs/pictures (`npm run screenshots`), with fixed seeds and at fixed virtual times. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { PLAIN_WRITES } from '#service/client/config.ts';
+import { PLAIN_WRITES } from '#protocols/log-service/client/config.ts';
 import { FIGURE_8_PARTS } from '../support/figure-8-clicks.ts';
 import { clickOutTwoBallots } from './by-hand.ts';
 import { expect, test } from './fixtures.ts';
@@ -489,7 +489,7 @@ test('picture: an outcome that can still change', async ({ person }) => {
 test('picture: etcd beside ZooKeeper', async ({ person }) => {
   const { app, page } = person;
   await person.begin(PAXOS);
-  await app.chooseFile(join(docs, '../src/experiments/atlas/stories/etcd-or-zookeeper.yaml'));
+  await app.chooseFile(join(docs, '../src/features/experiments/atlas/stories/etcd-or-zookeeper.yaml'));
   await person.menu('open');
   await expect(page.getByRole('button', { name: 'Isolate the leader' })).toBeVisible();
   const now = await app.request('compare:advance', { by: 1 });

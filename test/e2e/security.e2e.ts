@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
 import { expect, test } from './fixtures.ts';
 import type { SynodApp } from './app.ts';
 

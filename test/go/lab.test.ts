@@ -15,8 +15,8 @@ import { delimiter, join } from 'node:path';
 import { afterAll, assert, describe, expect, test } from 'vitest';
 import { GO_RELEASES, goPrograms } from '#build/setup/go.mjs';
 import { root } from '#build/setup/paths.mjs';
-import { runtimeOverlay } from '#host/go-lab/runtime.ts';
-import { labWarningsIn, milestonesIn } from '#explore/test/go-lab-output.ts';
+import { runtimeOverlay } from '#features/programs/go-lab/runtime.ts';
+import { labWarningsIn, milestonesIn } from '#features/fuzz/test/go-lab-output.ts';
 import { COURSE_RULE } from '#protocols/program/go-lab/course.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import { follow, GO_PAGES } from '../manual/follow.ts';
@@ -120,7 +120,7 @@ describe.each(GO_RELEASES)('with Go %s', (release) => {
 
 test('the Go source passes gofmt and go vet', () => {
   const module = join(cwd, 'vet');
-  cpSync(join(root, 'src/host/go-lab/labrpc'), module, { recursive: true });
+  cpSync(join(root, 'src/features/programs/go-lab/labrpc'), module, { recursive: true });
   writeFileSync(join(module, 'go.mod'), 'module labrpc\ngo 1.13\n');
   const printed = (program: string, ...args: string[]): string => {
     const { status, stdout, stderr } = spawnSync(program, args, {
@@ -136,9 +136,9 @@ test('the Go source passes gofmt and go vet', () => {
     return [path, join(cwd, `${i}.go`)];
   });
   writeFileSync(join(module, 'overlay.json'), JSON.stringify({ Replace: Object.fromEntries(edited) }));
-  expect(printed('gofmt', '-l', join(root, 'src/host/go-lab'), join(root, 'test/go'), join(root, 'test/etcd'))).toBe(
-    '',
-  );
+  expect(
+    printed('gofmt', '-l', join(root, 'src/features/programs/go-lab'), join(root, 'test/go'), join(root, 'test/etcd')),
+  ).toBe('');
   expect(printed('go', 'vet')).toBe('');
   expect(printed('go', 'vet', '-tags=faketime,labcrypto', '-overlay=overlay.json')).toBe('');
 });

@@ -2,11 +2,11 @@
  * A cluster driven by text commands, which logs everything that happens. The golden files use these commands and those
  * of the protocol's dialect.
  */
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { formatBallot, type Ballot } from '#protocols/paxos-family/ballot.ts';
-import type { AnyChecker } from '#kit/proofs/checker.ts';
-import { CLIENT_FIRST, ProtocolError, actorNamed, isClient, nameOf } from '#kit/protocol.ts';
-import type { AnyProtocol, Effect, Input, NodeId, ReplicaView, Saved } from '#kit/protocol.ts';
+import type { AnyChecker } from '#protocols/kit/proofs/checker.ts';
+import { CLIENT_FIRST, ProtocolError, actorNamed, isClient, nameOf } from '#protocols/kit/protocol.ts';
+import type { AnyProtocol, Effect, Input, NodeId, ReplicaView, Saved } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 
 /** The protocol-specific commands and parsers of a golden-file test. */

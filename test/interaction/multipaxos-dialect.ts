@@ -1,8 +1,8 @@
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/multipaxos.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { multipaxosInvariants } from '#protocols/multipaxos/checks/invariants.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { ballot, id } from './conversation.ts';
 import type { Dialect } from './conversation.ts';
 

@@ -1,9 +1,9 @@
 /** Plays the traces in steps/, whose format support/recorded.ts describes. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import { formatRank } from '#kit/votes/rank.ts';
-import { readHandText } from '#scenario/hand/text.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
+import { readHandText } from '#scenario/trace/text.ts';
 import { replayRecord } from '../support/recorded.ts';
 import { Played } from '../support/trace.ts';
 

@@ -1,10 +1,10 @@
 import { checksOf } from '#protocols/proofs.ts';
 import { fileCommandSchema } from '#scenario/file-commands.ts';
-import { FORMS } from '#engine/cluster/hand/grammar/forms.ts';
-import { eventTypes } from '#engine/cluster/events/events.ts';
-import type { CutFault, Fault, FaultField } from '#engine/network/faults/fault.ts';
-import { faults, linkFaults } from '#engine/network/faults/registry.ts';
-import { presets, type NetworkSettings } from '#engine/network/settings.ts';
+import { FORMS } from '#scenario/trace/grammar/forms.ts';
+import { eventTypes } from '#cluster/events/events.ts';
+import type { CutFault, Fault, FaultField } from '#cluster/network/faults/fault.ts';
+import { faults, linkFaults } from '#cluster/network/faults/registry.ts';
+import { presets, type NetworkSettings } from '#cluster/network/settings.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
 import { configDefaults, scenarioJsonSchema } from '#scenario/json-schema.ts';
 import { commandMeanings, conditionMeanings, fieldMeanings, timingMeanings } from '#scenario/meanings.ts';
@@ -16,7 +16,7 @@ import { headlineFigures } from './figures.ts';
 import { exampleRunFile } from './run-file.ts';
 import { ruleSource } from './source-parts.ts';
 import { code, table } from './table.ts';
-import { givenKitOf } from '#engine/cluster/given.ts';
+import { givenKitOf } from '#cluster/given.ts';
 
 /** Each generator takes the argument after its name in the marker and returns Markdown. */
 export const sections: { readonly [name: string]: (about: string) => string | Promise<string> } = {

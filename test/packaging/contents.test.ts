@@ -8,7 +8,7 @@ import { extractFile } from '@electron/asar';
 import { afterAll, describe, expect, it } from 'vitest';
 import { builderConfig, PACKED } from '#build/electron-builder.mjs';
 import { fonts, NOTICES } from '#build/notices.mjs';
-import { RUN_EXTENSION } from '#app/files/file-access.ts';
+import { RUN_EXTENSION } from '#session/files/file-access.ts';
 import { archive, archiveFiles, distribution, licenceFolder, resources, unpacked } from './distribution.ts';
 
 const WORKERS = ['compare', 'router', 'node', 'replayer', 'job', 'program'].map(

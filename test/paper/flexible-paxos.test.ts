@@ -1,6 +1,6 @@
 /** Tests the claims of Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). */
 import { describe, expect, it } from 'vitest';
-import { isSafe } from '#kit/votes/quorum.ts';
+import { isSafe } from '#protocols/kit/votes/quorum.ts';
 import * as multi from '../support/multipaxos-server.ts';
 import { NO_VOTE, PaxosTestNode, b, sent } from './paxos-cluster.ts';
 

@@ -1,5 +1,5 @@
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import type { Effect, Input, NodeId, Protocol, Saved } from '#kit/protocol.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import type { Effect, Input, NodeId, Protocol, Saved } from '#protocols/kit/protocol.ts';
 
 /** One node of any protocol, without checks around it; the test is the network. */
 export class LoneNode<State, Message extends { readonly type: string }, Config, Request> {

@@ -1,8 +1,8 @@
 /** `SYNOD_CASES=none npm run bench -- --only reality` renews the table and the page. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FIGURES, measuredCases } from '#check/reality/table.ts';
-import { columns } from '#experiments/compare/columns.ts';
+import { FIGURES, measuredCases } from '#cluster/checks/reality/table.ts';
+import { columns } from '#features/experiments/compare/columns.ts';
 import { cases } from '../bench/reality/cases.ts';
 import { withTable } from '../bench/reality/page.ts';
 import { runOf } from '../bench/reality/predict.ts';

@@ -1,7 +1,7 @@
 import type { Ballot } from '#protocols/paxos-family/ballot.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import type { PaxosMessage, PaxosState } from '#protocols/paxos/machine/paxos.ts';
-import type { Effect, NodeId, Saved } from '#kit/protocol.ts';
+import type { Effect, NodeId, Saved } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { setupOf } from '../support/setup.ts';
 

@@ -1,6 +1,6 @@
 /** Checks that the library's experiments match their sources (Raft paper, section 9.3; thesis, section 9.4). */
 import { expect, test } from 'vitest';
-import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
 import { failoversOf, pointsOf } from '../bench/failovers.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 

@@ -1,6 +1,6 @@
 /** Holds the predictions of `like` against real clusters. docs/reference/reality.md has the method. */
 import { expect, test } from 'vitest';
-import { measuredCases, type MeasuredCase } from '#check/reality/table.ts';
+import { measuredCases, type MeasuredCase } from '#cluster/checks/reality/table.ts';
 import { cases, isMiss, systemsOf, TOLERANCE, variesWidely } from '../bench/reality/cases.ts';
 import { predict } from '../bench/reality/predict.ts';
 import { breadth } from '../support/breadth.ts';

@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parents[2] / "src/protocols/program/examples/python"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "src/features/programs/examples/python"))
 from synod_paxos import Paxos, run
 
 VARIANT = next((word[10:] for word in sys.argv if word.startswith("--variant=")), "plain")

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parents[2] / "src/protocols/program/examples/python"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "src/features/programs/examples/python"))
 from synod import Node, run
 
 BUG = next((a[6:] for a in sys.argv if a.startswith("--bug=")), "")

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { parseScenario } from '#scenario/parse.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { headerInEngine } from '#teaching/challenge/engines.ts';
+import { headerInEngine } from '#features/teaching/challenge/engines.ts';
 import { SLOW } from '../support/tiers.ts';
 import { ENGINE_10, jsonLines, synod, withoutWording } from './released.ts';
 

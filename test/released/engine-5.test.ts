@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { identify, readChallenge } from '../../src/teaching/challenge/library.ts';
-import { parseRunFile } from '../../src/engine/cluster/run-file/run-file.ts';
-import type { ChallengeHeader } from '../../src/teaching/challenge/setup.ts';
+import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
+import { parseRunFile } from '#cluster/run-file/run-file.ts';
+import type { ChallengeHeader } from '#features/teaching/challenge/setup.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
 import { gradeText } from '../support/challenges.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';

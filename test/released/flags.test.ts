@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findCommand, helpText } from '#cli/arguments.ts';
+import { findCommand, helpText } from '#entry/cli/arguments.ts';
 
 it.each(['cli.txt', 'engine-4/help.txt'])('the help still lists every flag of %s', (file) => {
   const [help] = readFileSync(join(import.meta.dirname, file), 'utf8').split('Exit codes');

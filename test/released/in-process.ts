@@ -1,9 +1,9 @@
 import { vi } from 'vitest';
-import { readArguments } from '#cli/arguments.ts';
-import { compare } from '#cli/compare/compare.ts';
-import { grade } from '#cli/grade/grade.ts';
-import { replay } from '#cli/replay/replay.ts';
-import { run } from '#cli/run/run.ts';
+import { readArguments } from '#entry/cli/arguments.ts';
+import { compare } from '#features/experiments/cli/compare/compare.ts';
+import { grade } from '#features/teaching/cli/grade/grade.ts';
+import { replay } from '#entry/cli/replay/replay.ts';
+import { run } from '#entry/cli/run/run.ts';
 import type { CliResult } from './released.ts';
 
 const COMMANDS = { run, replay, compare, grade };

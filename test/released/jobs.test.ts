@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sample } from '../support/breadth.ts';
 import { folderContents } from '../support/folder-contents.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';

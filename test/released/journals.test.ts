@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseSession } from '#engine/cluster/run-file/read-journal.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { replayTo } from '#simulator/replay.ts';
+import { parseSession } from '#cluster/run-file/read-journal.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { replayTo } from '#cluster/inline/replay.ts';
 import { ENGINE_4, ENGINE_5, ENGINE_6, FILES, readJson } from './released.ts';
 
 interface ExpectedJournal {

@@ -207,7 +207,7 @@ export const paxos: RuleTable = {
       test: ['paper/paxos-made-simple.test.ts', "an acceptor's promise and vote survive a restart"],
     },
   ],
-  'src/kit/votes/rank.ts': [
+  'src/protocols/kit/votes/rank.ts': [
     {
       rule: 'ballots are totally ordered',
       edit: ['a.round - b.round || a.node - b.node', 'a.round - b.round'],
@@ -217,7 +217,7 @@ export const paxos: RuleTable = {
       ],
     },
   ],
-  'src/kit/votes/quorum.ts': [
+  'src/protocols/kit/votes/quorum.ts': [
     {
       rule: 'half is no majority',
       edit: ['Math.floor(voters / 2) + 1', 'Math.ceil(voters / 2)'],
@@ -244,18 +244,18 @@ export const paxos: RuleTable = {
     {
       rule: 'a listed quorum needs all its acceptors',
       edit: ['set.every((node) => isIn(node, present)', 'set.some((node) => isIn(node, present)'],
-      test: ['unit/kit/votes/quorum.test.ts', 'listed sets and their supersets are quorums'],
+      test: ['unit/protocols/kit/votes/quorum.test.ts', 'listed sets and their supersets are quorums'],
     },
     {
       rule: 'a weighted quorum counts weights',
       edit: ['weight += weights[node] ?? 1', 'weight += 1'],
-      test: ['unit/kit/votes/quorum.test.ts', 'weights add up; an acceptor without one weighs 1'],
+      test: ['unit/protocols/kit/votes/quorum.test.ts', 'weights add up; an acceptor without one weighs 1'],
     },
     {
       rule: 'a membership change must keep quorums intersecting',
       edit: ['!isSafe(system, before)) || isSafe(system, voters)', '!isSafe(system, before)) || true'],
       test: [
-        'unit/kit/votes/quorum.test.ts',
+        'unit/protocols/kit/votes/quorum.test.ts',
         'a membership change is not allowed if quorums no longer exist or intersect',
       ],
     },

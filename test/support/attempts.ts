@@ -1,4 +1,4 @@
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { AttemptList } from '#view/model/attempt-list.ts';
 
 /** Returns all ballots that the *Ballots* table has for a slot. */

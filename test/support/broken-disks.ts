@@ -1,6 +1,6 @@
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { randomRun } from './random-run.ts';
 

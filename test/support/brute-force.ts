@@ -2,8 +2,8 @@
  * A brute-force linearizability oracle with its own model. It tries every order of every subset of unanswered
  * operations.
  */
-import type { Call } from '#check/linearizability/history.ts';
-import type { OperationResult } from '#service/operation.ts';
+import type { Call } from '#cluster/checks/linearizability/history.ts';
+import type { OperationResult } from '#protocols/log-service/operation.ts';
 
 export interface ModelService {
   next: number;

@@ -1,15 +1,15 @@
-import { finish } from '#simulator/replay.ts';
-import { Grader } from '#teaching/challenge/grade.ts';
-import type { Grade } from '#teaching/challenge/verdict.ts';
-import { readChallenge } from '#teaching/challenge/library.ts';
-import type { ChallengeHeader, ChallengeSetup } from '#teaching/challenge/setup.ts';
-import { commandSchema } from '#engine/cluster/commands/commands.ts';
-import { nextWait } from '#engine/cluster/commands/challenge-rules.ts';
-import { readStep } from '#engine/cluster/hand/read-step.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { parseRunFile, runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
-import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { finish } from '#cluster/inline/replay.ts';
+import { Grader } from '#features/teaching/challenge/grade.ts';
+import type { Grade } from '#features/teaching/challenge/verdict.ts';
+import { readChallenge } from '#features/teaching/challenge/library.ts';
+import type { ChallengeHeader, ChallengeSetup } from '#features/teaching/challenge/setup.ts';
+import { commandSchema } from '#cluster/commands/commands.ts';
+import { nextWait } from '#cluster/commands/challenge-rules.ts';
+import { readStep } from '#scenario/trace/read-step.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { parseRunFile, runFileText, type RunFile } from '#cluster/run-file/run-file.ts';
+import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { challenges } from '#protocols/challenges.ts';
 
 export function challengeNamed(name: string): ChallengeHeader {

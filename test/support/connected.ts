@@ -1,9 +1,9 @@
 /** Runs with ordered connections, and a check that each connection delivers in order without gaps, or breaks. */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 /** Raft over ordered connections. Any protocol with much traffic would do; Raft simply ignores broken connections. */

@@ -1,7 +1,7 @@
 /** Wraps a protocol to check the protocol contract at every step and record each broken law. */
 import { isDeepStrictEqual } from 'node:util';
 import { Reader, Writer } from '#util/codec.ts';
-import type { AnyProtocol, Effect, NodeId } from '#kit/protocol.ts';
+import type { AnyProtocol, Effect, NodeId } from '#protocols/kit/protocol.ts';
 
 /** Records what was exercised, so that a test can tell that the laws were not checked vacuously. */
 export interface ContractCoverage {

@@ -1,14 +1,14 @@
 /** Plays the rounds of the default `synod test` in this thread. Its clock stands still, so only runs are counted. */
 import { rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { ProgramFuzzer } from '#explore/fuzz/program/fuzzer.ts';
-import { defaultFaults, type ProgramTarget } from '#explore/fuzz/program/target.ts';
-import type { Finding } from '#explore/job.ts';
-import { lockStepRound } from '#explore/test/lock-step.ts';
-import { TestPlan } from '#explore/test/plan.ts';
-import { startPrograms } from '#host/program/processes.ts';
-import { makeWorkFolder } from '#host/work-folder.ts';
-import type { JobPrograms } from '#kit/programs.ts';
+import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
+import { defaultFaults, type ProgramTarget } from '#features/fuzz/program/target.ts';
+import type { Finding } from '#session/jobs/job.ts';
+import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
+import { TestPlan } from '#features/fuzz/test/plan.ts';
+import { startPrograms } from '#features/programs/processes/processes.ts';
+import { makeWorkFolder } from '#util/system/work-folder.ts';
+import type { JobPrograms } from '#protocols/kit/programs.ts';
 
 const clock = { now: () => 0, sleep() {} };
 

@@ -2,12 +2,12 @@
  * Measures a decision's cost in server messages and message delays, on a lossless network with constant latency.
  * Heartbeats and client messages are excluded.
  */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { isStep } from '#engine/cluster/events/events.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { isStep } from '#cluster/events/events.ts';
+import { createHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from './events.ts';
 

@@ -1,5 +1,5 @@
 /** Mistakes and correct variations, as edits of the JavaScript decree example, which can run without processes. */
-import type { JobPrograms } from '#kit/programs.ts';
+import type { JobPrograms } from '#protocols/kit/programs.ts';
 import { edited, inMemory, type Edit } from './program-bugs.ts';
 
 const TIMER = '3000 + 3000 * this.random()';

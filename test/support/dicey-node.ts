@@ -1,6 +1,6 @@
 import { workerData } from 'node:worker_threads';
-import type { NodeWorkerData } from '#host/thread/messages.ts';
-import { serveNode } from '#host/thread/node-server.ts';
+import type { NodeWorkerData } from '#cluster/threads/messages.ts';
+import { serveNode } from '#cluster/threads/node-server.ts';
 import { nondeterministicPaxos } from './nondeterministic-paxos.ts';
 
 void serveNode(workerData as NodeWorkerData, () => nondeterministicPaxos);

@@ -2,16 +2,16 @@
  * Drives a scheduler one time slice after another, like the router but synchronously, so that a seed gives one run.
  * Commands can arrive between slices, and a node can die during its batch.
  */
-import { createMonitor } from '#check/monitor.ts';
+import { createMonitor } from '#cluster/checks/monitor.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
-import type { NodeOutput } from '#engine/cluster/scheduler/batch.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { Run, RunHeader } from '#engine/cluster/run.ts';
-import { Scheduler } from '#engine/cluster/scheduler/scheduler.ts';
-import { NodeRunner } from '#simulator/runner/runner.ts';
-import type { RunnerData } from '#simulator/runner/data.ts';
-import { Disk, type DiskData } from '#engine/cluster/disk/disk.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
+import type { NodeOutput } from '#cluster/scheduler/batch.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import type { Run, RunHeader } from '#cluster/run.ts';
+import { Scheduler } from '#cluster/scheduler/scheduler.ts';
+import { NodeRunner } from '#cluster/runner/runner.ts';
+import type { RunnerData } from '#cluster/runner/data.ts';
+import { Disk, type DiskData } from '#cluster/disk/disk.ts';
 
 export interface NodesData {
   readonly runners: readonly (readonly [NodeId, RunnerData])[];

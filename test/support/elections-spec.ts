@@ -2,7 +2,7 @@
  * The elections of the AbstractRaft specification (action BecomeLeader), whose state count is published: a server leads
  * the next term with a majority that has not seen that term.
  */
-import type { Specification, PackedState } from '#kit/spec/specification.ts';
+import type { Specification, PackedState } from '#protocols/kit/spec/specification.ts';
 
 /**
  * Returns the specification, whose state holds each server's term and whether it leads.

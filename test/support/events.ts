@@ -1,8 +1,8 @@
-import { EventLog, readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { defaultNetwork } from '#engine/network/settings.ts';
+import { EventLog, readEvents, type LogMark } from '#cluster/events/event-log.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
 import { Writer } from '#util/codec.ts';
-import { valueSorts } from '#kit/protocol.ts';
+import { valueSorts } from '#protocols/kit/protocol.ts';
 
 export const LOG_START: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
 

@@ -1,11 +1,11 @@
 /** Holds the exact analysis against what runs really do, and against the exhaustive search. */
-import { witnessOf } from '#explore/can-change.ts';
-import { exactOutcomes, isSameOutcome, type ExactOutcome } from '#explore/exact/analysis.ts';
-import { messagesOf } from '#explore/exact/cluster-states.ts';
-import type { RunMoment } from '#explore/moment.ts';
-import { searchOutcomes } from '#explore/outlook.ts';
-import { deliverablePackets } from '#explore/search/replay-path.ts';
-import { textOf } from '#service/command.ts';
+import { witnessOf } from '#features/search/futures/can-change.ts';
+import { exactOutcomes, isSameOutcome, type ExactOutcome } from '#features/search/futures/exact/analysis.ts';
+import { messagesOf } from '#features/search/futures/exact/cluster-states.ts';
+import type { RunMoment } from '#features/search/futures/moment.ts';
+import { searchOutcomes } from '#features/search/futures/outlook.ts';
+import { deliverablePackets } from '#features/search/explore/replay-path.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { Refusal } from '#util/refusal.ts';
 import { answerAt, opened } from './futures.ts';
 import { handRun, openSlots, prefixOf } from './hand-run.ts';

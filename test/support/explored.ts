@@ -1,5 +1,5 @@
-import type { ExploreRequest } from '#explore/job.ts';
-import { Exploration } from '#explore/search/explore-job.ts';
+import type { ExploreRequest } from '#session/jobs/job.ts';
+import { Exploration } from '#features/search/explore/explore-job.ts';
 
 export function explored(request: ExploreRequest): Exploration {
   const exploration = new Exploration(request);

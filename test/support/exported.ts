@@ -1,4 +1,4 @@
-import { writeRun } from '#exports/write-run.ts';
+import { writeRun } from '#view/exports/write-run.ts';
 
 type Arguments = Parameters<typeof writeRun>;
 

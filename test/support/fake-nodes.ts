@@ -4,14 +4,14 @@
  */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { onTestFinished } from 'vitest';
-import type { Playback } from '#engine/cluster/events/frames.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { NodeRunner } from '#simulator/runner/runner.ts';
-import type { FromNode, FromRouter, RouterRequest, RunStatus, ToNode } from '#host/thread/messages.ts';
-import { RouterServer } from '#host/thread/router-server.ts';
+import type { Playback } from '#cluster/events/frames.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { NodeRunner } from '#cluster/runner/runner.ts';
+import type { FromNode, FromRouter, RouterRequest, RunStatus, ToNode } from '#cluster/threads/messages.ts';
+import { RouterServer } from '#cluster/threads/router-server.ts';
 import { puppet } from './puppet.ts';
-import { ThreadNodes } from '#host/thread/thread-nodes.ts';
+import { ThreadNodes } from '#cluster/threads/thread-nodes.ts';
 
 export interface FakeNode {
   readonly node: NodeId;

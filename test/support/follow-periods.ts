@@ -1,8 +1,8 @@
-import { AccountCursor } from '#check/service/account-cursor.ts';
-import { ServiceLog } from '#check/service/service-log.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { AccountCursor } from '#cluster/results/account-cursor.ts';
+import { ServiceLog } from '#cluster/results/service-log.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { applyEvent, createWorld } from '#cluster/world/world.ts';
 
 /** Gives the periods of the events taken so far, as the replayer does for the window. */
 export function followPeriods(header: RunHeader) {

@@ -1,15 +1,15 @@
-import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import type { FutureAnswer } from '#explore/answer.ts';
-import { OUTLOOK_STATES_MAX } from '#explore/can-change.ts';
-import { HEALTHY_NETWORK } from '#explore/fuzz/healing.ts';
-import type { RunPrefix, Finding } from '#explore/job.ts';
-import { jobOf } from '#explore/plan.ts';
-import { InlineCluster, type ClusterCheckpoint } from '#simulator/inline.ts';
-import { finish, replayTo } from '#simulator/replay.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { isClient } from '#kit/protocol.ts';
+import { CommandError, type Command } from '#cluster/commands/commands.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { FutureAnswer } from '#features/search/futures/answer.ts';
+import { OUTLOOK_STATES_MAX } from '#features/search/futures/can-change.ts';
+import { HEALTHY_NETWORK } from '#features/fuzz/healing.ts';
+import type { RunPrefix, Finding } from '#session/jobs/job.ts';
+import { jobOf } from '#features/fuzz/plan.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { runJobInline } from './jobs.ts';
 

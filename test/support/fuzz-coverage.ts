@@ -4,12 +4,12 @@
  */
 import { parse } from 'yaml';
 import * as z from 'zod';
-import { commandSchema, isHostWritten, type Command } from '#engine/cluster/commands/commands.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import type { FaultField } from '#engine/network/faults/fault.ts';
-import { faults } from '#engine/network/faults/registry.ts';
-import type { Setting } from '#kit/settings.ts';
+import { commandSchema, isHostWritten, type Command } from '#cluster/commands/commands.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import type { FaultField } from '#cluster/network/faults/fault.ts';
+import { faults } from '#cluster/network/faults/registry.ts';
+import type { Setting } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { scenarioSchema } from '#scenario/schema.ts';

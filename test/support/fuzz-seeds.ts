@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { executing } from '#explore/fuzz/execute.ts';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { finish } from '#simulator/replay.ts';
+import { executing } from '#features/fuzz/execute.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { finish } from '#cluster/inline/replay.ts';
 import { backdated } from './older-run.ts';
 
 type ReleasedPlan = 'basic' | 'deep';

@@ -1,10 +1,10 @@
-import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import { givenKitOf } from '#engine/cluster/given.ts';
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import type { InlineCluster } from '#simulator/inline.ts';
-import { BrokenRule, type GivenServer, type GivenState } from '#kit/given.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { CommandError, type Command } from '#cluster/commands/commands.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import { givenKitOf } from '#cluster/given.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import type { InlineCluster } from '#cluster/inline/inline.ts';
+import { BrokenRule, type GivenServer, type GivenState } from '#protocols/kit/given.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { nextFloat, nextInteger, nextItem, nextUint32, type Random } from '#util/random.ts';
 

@@ -1,4 +1,4 @@
-import { graphOf, type GraphVertex, type GraphEdge, type Graph } from '#experiments/atlas/graphs.ts';
+import { graphOf, type GraphVertex, type GraphEdge, type Graph } from '#features/experiments/atlas/graphs.ts';
 
 /** Builds a graph of two-way links. @param links pairs of roles, such as `0-1 1-2` */
 export function graphWith(servers: number, links: string): Graph {

@@ -2,11 +2,11 @@
  * Random runs in which every packet and timer is handled by hand. They are full of half-finished elections, stale
  * packets and conflicting votes, which timed runs rarely stop at.
  */
-import { CommandError, type Command } from '#engine/cluster/commands/commands.ts';
-import type { RunPrefix } from '#explore/job.ts';
-import { RunMoment } from '#explore/moment.ts';
-import { deliverablePackets } from '#explore/search/replay-path.ts';
-import { isClient } from '#kit/protocol.ts';
+import { CommandError, type Command } from '#cluster/commands/commands.ts';
+import type { RunPrefix } from '#session/jobs/job.ts';
+import { RunMoment } from '#features/search/futures/moment.ts';
+import { deliverablePackets } from '#features/search/explore/replay-path.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
 import { createRandom, nextFloat, nextItem } from '#util/random.ts';
 import { momentOf } from './futures.ts';
 import { runOf } from './scenarios.ts';

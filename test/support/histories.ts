@@ -1,8 +1,8 @@
 /** Parses client histories in a compact notation: `c1 1-4 put x = 1: done`, or `c1 1- put x = 1` if unanswered. */
-import type { Call, ClientHistory, ModelName } from '#check/linearizability/history.ts';
-import { parseAnswer } from '#check/linearizability/text.ts';
-import { checkOperation } from '#service/check.ts';
-import type { Operation } from '#service/operation.ts';
+import type { Call, ClientHistory, ModelName } from '#cluster/checks/linearizability/history.ts';
+import { parseAnswer } from '#cluster/checks/linearizability/text.ts';
+import { checkOperation } from '#protocols/log-service/check.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
 
 /** Client, invocation time, optional return time, and the operation with its result. */
 const LINE = /^(\S+) (\d+)-(\d*) (.*)$/;

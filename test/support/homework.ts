@@ -1,9 +1,9 @@
 import { toScenario } from '#scenario/to-scenario.ts';
-import { finish } from '#simulator/replay.ts';
-import { gradeAnswer } from '#teaching/challenge/grade-answer.ts';
-import { readChallenge } from '#teaching/challenge/library.ts';
-import type { ChallengeSetup } from '#teaching/challenge/setup.ts';
-import type { Grade } from '#teaching/challenge/verdict.ts';
+import { finish } from '#cluster/inline/replay.ts';
+import { gradeAnswer } from '#features/teaching/challenge/grade-answer.ts';
+import { readChallenge } from '#features/teaching/challenge/library.ts';
+import type { ChallengeSetup } from '#features/teaching/challenge/setup.ts';
+import type { Grade } from '#features/teaching/challenge/verdict.ts';
 import { gradeText, type Player } from './challenges.ts';
 
 export const LATE_ACCEPT = {

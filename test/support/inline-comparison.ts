@@ -1,7 +1,7 @@
-import type { ComparisonListener, ComparisonThread } from '#app/experiments/comparison-thread.ts';
-import type { FromLive } from '#experiments/compare/live.ts';
-import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
-import type { LiveData } from '#workers/serve-comparison.ts';
+import type { ComparisonListener, ComparisonThread } from '#features/experiments/window/comparison-thread.ts';
+import type { FromLive } from '#features/experiments/compare/live.ts';
+import { LiveComparison } from '#features/experiments/compare/run/live-comparison.ts';
+import type { LiveData } from '#features/experiments/window/serve-comparison.ts';
 
 /** Plays a comparison in the test's thread. Messages are copied, as between threads. @param clock wall time, ms */
 export function inlineComparison(

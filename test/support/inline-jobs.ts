@@ -1,6 +1,6 @@
-import { runPiece } from '#workers/pieces.ts';
-import type { RunList } from '#app/run-list.ts';
-import { finish } from '#simulator/replay.ts';
+import { runPiece } from '#entry/workers/pieces.ts';
+import type { RunList } from '#session/jobs/run-list.ts';
+import { finish } from '#cluster/inline/replay.ts';
 
 export const runInline: RunList = async (plan, onNews, signal) => {
   for (let piece = plan.next(); piece !== null; piece = plan.next()) {

@@ -5,12 +5,12 @@
 import { writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import type { JournalEntry } from '#engine/cluster/commands/commands.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { ThreadCluster } from '#host/thread/thread-cluster.ts';
-import { SessionJournal } from '#host/session-journal.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import type { JournalEntry } from '#cluster/commands/commands.ts';
+import { createHeader } from '#cluster/run.ts';
+import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
+import { SessionJournal } from '#session/files/session-journal.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { randomLogHeader } from './random-log.ts';

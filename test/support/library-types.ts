@@ -24,7 +24,7 @@ export function typeErrors(source: string): string[] {
   }
 }
 
-/** Returns an error for each value that does not fit its type of src/api/types.ts, or has a field that the type lacks. */
+/** Returns an error for each value that does not fit its type of src/entry/library/types.ts, or has a field that the type lacks. */
 export function undeclaredFields(values: Readonly<Record<string, readonly unknown[]>>): string[] {
   const constants = Object.entries(values).flatMap(([type, all]) =>
     all.map((value, i) => `export const a${type}${i}: types.${type} = ${JSON.stringify(value)};`),

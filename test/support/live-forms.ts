@@ -4,9 +4,9 @@
  */
 import { multipaxosConformance } from '#protocols/multipaxos/checks/conformance.ts';
 import { paxosConformance } from '#protocols/paxos/checks/conformance.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import type { AnyChecker } from '#kit/proofs/checker.ts';
-import type { LogCommand } from '#service/command.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import type { AnyChecker } from '#protocols/kit/proofs/checker.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import { ballotRecord, logRecord } from '#protocols/multipaxos/machine/records.ts';
@@ -14,8 +14,8 @@ import type { PaxosMessage } from '#protocols/paxos/machine/messages.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { slotRecord } from '#protocols/paxos/machine/state.ts';
 import { NO_BALLOT, type Ballot } from '#protocols/paxos-family/ballot.ts';
-import type { Saved } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 
 /** Ballot and value count from 0. */
 export interface PackedVote {

@@ -1,4 +1,4 @@
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import type { ServerRow } from '#view/model/server-rows.ts';
 import { slotsFrom } from '#view/stage/rows/folding.ts';
 import { logCell, type DrawnLogCell } from '#view/stage/rows/logs.ts';

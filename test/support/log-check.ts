@@ -1,7 +1,7 @@
-import { checkHistory } from '#check/linearizability/check.ts';
-import { historyOf } from '#check/linearizability/history.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { checkHistory } from '#cluster/checks/linearizability/check.ts';
+import { historyOf } from '#cluster/checks/linearizability/history.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from './events.ts';
 import type { RandomRun } from './random-run.ts';
 

@@ -1,14 +1,14 @@
 /** Seeded random Multi-Paxos runs with many decisions and every fault that the protocol must tolerate. */
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { crashPoints } from '#engine/cluster/events/events.ts';
-import { actorsOf, createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { cutFaults, nodeFaults } from '#engine/network/faults/registry.ts';
-import { completeNetwork, type NetworkSettings } from '#engine/network/settings.ts';
-import type { ReadMode } from '#service/operation.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { crashPoints } from '#cluster/events/events.ts';
+import { actorsOf, createHeader, type RunHeader } from '#cluster/run.ts';
+import type { TimedCommand } from '#cluster/script/scripted.ts';
+import { cutFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
+import { completeNetwork, type NetworkSettings } from '#cluster/network/settings.ts';
+import type { ReadMode } from '#protocols/log-service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { randomServer } from '#explore/fuzz/sample-log.ts';
+import { randomServer } from '#features/fuzz/sample-log.ts';
 import type { RandomRun } from './random-run.ts';
 
 export interface LogRunOptions {

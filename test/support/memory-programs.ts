@@ -1,9 +1,9 @@
 /** Programs that run in the test's own thread, for clusters that need no real process. */
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { programHeader } from '#engine/cluster/program.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import type { ProcessOutput, Programs } from '#kit/programs.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { programHeader } from '#cluster/program.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import type { ProcessOutput, Programs } from '#protocols/kit/programs.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 
 export interface Line {

@@ -1,13 +1,13 @@
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import type { Ballot } from '#protocols/paxos-family/ballot.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import type { SlotItem } from '#protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import type { MultiPaxosConfig, MultiPaxosMessage, MultiPaxosState } from '#protocols/multipaxos/machine/multipaxos.ts';
 import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';
-import type { Operation, ReadMode } from '#service/operation.ts';
-import { CLIENT_FIRST } from '#kit/protocol.ts';
-import type { Effect, NodeId, Saved } from '#kit/protocol.ts';
+import type { Operation, ReadMode } from '#protocols/log-service/operation.ts';
+import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
+import type { Effect, NodeId, Saved } from '#protocols/kit/protocol.ts';
 
 export type Effects = Effect<MultiPaxosMessage>[];
 

@@ -1,8 +1,8 @@
-import { executing, type ExecutedRun } from '#explore/fuzz/execute.ts';
-import type { FailingRun } from '#explore/fuzz/finding.ts';
-import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#explore/job.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
+import { executing, type ExecutedRun } from '#features/fuzz/execute.ts';
+import type { FailingRun } from '#features/fuzz/finding.ts';
+import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#session/jobs/job.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
 
 /** Each mutant is fuzzed from this many start seeds, spaced so that no two hunts share a run. */
 export const HUNTS = 20;

@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LINEARIZABILITY } from '#check/linearizability/check.ts';
-import { LIVENESS } from '#explore/fuzz/checks.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
+import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
+import { LIVENESS } from '#features/fuzz/checks.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { hunt, NEED_DEFAULT_PLAN } from './mutant-hunt.ts';
 import { breadth } from '../support/breadth.ts';
@@ -24,7 +24,7 @@ const CONTROL_RUNS = breadth(15, 150);
  * @returns the violated checks
  */
 export function expectCaught(mutant: Mutant, attempts: readonly number[]): string[] {
-  const file = new URL(`../property/caught/${mutant.protocol}.json`, import.meta.url);
+  const file = new URL(`../property/protocols/mutants/caught/${mutant.protocol}.json`, import.meta.url);
   const caught: Record<string, number[]> = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
   const recorded = (caught[mutant.name] ??= Array.from({ length: HUNTS }, () => 1));
   const checks = attempts.map((number) => {
@@ -42,7 +42,7 @@ export function expectCaught(mutant: Mutant, attempts: readonly number[]): strin
   return checks;
 }
 
-/** test/property/mutants.test.ts makes the first attempt. */
+/** test/property/protocols/mutants/mutants.test.ts makes the first attempt. */
 export function testMutants(protocol: string): void {
   const own = mutantsOf(protocol);
 

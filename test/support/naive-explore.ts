@@ -1,11 +1,11 @@
 /**
- * A naive exhaustive search that clones states and keeps a set of JSON. It shares no code with src/explore/search,
+ * A naive exhaustive search that clones states and keeps a set of JSON. It shares no code with src/features/search/explore,
  * whose counts must match.
  */
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
 import { paxos, type PaxosMessage, type PaxosState } from '#protocols/paxos/machine/paxos.ts';
-import type { Input, Json, NodeId, Saved } from '#kit/protocol.ts';
+import type { Input, Json, NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { createRandom } from '#util/random.ts';
 
 export interface NaiveScope {

@@ -1,5 +1,5 @@
 import { nextFloat, nextInteger } from '#util/random.ts';
-import type { LinkFault } from '#engine/network/faults/fault.ts';
+import type { LinkFault } from '#cluster/network/faults/fault.ts';
 
 /** An example of a custom fault: it delays every nth packet in each direction. */
 export const naps: LinkFault<{ sent: number }> = {

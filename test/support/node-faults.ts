@@ -1,8 +1,8 @@
-import { crashPoints, restartDisks } from '#engine/cluster/events/events.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { hasMembership } from '#explore/fuzz/sample-log.ts';
-import { randomFault, randomFire, randomNode } from '#explore/fuzz/sample-node.ts';
+import { crashPoints, restartDisks } from '#cluster/events/events.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { hasMembership } from '#features/fuzz/sample-log.ts';
+import { randomFault, randomFire, randomNode } from '#features/fuzz/sample-node.ts';
 import { nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomLogCommand } from './random-log.ts';
 

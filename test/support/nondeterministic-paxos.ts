@@ -1,6 +1,6 @@
 /** A nondeterministic Paxos: each timer step emits a note with a random number. */
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 
 export const nondeterministicPaxos: AnyProtocol = {
   ...paxos,

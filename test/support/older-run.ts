@@ -1,9 +1,9 @@
 /** Builds run headers of an older engine, without the settings and faults that came later. */
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import type { DeclaredValues, SettingTable } from '#kit/config/declaration.ts';
-import { isKnownTo } from '#kit/engine.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import type { DeclaredValues, SettingTable } from '#protocols/kit/config/declaration.ts';
+import { isKnownTo } from '#protocols/kit/engine.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 export function headerOfEngine(

@@ -1,5 +1,5 @@
 import { Writer } from '#util/codec.ts';
-import type { Saved } from '#kit/protocol.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 
 export function packedSave(records: readonly Saved[]): [bytes: Uint8Array, from: number, to: number] {
   const writer = new Writer();

@@ -1,10 +1,10 @@
-import { createHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { createHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum, type QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { eventsOf } from './events.ts';
 
 /** A directed graph: for each server from n1 on, a bit set of the servers it reaches, itself included. */

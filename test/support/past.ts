@@ -1,7 +1,7 @@
 /** Plain replay without checkpoints, as a reference for the replayer's results. */
-import type { PackedEvents } from '#engine/cluster/events/event-log.ts';
-import type { Run } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import type { PackedEvents } from '#cluster/events/event-log.ts';
+import type { Run } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 
 export interface RunPast {
   readonly run: Run;

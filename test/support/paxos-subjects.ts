@@ -1,5 +1,5 @@
 /** The Python programs on which the aim of `synod test` at Paxos is measured. */
-import type { ProgramTarget } from '#explore/fuzz/program/target.ts';
+import type { ProgramTarget } from '#features/fuzz/program/target.ts';
 import { countedTest, withProcesses } from './counted-test.ts';
 import { correctPaxosVariants, paxosMistakes, variantCommand } from './paxos-variants.ts';
 import { edited, paxosBugs, type Edit } from './program-bugs.ts';

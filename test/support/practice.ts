@@ -4,7 +4,7 @@
  * given-reach.property.test.ts compares with brute force.
  */
 import { parse } from 'yaml';
-import { reachOfAny } from '#kit/given.ts';
+import { reachOfAny } from '#protocols/kit/given.ts';
 import { paxosGiven } from '#protocols/paxos/given/given.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { raftGiven } from '#protocols/raft/given/given.ts';

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
-import type { ProcessOutput, Programs } from '#kit/programs.ts';
+import type { ProcessOutput, Programs } from '#protocols/kit/programs.ts';
 
 export type Edit = readonly [before: string, after: string];
 
-export const EXAMPLES = 'src/protocols/program/examples';
+export const EXAMPLES = 'src/features/programs/examples';
 
 /** Correct by itself. A new leader's no-op hides some bugs, and many Rafts write none. */
 export const WITHOUT_NO_OP: Edit = ["this.propose('no-op');", 'this.timer_heartbeat();'];

@@ -1,13 +1,13 @@
 /** Plays scenarios against programs. */
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { driveResultOf } from '#headless/drive/inline.ts';
-import { conclude, endingOf } from '#headless/run/conclude.ts';
-import { RunReport } from '#headless/run/report.ts';
-import type { Programs } from '#kit/programs.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { driveResultOf } from '#session/terminal/drive/inline.ts';
+import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { RunReport } from '#session/terminal/run/report.ts';
+import type { Programs } from '#protocols/kit/programs.ts';
 import type { Expected } from '#scenario/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { MemoryProgram } from './memory-programs.ts';
 
 export function startFor(text: string, instances?: number) {

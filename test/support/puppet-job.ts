@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
-import { serveJobs } from '#host/jobs/serve-jobs.ts';
-import { keepPulse } from '#host/thread/start-worker.ts';
+import { serveJobs } from '#session/jobs/serve-jobs.ts';
+import { keepPulse } from '#cluster/threads/start-worker.ts';
 
 /** Echoes a piece of work. The piece `forever` then never ends, `throws` fails, and `dies` exits the thread. */
 function* jobOf(piece: string): Generator<{ readonly type: 'said'; readonly text: string }, string> {

@@ -2,11 +2,11 @@
  * A scriptable protocol for engine tests. A request's value is a JSON list of actions; messages and timers carry
  * further actions, which run on arrival.
  */
-import { defineSettings, type SettingTable } from '#kit/config/table.ts';
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import type { Effect, Json, NodeId, Protocol, Reply, Saved } from '#kit/protocol.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { defineSettings, type SettingTable } from '#protocols/kit/config/table.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import type { Effect, Json, NodeId, Protocol, Reply, Saved } from '#protocols/kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 
 export type Action =
   | readonly ['note', text: string]

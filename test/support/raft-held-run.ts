@@ -2,17 +2,17 @@
  * A fully checked Raft run in which the test delivers each packet between servers and fires each timer. Client packets
  * arrive at once.
  */
-import { checkHistory, LINEARIZABILITY } from '#check/linearizability/check.ts';
-import { historyOf } from '#check/linearizability/history.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import type { CrashPoint } from '#engine/cluster/events/events.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
-import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
+import { checkHistory, LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
+import { historyOf } from '#cluster/checks/linearizability/history.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import type { CrashPoint } from '#cluster/events/events.ts';
+import { createHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RaftMessage } from '#protocols/raft/machine/messages.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
-import type { ReadMode } from '#service/operation.ts';
+import type { ReadMode } from '#protocols/log-service/operation.ts';
 import { eventsOf } from './events.ts';
 
 type MessageType = RaftMessage['type'];

@@ -1,9 +1,9 @@
-import { createHeader } from '#engine/cluster/run.ts';
-import { nodeSetup } from '#engine/cluster/scheduler/node-state.ts';
+import { createHeader } from '#cluster/run.ts';
+import { nodeSetup } from '#cluster/scheduler/node-state.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { diskRecord, entryRecord, termRecord } from '#protocols/raft/machine/records.ts';
 import type { ServerState } from '#protocols/raft/machine/state.ts';
-import { NO_OP } from '#service/command.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
 import type { Logs } from './paper-futures.ts';
 
 /** Returns a function that starts `count` real Raft servers from logs, in term 9, without a cluster around them. */

@@ -1,7 +1,7 @@
 /** Raft servers that a test steps by hand: a single server, or a cluster that checks every invariant. */
 import { fail } from 'node:assert';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '#kit/protocol.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
 import type { RaftConfig, RaftRequest } from '#protocols/raft/machine/config.ts';
 import { termAt } from '#protocols/raft/machine/log.ts';
@@ -9,8 +9,8 @@ import type { Entry, RaftMessage } from '#protocols/raft/machine/messages.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
 import type { ServerState } from '#protocols/raft/machine/state.ts';
 import type { RaftReplica } from '#protocols/raft/machine/view.ts';
-import { NO_OP, type LogCommand } from '#service/command.ts';
-import type { Operation, ReadMode } from '#service/operation.ts';
+import { NO_OP, type LogCommand } from '#protocols/log-service/command.ts';
+import type { Operation, ReadMode } from '#protocols/log-service/operation.ts';
 
 export type Effects = Effect<RaftMessage>[];
 type RaftInput = Input<RaftMessage, RaftRequest>;

@@ -1,6 +1,6 @@
-import type { Pattern } from '#engine/cluster/script/patterns.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import type { ConditionalCommand } from '#engine/cluster/script/scripted.ts';
+import type { Pattern } from '#cluster/script/patterns.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { ConditionalCommand } from '#cluster/script/scripted.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomCommand } from './random-run.ts';

@@ -1,9 +1,9 @@
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { actorsOf, createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import type { NetworkSettings } from '#engine/network/settings.ts';
-import { randomChange, randomGroups, randomServer } from '#explore/fuzz/sample-log.ts';
-import { randomOperation } from '#service/sample.ts';
-import { readModes } from '#service/operation.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { actorsOf, createHeader, type RunHeader } from '#cluster/run.ts';
+import type { NetworkSettings } from '#cluster/network/settings.ts';
+import { randomChange, randomGroups, randomServer } from '#features/fuzz/sample-log.ts';
+import { randomOperation } from '#protocols/log-service/sample.ts';
+import { readModes } from '#protocols/log-service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 

@@ -1,9 +1,9 @@
 /** Seeded random runs: a header and a script that uses every fault of the engine. */
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { restartDisks, crashPoints } from '#engine/cluster/events/events.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { hasMembership, randomActor, randomServer } from '#explore/fuzz/sample-log.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import type { TimedCommand } from '#cluster/script/scripted.ts';
+import { restartDisks, crashPoints } from '#cluster/events/events.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { hasMembership, randomActor, randomServer } from '#features/fuzz/sample-log.ts';
 import {
   randomCut,
   randomPacketAction,
@@ -12,8 +12,8 @@ import {
   randomMend,
   randomNetwork,
   randomPattern,
-} from '#explore/fuzz/sample-network.ts';
-import { randomFault, randomFire } from '#explore/fuzz/sample-node.ts';
+} from '#features/fuzz/sample-network.ts';
+import { randomFault, randomFire } from '#features/fuzz/sample-node.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomLogCommand, randomLogConfig, randomLogHeader } from './random-log.ts';

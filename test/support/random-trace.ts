@@ -1,9 +1,9 @@
 /** Random traces of every protocol, for the oracles. */
-import { handViewIn } from '#engine/cluster/hand/cluster-view.ts';
-import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { sampleStep } from '#explore/fuzz/full/by-hand.ts';
-import { TRACE_UNTIL, type TraceStep } from '#kit/trace.ts';
+import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
+import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { sampleStep } from '#features/fuzz/full/by-hand.ts';
+import { TRACE_UNTIL, type TraceStep } from '#protocols/kit/trace.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { scriptOf } from '#scenario/trace.ts';
 import { createRandom, nextFloat, nextItem, type Random } from '#util/random.ts';

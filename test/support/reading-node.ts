@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { LevelStorage } from '#host/storage/level.ts';
+import { LevelStorage } from '#cluster/threads/storage/level.ts';
 
 void LevelStorage.open(workerData.directory, 'kept').then(async (storage) => {
   await storage.load();

@@ -1,6 +1,6 @@
-import type { RunPlace, Run } from '#engine/cluster/run.ts';
-import type { ThreadReplay } from '#host/thread/messages.ts';
-import { ThreadCluster, type ThreadClusterOptions } from '#host/thread/thread-cluster.ts';
+import type { RunPlace, Run } from '#cluster/run.ts';
+import type { ThreadReplay } from '#cluster/threads/messages.ts';
+import { ThreadCluster, type ThreadClusterOptions } from '#cluster/threads/thread-cluster.ts';
 
 /** Replays a run on new threads at full speed, then closes them. @throws Error if the threads cannot start. */
 export async function replayOnThreads(

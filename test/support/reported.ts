@@ -1,5 +1,5 @@
-import { RunReport } from '#headless/run/report.ts';
-import type { InlineCluster } from '#simulator/inline.ts';
+import { RunReport } from '#session/terminal/run/report.ts';
+import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { withNames } from '#util/names.ts';
 import { LOG_START } from './events.ts';
 

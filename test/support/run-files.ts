@@ -1,8 +1,8 @@
-import { createHeader } from '#engine/cluster/run.ts';
-import { runFileText, type RunFile } from '#engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { createHeader } from '#cluster/run.ts';
+import { runFileText, type RunFile } from '#cluster/run-file/run-file.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import { scriptedRun } from './scripted-run.ts';
 
 /**

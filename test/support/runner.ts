@@ -6,13 +6,13 @@ import {
   INPUT_REQUEST,
   INPUT_START,
   writeHead,
-} from '#engine/cluster/scheduler/batch.ts';
-import { checksumOf, writeChecksum } from '#engine/cluster/scheduler/checksum.ts';
-import type { CrashPoint } from '#engine/cluster/events/events.ts';
-import { recordedEffects } from '#kit/effects.ts';
-import { NodeRunner } from '#simulator/runner/runner.ts';
-import { healthyConditions } from '#engine/network/faults/conditions.ts';
-import type { NodeConditions } from '#engine/network/faults/fault.ts';
+} from '#cluster/scheduler/batch.ts';
+import { checksumOf, writeChecksum } from '#cluster/scheduler/checksum.ts';
+import type { CrashPoint } from '#cluster/events/events.ts';
+import { recordedEffects } from '#protocols/kit/effects.ts';
+import { NodeRunner } from '#cluster/runner/runner.ts';
+import { healthyConditions } from '#cluster/network/faults/conditions.ts';
+import type { NodeConditions } from '#cluster/network/faults/fault.ts';
 import { Writer } from '#util/codec.ts';
 import { puppet, puppetScript, type Action } from './puppet.ts';
 import { setupOf } from './setup.ts';

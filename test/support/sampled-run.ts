@@ -1,10 +1,10 @@
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { handViewIn } from '#engine/cluster/hand/cluster-view.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { sampleStep } from '#explore/fuzz/full/by-hand.ts';
-import type { TraceStep } from '#kit/trace.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { sampleStep } from '#features/fuzz/full/by-hand.ts';
+import type { TraceStep } from '#protocols/kit/trace.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
 import { runOf } from './scenarios.ts';
 

@@ -1,9 +1,9 @@
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { libraryFile, libraryText } from '#scenario/library.ts';
 import { ExpectationJudge } from '#scenario/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
-import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/timeline.ts';
 import { eventsOf } from './events.ts';
 
 export function runOf(text: string, name = 'test.yaml'): ScenarioRun {

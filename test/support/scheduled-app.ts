@@ -1,16 +1,16 @@
 /** The main process with its real handlers and journals. A test schedules every reply of a thread or dialog. */
-import type { ComparisonThread } from '#app/experiments/comparison-thread.ts';
-import type { Dialogs } from '#app/files/file-access.ts';
-import { handleRequest } from '#app/handle-request.ts';
-import type { ComparisonInfo } from '#contract/compare.ts';
-import type { MainChannel, WindowArgument, WindowChannel } from '#contract/contract.ts';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import type { FromLive } from '#experiments/compare/live.ts';
-import { LiveComparison } from '#experiments/compare/run/live-comparison.ts';
-import { SessionJournal } from '#host/session-journal.ts';
-import { TestCluster, testHost } from '../unit/app/cluster.ts';
-import { createApp } from '#app/app.ts';
+import type { ComparisonThread } from '#features/experiments/window/comparison-thread.ts';
+import type { Dialogs } from '#session/files/file-access.ts';
+import { handleRequest } from '#entry/window/handle-request.ts';
+import type { ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
+import type { MainChannel, WindowArgument, WindowChannel } from '#session/contract/contract.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import type { FromLive } from '#features/experiments/compare/live.ts';
+import { LiveComparison } from '#features/experiments/compare/run/live-comparison.ts';
+import { SessionJournal } from '#session/files/session-journal.ts';
+import { TestCluster, testHost } from '#test/unit/session/cluster.ts';
+import { createApp } from '#entry/window/app.ts';
 
 export interface ScheduledAppOptions {
   readonly folder: string;

@@ -1,5 +1,5 @@
-import type { RunHeader } from '#engine/cluster/run.ts';
-import type { InlineCluster } from '#simulator/inline.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import { randomConditions } from './random-conditions.ts';
 import { wildRun } from './wild-run.ts';

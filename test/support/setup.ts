@@ -1,5 +1,5 @@
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import type { NodeId, NodeSetup } from '#kit/protocol.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import type { NodeId, NodeSetup } from '#protocols/kit/protocol.ts';
 
 export function setupOf<Config>(
   node: NodeId,

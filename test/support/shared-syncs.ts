@@ -1,8 +1,8 @@
-import { foundersOf } from '#engine/cluster/deployment.ts';
-import { withHeader } from '#explore/fuzz/full/extension.ts';
-import { withSlowSyncs } from '#explore/fuzz/full/slow-syncs.ts';
-import { sampleFuzzRun, type FuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import type { FuzzPlanName } from '#explore/job.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import { withHeader } from '#features/fuzz/full/extension.ts';
+import { withSlowSyncs } from '#features/fuzz/full/slow-syncs.ts';
+import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';
+import type { FuzzPlanName } from '#session/jobs/job.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import { createRandom } from '#util/random.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isRunning } from '#host/process-identity.ts';
+import { isRunning } from '#util/system/process-identity.ts';
 
 /**
  * Returns the script of a node that records its process ID and refuses every operation. It is a shell script because a

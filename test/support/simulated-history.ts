@@ -1,5 +1,5 @@
-import type { Call, ClientHistory } from '#check/linearizability/history.ts';
-import type { Operation, OperationResult } from '#service/operation.ts';
+import type { Call, ClientHistory } from '#cluster/checks/linearizability/history.ts';
+import type { Operation, OperationResult } from '#protocols/log-service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { applyToModel, createService } from './brute-force.ts';
 

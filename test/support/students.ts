@@ -1,5 +1,5 @@
 /** Simulated students who take practice sets. */
-import { diagnose } from '#teaching/practice/diagnosis.ts';
+import { diagnose } from '#features/teaching/practice/diagnosis.ts';
 import { createRandom, nextFloat, nextInteger } from '#util/random.ts';
 import { kindOf, type WrittenQuestion } from './practice.ts';
 

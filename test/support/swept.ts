@@ -1,5 +1,5 @@
-import { sweepIn } from '#experiments/sweep/read.ts';
-import { runCount, sweepPlan, SweepResults } from '#experiments/sweep/results.ts';
+import { sweepIn } from '#features/experiments/sweep/read.ts';
+import { runCount, sweepPlan, SweepResults } from '#features/experiments/sweep/results.ts';
 import { runInline } from './inline-jobs.ts';
 
 /** Plays the sweep of a scenario in this thread. @param given as on the command line */

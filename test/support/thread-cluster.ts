@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { ThreadCluster, type ThreadClusterOptions } from '#host/thread/thread-cluster.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { ThreadCluster, type ThreadClusterOptions } from '#cluster/threads/thread-cluster.ts';
 import { realWorkers } from './workers.ts';
 
 export function scratch(): string {

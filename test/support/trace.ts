@@ -1,8 +1,8 @@
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { readStep } from '#engine/cluster/hand/read-step.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { applyEvent, createWorld, type World } from '#engine/cluster/world/world.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { readStep } from '#scenario/trace/read-step.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { applyEvent, createWorld, type World } from '#cluster/world/world.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf, LOG_START } from './events.ts';
 import { runOf } from './scenarios.ts';
 

@@ -1,12 +1,12 @@
-import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
-import { createHeader, type RunHeader } from '#engine/cluster/run.ts';
-import { readEvents, type LogMark } from '#engine/cluster/events/event-log.ts';
-import { FIRST_LOG_MARK } from '#explore/search/replay-path.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { logRow } from '#contract/log.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { DiagramLog } from '#picture/diagram/trace.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
+import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
+import { FIRST_LOG_MARK } from '#features/search/explore/replay-path.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { logRow } from '#view/text/log.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { DiagramLog } from '#view/picture/diagram/trace.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 
 interface Choices {

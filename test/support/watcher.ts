@@ -1,10 +1,10 @@
 /** Watches a threaded cluster as the window does: applies frames to a world and acknowledges them. */
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { Frame } from '#engine/cluster/events/frames.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { applyEvent, applyView, createWorld, type World } from '#engine/cluster/world/world.ts';
-import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { Frame } from '#cluster/events/frames.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
+import type { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 
 export interface Watcher {
   readonly events: readonly RunEvent[];

@@ -1,8 +1,8 @@
-import { packetActions, type Command } from '#engine/cluster/commands/commands.ts';
-import { actorsOf, type RunHeader } from '#engine/cluster/run.ts';
-import type { TimedCommand } from '#engine/cluster/script/scripted.ts';
-import { randomNetwork } from '#explore/fuzz/sample-network.ts';
-import { cutFaults } from '#engine/network/faults/registry.ts';
+import { packetActions, type Command } from '#cluster/commands/commands.ts';
+import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import type { TimedCommand } from '#cluster/script/scripted.ts';
+import { randomNetwork } from '#features/fuzz/sample-network.ts';
+import { cutFaults } from '#cluster/network/faults/registry.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { randomNodeCommand } from './node-faults.ts';
 import { randomCommand, randomRun, type RandomRun } from './random-run.ts';

@@ -2,7 +2,7 @@
  * ZAB servers that a test steps by hand, over ordered connections that can break. A violated invariant fails the test.
  */
 import { fail } from 'node:assert';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import {
   CLIENT_FIRST,
   isClient,
@@ -11,7 +11,7 @@ import {
   type Input,
   type NodeId,
   type Saved,
-} from '#kit/protocol.ts';
+} from '#protocols/kit/protocol.ts';
 import { mutantNamed } from '#protocols/kits.ts';
 import { zabConformance } from '#protocols/zab/checks/conformance.ts';
 import { zabInvariants } from '#protocols/zab/checks/invariants.ts';
@@ -20,7 +20,7 @@ import type { ZabMessage } from '#protocols/zab/machine/messages.ts';
 import type { ServerState } from '#protocols/zab/machine/state.ts';
 import type { ZabReplica, ZabSlot } from '#protocols/zab/machine/view.ts';
 import { zab } from '#protocols/zab/machine/zab.ts';
-import type { ReadMode } from '#service/operation.ts';
+import type { ReadMode } from '#protocols/log-service/operation.ts';
 
 type ZabInput = Input<ZabMessage, ZabRequest>;
 type Fact =

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replayTo } from '#simulator/replay.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { createHeader } from '#cluster/run.ts';
+import { applyEvent, createWorld } from '#cluster/world/world.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
 import { drawSteps, withTrace } from '../support/random-trace.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
-import { EXIT_OK, EXIT_VIOLATION } from '#launch/exit-codes.ts';
+import { EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { ENGINE_6, readJson, synod } from '../released/released.ts';
 import { EXAMPLES } from '../support/program-bugs.ts';
 
@@ -45,7 +45,7 @@ const CASES: readonly (readonly [line: string, code: number, output: RegExp])[] 
 ];
 
 test('every command has a case', () => {
-  const names = readJson<string[]>(join(root, 'src', 'launch', 'command-names.json'));
+  const names = readJson<string[]>(join(root, 'src', 'session', 'launch', 'command-names.json'));
   expect(CASES.map(([line]) => line.split(' ')[0]).sort()).toEqual(names.sort());
 });
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { outDir } from '#build/setup/paths.mjs';
-import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import { LINUX, POSIX } from '../support/system.ts';
 import { SLOW } from '../support/tiers.ts';
 import { removeData } from '../support/live-folders.ts';

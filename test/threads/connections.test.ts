@@ -1,8 +1,8 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from '../support/events.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { breadth } from '../support/breadth.ts';

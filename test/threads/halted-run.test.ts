@@ -2,9 +2,9 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test } from 'vitest';
-import { createHeader } from '#engine/cluster/run.ts';
+import { createHeader } from '#cluster/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventually } from '../support/eventually.ts';
 import { programApp } from '../support/program-app.ts';
 import { shellNode } from '../support/shell-node.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fuzzJob } from '#explore/fuzz/fuzz-job.ts';
-import { countIn } from '#explore/fuzz/tally.ts';
-import type { Finding, FuzzRequest, JobProgress, JobResult } from '#explore/job.ts';
-import { planOf } from '#explore/plan.ts';
-import { runJob, type JobPlan } from '#host/jobs/run-job.ts';
+import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
+import { countIn } from '#features/fuzz/tally.ts';
+import type { Finding, FuzzRequest, JobProgress, JobResult } from '#session/jobs/job.ts';
+import { planOf } from '#features/fuzz/plan.ts';
+import { runJob, type JobPlan } from '#session/jobs/run-job.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { jobWorker, testEntry } from '../support/workers.ts';
 import { SLOW } from '../support/tiers.ts';

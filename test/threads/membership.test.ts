@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { createHeader, type RunPlace, type Run } from '#engine/cluster/run.ts';
-import { createWorld } from '#engine/cluster/world/world.ts';
-import { Replayer } from '#host/replayer/replayer.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replay, replayTo } from '#simulator/replay.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { createHeader, type RunPlace, type Run } from '#cluster/run.ts';
+import { createWorld } from '#cluster/world/world.ts';
+import { Replayer } from '#cluster/replayer/replayer.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { puppetHeader, puppetScript, type Action } from '../support/puppet.ts';
 import { replayOnThreads } from '../support/replay-on-threads.ts';

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { createHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { replayOnThreads } from '../support/replay-on-threads.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';

@@ -1,17 +1,17 @@
-/** Holds what the window says of a user's Paxos against the references of test/property/claims. */
+/** Holds what the window says of a user's Paxos against the references of test/property/view/claims. */
 import { expect, it } from 'vitest';
-import { programHeader } from '#engine/cluster/program.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { programHeader } from '#cluster/program.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
 import { Story } from '#renderer/panels/story/story.ts';
-import { checkAttempts } from '../property/claims/attempts.ts';
-import { checkHeadline, checkSituation } from '../property/claims/audit.ts';
-import { LabelledScene } from '../property/claims/labelled-scene.ts';
-import { checkChosen } from '../property/claims/panels.ts';
-import { reportsInFlight } from '../property/claims/phases.ts';
-import { checkEndings, checkStory } from '../property/claims/story.ts';
-import { checkStatement } from '../property/claims/truth.ts';
-import { checkWhy } from '../property/claims/why.ts';
+import { checkAttempts } from '#test/property/view/claims/attempts.ts';
+import { checkHeadline, checkSituation } from '#test/property/view/claims/audit.ts';
+import { LabelledScene } from '#test/property/view/claims/labelled-scene.ts';
+import { checkChosen } from '#test/property/view/claims/panels.ts';
+import { reportsInFlight } from '#test/property/view/claims/phases.ts';
+import { checkEndings, checkStory } from '#test/property/view/claims/story.ts';
+import { checkStatement } from '#test/property/view/claims/truth.ts';
+import { checkWhy } from '#test/property/view/claims/why.ts';
 import { LONG } from '../support/breadth.ts';
 import { followPeriods } from '../support/follow-periods.ts';
 import { programsIn } from '../support/lock-step-run.ts';

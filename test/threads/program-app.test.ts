@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Comparisons } from '#app/experiments/comparisons.ts';
-import { Futures } from '#app/lab/futures.ts';
-import { recentRun } from '#app/run/runs.ts';
-import { CANCELLED } from '#contract/contract.ts';
-import { recentRuns, recover } from '#host/recent-runs.ts';
+import { Comparisons } from '#features/experiments/window/comparisons.ts';
+import { Futures } from '#features/search/window/futures.ts';
+import { recentRun } from '#session/run/runs.ts';
+import { CANCELLED } from '#session/contract/contract.ts';
+import { recentRuns, recover } from '#session/files/recent-runs.ts';
 import { eventually } from '../support/eventually.ts';
 import { programApp } from '../support/program-app.ts';
 import { shellNode } from '../support/shell-node.ts';

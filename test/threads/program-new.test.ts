@@ -9,7 +9,7 @@ import { breadth } from '../support/breadth.ts';
 import { FAULTLESS, programsIn, runUnderFaults } from '../support/lock-step-run.ts';
 import { PYTHON } from '../support/system.ts';
 
-const examples = join(root, 'src', 'protocols', 'program', 'examples');
+const examples = join(root, 'src', 'features', 'programs', 'examples');
 const SEEDS = [1, 2, 3];
 const RAFT = 'node javascript/raft.mjs';
 const PAXOS = `${PYTHON} -B python/paxos.py`;

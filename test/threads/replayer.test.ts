@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CommandError } from '#engine/cluster/commands/commands.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { createHeader, type RunPlace, type Run } from '#engine/cluster/run.ts';
-import type { TimelineUpdate } from '#engine/cluster/timeline.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replay, replayTo } from '#simulator/replay.ts';
-import { ReplayerClient, ReplayerRequestError, type ReplayerOptions } from '#host/replayer/replayer-client.ts';
-import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import { CommandError } from '#cluster/commands/commands.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { createHeader, type RunPlace, type Run } from '#cluster/run.ts';
+import type { TimelineUpdate } from '#cluster/timeline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
+import { ReplayerClient, ReplayerRequestError, type ReplayerOptions } from '#cluster/replayer/replayer-client.ts';
+import type { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { nondeterministicPaxos } from '../support/nondeterministic-paxos.ts';
@@ -15,7 +15,7 @@ import { watch } from '../support/watcher.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
 import { replayerWorker, realWorkers, testEntry } from '../support/workers.ts';
 import { SLOW } from '../support/tiers.ts';
-import { spawnReplayer } from '#host/thread/spawn.ts';
+import { spawnReplayer } from '#cluster/threads/spawn.ts';
 
 const START: RunPlace = { at: 0, seq: 0 };
 

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '#engine/cluster/commands/commands.ts';
-import type { RunPlace, Run } from '#engine/cluster/run.ts';
-import { createWorld } from '#engine/cluster/world/world.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replay, replayTo } from '#simulator/replay.ts';
+import { CommandError } from '#cluster/commands/commands.ts';
+import type { RunPlace, Run } from '#cluster/run.ts';
+import { createWorld } from '#cluster/world/world.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
 import { replayOnThreads } from '../support/replay-on-threads.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { scriptedRun, advanceRandomly } from '../support/scripted-run.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '#engine/cluster/commands/commands.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { replay } from '#simulator/replay.ts';
+import { CommandError } from '#cluster/commands/commands.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { replay } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { randomNodeCommand } from '../support/node-faults.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { randomConditions } from '../support/random-conditions.ts';
 import { randomRun } from '../support/random-run.ts';
 import { libraryRun, outcome, played, runOf } from '../support/scenarios.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { expect, it } from 'vitest';
-import { createTerminationLock, terminateSafely } from '#host/storage/termination-lock.ts';
+import { createTerminationLock, terminateSafely } from '#cluster/threads/storage/termination-lock.ts';
 import { scratch } from '../support/thread-cluster.ts';
 import { testEntry } from '../support/workers.ts';
 

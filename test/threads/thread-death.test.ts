@@ -7,7 +7,7 @@ import { puppetHeader, puppetScript } from '../support/puppet.ts';
 import { startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { puppetWorkers, testEntry } from '../support/workers.ts';
-import type { ThreadCluster } from '#host/thread/thread-cluster.ts';
+import type { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { SLOW } from '../support/tiers.ts';
 import { SystemFailure } from '#util/system-failure.ts';
 

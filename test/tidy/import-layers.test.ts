@@ -3,39 +3,46 @@ import { describe, expect, it } from 'vitest';
 import { importedPath } from '#build/check/imports.mjs';
 import { importsOf, read, repositoryFiles } from './files.ts';
 
-const ENGINE = ['src/util', 'src/kit', 'src/service', 'src/protocols', 'src/engine/network', 'src/engine/cluster'];
+const ENGINE = [
+  'src/util',
+  'src/protocols/kit',
+  'src/protocols/log-service',
+  'src/protocols',
+  'src/cluster/network',
+  'src/cluster',
+];
 /** Shared by the CLI and the main process, which must not import each other. */
 const BELOW_FRONT_ENDS = [
   ...ENGINE,
-  'src/picture',
-  'src/check',
+  'src/view/picture',
+  'src/cluster/checks',
   'src/scenario',
-  'src/simulator',
-  'src/host',
-  'src/explore',
-  'src/experiments',
-  'src/teaching',
-  'src/contract',
+  'src/cluster/inline',
+  'src/util/system',
+  'src/features/search/futures',
+  'src/features/experiments',
+  'src/features/teaching',
+  'src/session/contract',
   'src/view',
-  'src/launch',
-  'src/exports',
-  'src/workers',
+  'src/session/launch',
+  'src/view/exports',
+  'src/entry/workers',
 ];
 /** What the window may import of `src`: code that needs neither Node nor threads. */
 const SHARED = [
   ...ENGINE,
-  'src/picture',
-  'src/check',
+  'src/view/picture',
+  'src/cluster/checks',
   'src/scenario/quantity.ts',
   'src/scenario/sweep.ts',
-  'src/explore/job.ts',
-  'src/explore/finding-text.ts',
-  'src/explore/fuzz/checks.ts',
-  'src/explore/fuzz/program/target.ts',
-  ...['coverage', 'report', 'stages'].map((name) => `src/explore/test/${name}.ts`),
-  'src/experiments/sweep',
-  'src/teaching/challenge/verdict.ts',
-  'src/contract',
+  'src/session/jobs/job.ts',
+  'src/features/fuzz/finding-text.ts',
+  'src/features/fuzz/checks.ts',
+  'src/features/fuzz/program/target.ts',
+  ...['coverage', 'report', 'stages'].map((name) => `src/features/fuzz/test/${name}.ts`),
+  'src/features/experiments/sweep',
+  'src/features/teaching/challenge/verdict.ts',
+  'src/session/contract',
 ];
 
 const WINDOW_BASE = ['src/view/model', 'renderer/lib', 'renderer/run'];
@@ -43,81 +50,109 @@ const WINDOW_BASE = ['src/view/model', 'renderer/lib', 'renderer/run'];
 /** The folders, files and packages that each layer may import, besides itself. */
 const allowedImports: Record<string, readonly string[]> = {
   'src/util': [],
-  'src/kit': ['src/util'],
-  'src/service': ['src/util', 'src/kit'],
-  'src/protocols': ['src/util', 'src/kit', 'src/service'],
-  'src/engine/network': ['src/util', 'src/kit'],
-  'src/engine/cluster': [...ENGINE, 'zod', 'jsonc-parser', 'fflate'],
-  'src/picture': ENGINE,
-  'src/check': [...ENGINE, 'src/picture', 'edn-data'],
-  'src/scenario': [...ENGINE, 'src/check', 'yaml', 'zod'],
-  'src/simulator': [...ENGINE, 'src/check'],
-  'src/host': [...ENGINE, 'src/check', 'src/simulator', 'node', 'classic-level', 'cross-spawn', 'which'],
-  'src/experiments/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/picture', 'zod'],
-  'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/explore'],
-  'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator'],
-  'src/teaching/practice': [
+  'src/protocols/kit': ['src/util'],
+  'src/protocols/log-service': ['src/util', 'src/protocols/kit'],
+  'src/protocols': ['src/util', 'src/protocols/kit', 'src/protocols/log-service'],
+  'src/cluster/network': ['src/util', 'src/protocols/kit'],
+  'src/cluster': [...ENGINE, 'zod', 'jsonc-parser', 'fflate'],
+  'src/view/picture': ENGINE,
+  'src/cluster/checks': [...ENGINE, 'src/view/picture', 'edn-data'],
+  'src/scenario': [...ENGINE, 'src/cluster/checks', 'yaml', 'zod'],
+  'src/cluster/inline': [...ENGINE, 'src/cluster/checks'],
+  'src/util/system': [
     ...ENGINE,
-    'src/picture',
+    'src/cluster/checks',
+    'src/cluster/inline',
+    'node',
+    'classic-level',
+    'cross-spawn',
+    'which',
+  ],
+  'src/features/experiments/compare': [
+    ...ENGINE,
+    'src/cluster/checks',
     'src/scenario',
-    'src/simulator',
-    'src/explore',
-    'src/teaching/lesson',
+    'src/cluster/inline',
+    'src/view/picture',
+    'zod',
+  ],
+  'src/features/teaching/challenge': [
+    ...ENGINE,
+    'src/cluster/checks',
+    'src/scenario',
+    'src/cluster/inline',
+    'src/features/search/futures',
+  ],
+  'src/features/search/futures': [...ENGINE, 'src/cluster/checks', 'src/scenario', 'src/cluster/inline'],
+  'src/features/teaching/practice': [
+    ...ENGINE,
+    'src/view/picture',
+    'src/scenario',
+    'src/cluster/inline',
+    'src/features/search/futures',
+    'src/features/teaching/lesson',
     'yaml',
   ],
-  'src/teaching/lesson': [...ENGINE, 'src/scenario', 'src/simulator', 'src/explore'],
-  'src/experiments/atlas': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/explore', 'src/picture'],
-  'src/experiments/sweep': [
+  'src/features/teaching/lesson': [...ENGINE, 'src/scenario', 'src/cluster/inline', 'src/features/search/futures'],
+  'src/features/experiments/atlas': [
     ...ENGINE,
-    'src/check',
+    'src/cluster/checks',
     'src/scenario',
-    'src/simulator',
-    'src/picture',
-    'src/experiments/compare',
+    'src/cluster/inline',
+    'src/features/search/futures',
+    'src/view/picture',
+  ],
+  'src/features/experiments/sweep': [
+    ...ENGINE,
+    'src/cluster/checks',
+    'src/scenario',
+    'src/cluster/inline',
+    'src/view/picture',
+    'src/features/experiments/compare',
     'echarts',
     'yaml',
   ],
-  'src/contract': [
+  'src/session/contract': [
     ...ENGINE,
-    'src/experiments/atlas',
-    'src/experiments/sweep',
+    'src/features/experiments/atlas',
+    'src/features/experiments/sweep',
     'src/scenario/sweep.ts',
-    'src/check',
-    'src/teaching/challenge/verdict.ts',
-    'src/experiments/compare',
-    'src/explore',
-    'src/picture',
+    'src/cluster/checks',
+    'src/features/teaching/challenge/verdict.ts',
+    'src/features/experiments/compare',
+    'src/features/search/futures',
+    'src/view/picture',
     'src/scenario/compared.ts',
-    'src/teaching/lesson/view.ts',
-    'src/teaching/practice/diagnosis.ts',
+    'src/features/teaching/lesson/view.ts',
+    'src/features/teaching/practice/diagnosis.ts',
     'zod',
   ],
-  'src/launch': [...ENGINE, 'src/scenario', 'src/experiments', 'src/host', 'node:path'],
-  'src/exports': [
+  'src/session/launch': [...ENGINE, 'src/scenario', 'src/features/experiments', 'src/util/system', 'node:path'],
+  'src/view/exports': [
     ...ENGINE,
-    'src/check',
+    'src/cluster/checks',
     'src/scenario',
-    'src/simulator',
-    'src/picture',
-    'src/contract',
+    'src/cluster/inline',
+    'src/view/picture',
+    'src/session/contract',
     'src/view',
-    'src/host/turn.ts',
+    'src/util/system/turn.ts',
   ],
-  'src/workers': [
+  'src/entry/workers': [
     ...ENGINE,
     'src/scenario',
-    'src/check',
-    'src/simulator',
-    'src/host',
-    'src/explore',
-    'src/experiments',
+    'src/cluster/checks',
+    'src/cluster/inline',
+    'src/util/system',
+    'src/features/search/futures',
+    'src/features/experiments',
     'node:worker_threads',
   ],
-  'src/headless': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'yaml'],
-  'src/cli': [
+  'src/session/terminal': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'yaml'],
+  'src/session/terminal': [
     ...BELOW_FRONT_ENDS,
-    'src/app',
-    'src/headless',
+    'src/session',
+    'src/session/terminal',
     'package.json',
     'node',
     'zod',
@@ -126,12 +161,12 @@ const allowedImports: Record<string, readonly string[]> = {
     'yauzl',
     'tinyglobby',
   ],
-  'src/api': [...BELOW_FRONT_ENDS, 'src/headless', 'node'],
-  'src/app': [...BELOW_FRONT_ENDS, 'zod', 'fflate'],
-  'src/page': [...BELOW_FRONT_ENDS, 'src/app', 'package.json', 'zod'],
-  'electron/main': [...BELOW_FRONT_ENDS, 'src/app', 'node', 'electron', 'zod', 'shell-path'],
+  'src/entry/library': [...BELOW_FRONT_ENDS, 'src/session/terminal', 'node'],
+  'src/session': [...BELOW_FRONT_ENDS, 'zod', 'fflate'],
+  'src/entry/page': [...BELOW_FRONT_ENDS, 'src/session', 'package.json', 'zod'],
+  'electron/main': [...BELOW_FRONT_ENDS, 'src/session', 'node', 'electron', 'zod', 'shell-path'],
   'electron/dev': ['electron/main'],
-  'electron/preload': ['src/contract', 'electron'],
+  'electron/preload': ['src/session/contract', 'electron'],
   // The window's layers: model, then stores, then components.
   'src/view/model': SHARED,
   'src/view/stage': [...SHARED, 'src/view/model'],
@@ -151,7 +186,7 @@ const allowedImports: Record<string, readonly string[]> = {
     ...SHARED,
     'src/view/model',
     'src/view/stage',
-    'src/experiments/atlas',
+    'src/features/experiments/atlas',
     'renderer',
     'vue',
     'pinia',
@@ -177,7 +212,7 @@ function importsIn(from: string): Import[] {
 const layerOf = (path: string) => Object.keys(allowedImports).find((layer) => path.startsWith(`${layer}/`));
 
 function isAllowed({ from, to }: Import): boolean {
-  if (from === 'src/index.ts') return to.startsWith('src/api/');
+  if (from === 'src/index.ts') return to.startsWith('src/entry/library/');
   const layer = layerOf(from);
   if (layer === undefined) return false;
   return [layer, ...allowedImports[layer]!].some((one) => {
@@ -196,9 +231,9 @@ describe('import layers', () => {
     expect(isAllowed({ from: 'src/kit/x.ts', to: 'src/engine/cluster/y.ts' })).toBe(false);
     expect(isAllowed({ from: 'src/engine/cluster/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'src/exports/x.ts', to: 'node:fs' })).toBe(false);
-    expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/cli/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'src/api/x.ts', to: 'src/cli/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/simulator/inline.ts' })).toBe(false);
+    expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/session/terminal/files/files.ts' })).toBe(false);
+    expect(isAllowed({ from: 'src/api/x.ts', to: 'src/session/terminal/files/files.ts' })).toBe(false);
+    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/cluster/inline/inline.ts' })).toBe(false);
   });
 
   it('every source file imports only from its allowed layers', () => {
@@ -218,7 +253,7 @@ describe('import layers', () => {
       }
       if (/\bBuffer\.|(?<![.\w])process\.(?:env|platform|pid|cwd|hrtime)|__dirname/.test(read(from))) found.push(from);
     }
-    expect(reached).toContain('src/host/thread/router-server.ts');
+    expect(reached).toContain('src/cluster/threads/router-server.ts');
     expect(found).toEqual([]);
   });
 

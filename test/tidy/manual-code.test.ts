@@ -39,7 +39,7 @@ test.each(['docs/internals/tour.md', 'docs/reference/glossary.md'])('%s names fu
 );
 
 test('a missing file is reported, and so is a name that the file lacks or only uses', () => {
-  const file = 'src/engine/cluster/scheduler/scheduler.ts';
+  const file = 'src/cluster/scheduler/scheduler.ts';
   expect(
     brokenIn(`\`src/gone.ts\`; \`Scheduler.plan\`, \`Scheduler.gone\` and\n\`executeCommand\` in \`${file}\``),
   ).toEqual(['src/gone.ts', `gone in ${file}`, `executeCommand in ${file}`]);

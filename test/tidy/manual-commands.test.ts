@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { VITEST_PROJECTS } from '#build/check/vitest.mjs';
 import { readOptions as readStartOptions } from '#build/options.mjs';
 import { readOptions as readAppOptions } from '#electron/main/launch/options.ts';
-import { readArguments } from '#cli/arguments.ts';
-import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
+import { readArguments } from '#entry/cli/arguments.ts';
+import { commandNames, WINDOW_COMMAND } from '#session/launch/command-names.ts';
 import { blocksOf, commandsOf, fencedBlocks, pages, wordsOf } from '../manual/pages.ts';
 import { read, root } from './files.ts';
-import { mistakeTraces } from '#protocols/program/examples/traces.ts';
+import { mistakeTraces } from '#features/programs/examples/traces.ts';
 
 const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: { readonly [name: string]: string } };
 

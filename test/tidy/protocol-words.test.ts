@@ -20,37 +20,37 @@ function offendingLines(source: string): number[] {
 
 /** Exceptions; each entry allows one occurrence. */
 const kept: readonly (readonly [file: string, text: string, reason: string])[] = [
-  ['src/exports/event-line.ts', "RANK_FIELD = 'ballot'", 'a released field of --json'],
-  ['src/api/types.ts', 'readonly ballot:', 'the same field in the library'],
-  ['src/api/types.ts', 'readonly ballot:', 'the same field, of a step'],
-  ['src/check/service/period-json.ts', "CAMPAIGNS_FIELD = 'ballots'", 'a field of --json'],
-  ['src/api/types.ts', 'readonly ballots:', 'the same field in the library'],
-  ['src/api/types.ts', 'readonly acceptors:', 'a field of --json'],
-  ['src/engine/cluster/hand/grammar/forms.ts', 'decided in ballot 1', 'an example of what users write'],
-  ['src/experiments/compare/columns.ts', "id: 'ballots'", 'the name of a measure, as courses know it'],
-  ['src/experiments/compare/columns.ts', 'Ballots per decision', 'its title'],
-  ['src/cli/new/options.ts', 'paxos: flag', 'the name of an option'],
-  ['src/cli/explore/options.ts', "ROUNDS = 'max-ballot'", 'a released option'],
+  ['src/view/exports/event-line.ts', "RANK_FIELD = 'ballot'", 'a released field of --json'],
+  ['src/entry/library/types.ts', 'readonly ballot:', 'the same field in the library'],
+  ['src/entry/library/types.ts', 'readonly ballot:', 'the same field, of a step'],
+  ['src/cluster/results/period-json.ts', "CAMPAIGNS_FIELD = 'ballots'", 'a field of --json'],
+  ['src/entry/library/types.ts', 'readonly ballots:', 'the same field in the library'],
+  ['src/entry/library/types.ts', 'readonly acceptors:', 'a field of --json'],
+  ['src/scenario/trace/grammar/forms.ts', 'decided in ballot 1', 'an example of what users write'],
+  ['src/features/experiments/compare/columns.ts', "id: 'ballots'", 'the name of a measure, as courses know it'],
+  ['src/features/experiments/compare/columns.ts', 'Ballots per decision', 'its title'],
+  ['src/features/programs/cli/new/options.ts', 'paxos: flag', 'the name of an option'],
+  ['src/features/search/cli/explore/options.ts', "ROUNDS = 'max-ballot'", 'a released option'],
   [
-    'renderer/panels/lab/lab-form.ts',
+    'renderer/features/fuzz/lab-form.ts',
     "integerInput('max-ballot'",
     'the key under which windows have stored this field',
   ],
-  ['src/kit/votes/quorum.ts', '*Flexible Paxos: Quorum Intersection Revisited*', 'the title of a source'],
-  ['src/kit/votes/quorum.ts', '*Flexible Paxos*', 'the title of a source'],
-  ['src/service/client/client.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
-  ['src/service/database/sessions.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
+  ['src/protocols/kit/votes/quorum.ts', '*Flexible Paxos: Quorum Intersection Revisited*', 'the title of a source'],
+  ['src/protocols/kit/votes/quorum.ts', '*Flexible Paxos*', 'the title of a source'],
+  ['src/protocols/log-service/client/client.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
+  ['src/protocols/log-service/database/sessions.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
 ];
 
 /** Scenarios that compare several protocols have to name them, and belong to none. */
-const COMPARISONS = /^src\/experiments\/(?:atlas\/stories|sweep\/experiments)\/[\w-]+\.yaml$/;
+const COMPARISONS = /^src\/features\/experiments\/(?:atlas\/stories|sweep\/experiments)\/[\w-]+\.yaml$/;
 
 /** The adapter of the Go lab names the student's package, which is none of Synod's protocols. */
-const GO_LAB = 'src/host/go-lab/';
+const GO_LAB = 'src/features/programs/go-lab/';
 
 it('the names of protocols and the words of Paxos stay in src/protocols', () => {
   const files = repositoryFiles(
-    /^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/,
+    /^(?:src(?!\/protocols\/(?!kit\/|log-service\/)|\/features\/programs\/examples\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/,
   ).filter((name) => !COMPARISONS.test(name) && !name.startsWith(GO_LAB));
   expect(files.length).toBeGreaterThan(500);
   expect(files.filter((name) => WORDS.test(name))).toEqual([]);

@@ -1,8 +1,9 @@
-/** Runs must replay exactly, so only host, app, page, workers, headless, cli and api may use clocks, randomness or I/O. */
+/** Runs must replay exactly, so only the folders that deal with the computer may use clocks, randomness or I/O. */
 import { describe, expect, it } from 'vitest';
 import { read, repositoryFiles } from './files.ts';
 
-const PURE = /^src\/(?!page\/|app\/|host\/|headless\/|cli\/|api\/|workers\/).*\.ts$/;
+const PURE =
+  /^src\/(?!(?:util\/system|cluster\/(?:threads|replayer)|session(?!\/contract|\/launch)|features\/\w+\/(?:cli|window|processes|go-lab)|entry)\/).*\.ts$/;
 const FORBIDDEN = [
   /\bDate\.now\b/,
   /\bnew Date\(\)/,
@@ -19,7 +20,7 @@ const FORBIDDEN = [
   /\brequire\s*\(/,
 ];
 /** A runner's checkpoint copies messages, whose shape only the protocol knows. */
-const CLONES = 'src/simulator/runner/runner.ts';
+const CLONES = 'src/cluster/runner/runner.ts';
 // These would hide a forbidden global from the compiler. The Base64 functions are pure.
 const SILENCERS = /@ts-(?:ignore|expect-error|nocheck)|\bdeclare (?:const|function|global|var)\b(?! atob\(| btoa\()/;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { windowsNameProblem } from '#host/file-name.ts';
+import { windowsNameProblem } from '#util/system/file-name.ts';
 import { read, repositoryFiles } from './files.ts';
 
 const TEXT = /\.(ts|vue|mjs|cjs|js|json|md|css|html|yaml|yml|svg)$|^\.ci\/run$|^\.npmrc$|^\.gitignore$/;
@@ -96,8 +96,8 @@ describe('the repository', () => {
       'build/build.mjs',
       'build/dist.mjs',
       'build/options.mjs',
-      'src/launch/options.mjs',
-      'src/launch/source-path.mjs',
+      'src/session/launch/options.mjs',
+      'src/session/launch/source-path.mjs',
       'build/deb.mjs',
       'build/bench.mjs',
     ];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import type { Dialogs, FileAccess } from '#app/files/file-access.ts';
-import { readPageTemplate } from '#host/page-template.ts';
-import { readRunText } from '#host/run-file.ts';
+import type { Dialogs, FileAccess } from '#session/files/file-access.ts';
+import { readPageTemplate } from '#session/files/page-template.ts';
+import { readRunText } from '#session/files/run-file.ts';
 import { reportText } from './report.ts';
 import { checksumOf, saveUnlessChanged, saveUserFile } from './save.ts';
 

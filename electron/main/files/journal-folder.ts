@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { JournalStore } from '#app/files/journal-store.ts';
-import { comparisonRecordText } from '#engine/cluster/run-file/comparison-record.ts';
-import { removeFile } from '#host/busy-files.ts';
-import { COMPARISON_PREFIX, COMPARISON_SUFFIX, type ComparisonSlot } from '#host/comparison-journal.ts';
-import { ownIdentity } from '#host/process-identity.ts';
-import { discard, recentRuns, recover, recoverComparison, supersede } from '#host/recent-runs.ts';
-import { openJournals } from '#host/session-journal.ts';
-import { systemFault } from '#host/system-errors.ts';
-import { replaceFile } from '#host/write-file.ts';
+import type { JournalStore } from '#session/files/journal-store.ts';
+import { comparisonRecordText } from '#cluster/run-file/comparison-record.ts';
+import { removeFile } from '#util/system/busy-files.ts';
+import { COMPARISON_PREFIX, COMPARISON_SUFFIX, type ComparisonSlot } from '#session/files/comparison-journal.ts';
+import { ownIdentity } from '#util/system/process-identity.ts';
+import { discard, recentRuns, recover, recoverComparison, supersede } from '#session/files/recent-runs.ts';
+import { openJournals } from '#session/files/session-journal.ts';
+import { systemFault } from '#util/system/system-errors.ts';
+import { replaceFile } from '#util/system/write-file.ts';
 
 export function journalsIn(folder: string): JournalStore {
   return {

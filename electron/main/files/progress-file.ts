@@ -3,12 +3,18 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { MainProblem } from '#contract/contract.ts';
-import { legacyProgress, mergeProgress, NO_PROGRESS, progressSchema, type SavedProgress } from '#contract/progress.ts';
-import { renameFile } from '#host/busy-files.ts';
-import { withFolderLock } from '#host/folder-lock.ts';
-import { systemCode, systemFault } from '#host/system-errors.ts';
-import { saveText, WriteError } from '#host/write-file.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
+import {
+  legacyProgress,
+  mergeProgress,
+  NO_PROGRESS,
+  progressSchema,
+  type SavedProgress,
+} from '#features/teaching/window/progress.ts';
+import { renameFile } from '#util/system/busy-files.ts';
+import { withFolderLock } from '#util/system/folder-lock.ts';
+import { systemCode, systemFault } from '#util/system/system-errors.ts';
+import { saveText, WriteError } from '#util/system/write-file.ts';
 import { sameJson } from '#util/json.ts';
 import { APP_ORIGIN } from '../security/asset.ts';
 
@@ -129,7 +135,7 @@ export class ProgressFile {
     const found: SavedProgress[] = [];
     for (const database of databases) {
       try {
-        const { readLocalStorage } = await import('#host/storage/local-storage.ts');
+        const { readLocalStorage } = await import('#cluster/threads/storage/local-storage.ts');
         const items = await readLocalStorage(database, APP_ORIGIN);
         found.push(legacyProgress((key) => items.get(key)));
       } catch (error) {

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { homedir, hostname, release, totalmem, userInfo } from 'node:os';
-import type { AppInfo } from '#contract/contract.ts';
+import type { AppInfo } from '#session/contract/contract.ts';
 
 /** The length of the log's tail to include, in UTF-16 code units. */
 const LOG_LENGTH_MAX = 100_000;

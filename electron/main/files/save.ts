@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import { fileText } from '#host/file-text.ts';
-import { systemCode } from '#host/system-errors.ts';
-import { saveText, WriteError } from '#host/write-file.ts';
-import { markedIfTable } from '#app/files/file-access.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import { fileText } from '#session/files/file-text.ts';
+import { systemCode } from '#util/system/system-errors.ts';
+import { saveText, WriteError } from '#util/system/write-file.ts';
+import { markedIfTable } from '#session/files/file-access.ts';
 
 /** Writes a file atomically. @throws CommandError with the path, cause and remedy. */
 export async function saveUserFile(

@@ -1,10 +1,10 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hashOf } from '#host/jobs/job-journal.ts';
-import { saveText } from '#host/write-file.ts';
+import { hashOf } from '#session/jobs/job-journal.ts';
+import { saveText } from '#util/system/write-file.ts';
 import { isPlain } from '#scenario/units.ts';
-import { SweepResults } from '#experiments/sweep/results.ts';
-import type { Sweep } from '#experiments/sweep/sweep.ts';
+import { SweepResults } from '#features/experiments/sweep/results.ts';
+import type { Sweep } from '#features/experiments/sweep/sweep.ts';
 
 const SWEEPS_MAX = 30;
 const EXTENSION = '.results';

@@ -1,4 +1,4 @@
-import { findOption } from '#launch/options.mjs';
+import { findOption } from '#session/launch/options.mjs';
 
 /** `synod app` and `npm start` add these themselves. */
 const LAUNCHER_SWITCH = /^--(no-sandbox|disable-gpu|ozone-platform-hint=auto)$/;

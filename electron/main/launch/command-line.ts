@@ -6,8 +6,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { app } from 'electron';
-import { commandNames } from '#launch/command-names.ts';
-import { EXIT_INTERRUPTED } from '#launch/exit-codes.ts';
+import { commandNames } from '#session/launch/command-names.ts';
+import { EXIT_INTERRUPTED } from '#session/launch/exit-codes.ts';
 
 /** Disables the display, the GPU and Chromium's logging. */
 const HEADLESS = ['--ozone-platform=headless', '--disable-gpu', '--log-level=3'];

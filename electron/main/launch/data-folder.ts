@@ -11,11 +11,11 @@ import {
 import { readdir, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import type { ProcessIdentity } from '#engine/cluster/run-file/journal.ts';
-import { removeFolder } from '#host/busy-files.ts';
-import { ranOnThisMachine } from '#host/machine.ts';
-import { isRunning, ownIdentity } from '#host/process-identity.ts';
-import { systemFault } from '#host/system-errors.ts';
+import type { ProcessIdentity } from '#cluster/run-file/journal.ts';
+import { removeFolder } from '#util/system/busy-files.ts';
+import { ranOnThisMachine } from '#util/system/machine.ts';
+import { isRunning, ownIdentity } from '#util/system/process-identity.ts';
+import { systemFault } from '#util/system/system-errors.ts';
 
 const LOCK = 'SingletonLock';
 const LOCK_OWNER = 'lock-owner.json';

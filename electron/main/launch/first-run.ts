@@ -1,12 +1,12 @@
-import { fileOrStory } from '#launch/file-or-story.ts';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
+import { fileOrStory } from '#session/launch/file-or-story.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
 import { SCENARIO_NODES_DEFAULT } from '#scenario/schema.ts';
-import type { ClusterService } from '#app/run/cluster-service.ts';
-import type { Files } from '#app/files/files.ts';
+import type { ClusterService } from '#session/run/cluster-service.ts';
+import type { Files } from '#session/files/files.ts';
 import { ProgramStartError, type UserPrograms } from '../own/user-programs.ts';
-import { drawSeed, defaultRunStart } from '#app/run/runs.ts';
+import { drawSeed, defaultRunStart } from '#session/run/runs.ts';
 import type { LaunchRequest } from './second-instance.ts';
-import { TaskCancelledError } from '#app/tasks.ts';
+import { TaskCancelledError } from '#session/tasks.ts';
 
 export interface OpenerDeps {
   readonly service: ClusterService;

@@ -1,4 +1,4 @@
-import { commandNames, WINDOW_COMMAND } from '#launch/command-names.ts';
+import { commandNames, WINDOW_COMMAND } from '#session/launch/command-names.ts';
 import {
   findOption,
   goLabCommand,
@@ -7,15 +7,15 @@ import {
   valueProblem,
   type LaunchKey,
   type LaunchOption,
-} from '#launch/options.mjs';
-import { noFileText, localPathOf } from '#host/file-address.ts';
+} from '#session/launch/options.mjs';
+import { noFileText, localPathOf } from '#session/files/file-address.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchProtocol, protocols } from '#protocols/kits.ts';
 import { splitOption } from './arguments.ts';
 import { didYouMean, parseCount, matchName } from '#util/spelling.ts';
 import { rolesProblem } from '#scenario/default-run.ts';
 import { systemNames } from '#protocols/systems.ts';
-import { transports, type Transport } from '#engine/cluster/deployment.ts';
+import { transports, type Transport } from '#cluster/deployment.ts';
 
 export interface WindowLaunchOptions {
   /** The path of a run or scenario as typed; null for the default run. */

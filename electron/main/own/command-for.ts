@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
 import { access, open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import { systemFault } from '#host/system-errors.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import { systemFault } from '#util/system/system-errors.ts';
 
 const WINDOWS = process.platform === 'win32';
 

@@ -1,5 +1,5 @@
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
-import type { AllowedLaunch } from '#host/thread/messages.ts';
+import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 
 export function consentText({ command, cwd }: AllowedLaunch): string {
   return [

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
-import type { KnownProgram } from '#contract/programs.ts';
-import type { AllowedLaunch } from '#host/thread/messages.ts';
-import { saveText } from '#host/write-file.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import type { KnownProgram } from '#features/programs/window/contract.ts';
+import type { AllowedLaunch } from '#cluster/threads/messages.ts';
+import { saveText } from '#util/system/write-file.ts';
 
 const REMEMBERED_MAX = 30;
 

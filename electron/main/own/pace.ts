@@ -1,5 +1,5 @@
-import { SPEED_MIN } from '#engine/cluster/events/frames.ts';
-import { defaultNetwork } from '#engine/network/settings.ts';
+import { SPEED_MIN } from '#cluster/events/frames.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
 
 interface PaceChoices {

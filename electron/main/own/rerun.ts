@@ -1,9 +1,9 @@
-import { FINDING_TITLE } from '#contract/lab.ts';
-import type { Written } from '#engine/cluster/run-file/written.ts';
-import type { Run, RunHeader } from '#engine/cluster/run.ts';
+import { FINDING_TITLE } from '#features/fuzz/window/contract.ts';
+import type { Written } from '#cluster/run-file/written.ts';
+import type { Run, RunHeader } from '#cluster/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { rerunScript } from '#scenario/rerun-script.ts';
-import { CommandError } from '#engine/cluster/commands/command-error.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
 
 /** @throws CommandError if the program has changed its workload, so that the run's requests no longer fit it */
 export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written): RunHeader {

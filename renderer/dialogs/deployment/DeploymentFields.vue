@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { TimerName } from '#engine/cluster/timer-presets.ts';
-import { regionPresets } from '#engine/network/region-presets.ts';
-import { presets } from '#engine/network/settings.ts';
+import type { TimerName } from '#cluster/timer-presets.ts';
+import { regionPresets } from '#cluster/network/region-presets.ts';
+import { presets } from '#cluster/network/settings.ts';
 import { latencyText } from '#util/format.ts';
 import { speedText } from '../../panels/timeline/speed-text.ts';
 import CountField from '../CountField.vue';

@@ -7,9 +7,9 @@ import {
   regionNamed,
   ROUND_TRIP_MAX_US,
   type Region,
-} from '#engine/network/regions.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import type { NumberRange } from '#kit/settings.ts';
+} from '#cluster/network/regions.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { parseFieldValue, fieldValueText } from '../../panels/settings/fault-fields.ts';
 

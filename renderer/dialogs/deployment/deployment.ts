@@ -1,11 +1,11 @@
 /** Converts the regions, network, transport, timers and non-voting members chosen in a dialog into run options. */
-import { timingFor, type PresetChoice } from '#engine/cluster/presets.ts';
-import { clientsOf } from '#engine/cluster/run.ts';
-import { longestRoundTrip, speedFor, timingOf, type TimerName } from '#engine/cluster/timer-presets.ts';
-import { assignToRegions, REGION_NETWORK, type RegionPreset } from '#engine/network/region-presets.ts';
-import { withNodeIn } from '#engine/network/regions.ts';
-import { presets } from '#engine/network/settings.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { timingFor, type PresetChoice } from '#cluster/presets.ts';
+import { clientsOf } from '#cluster/run.ts';
+import { longestRoundTrip, speedFor, timingOf, type TimerName } from '#cluster/timer-presets.ts';
+import { assignToRegions, REGION_NETWORK, type RegionPreset } from '#cluster/network/region-presets.ts';
+import { withNodeIn } from '#cluster/network/regions.ts';
+import { presets } from '#cluster/network/settings.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
 

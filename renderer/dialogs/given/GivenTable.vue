@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { givenKitOf } from '#engine/cluster/given.ts';
-import type { GivenState } from '#kit/given.ts';
-import { idOf } from '#kit/protocol.ts';
+import { givenKitOf } from '#cluster/given.ts';
+import type { GivenState } from '#protocols/kit/given.ts';
+import { idOf } from '#protocols/kit/protocol.ts';
 import { rankColours } from '#view/stage/rows/rank-colour.ts';
-import { rivalInks } from '#picture/value-palette.ts';
+import { rivalInks } from '#view/picture/value-palette.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import type { GivenDraft, GivenDraftProblem } from './draft.ts';
 

@@ -1,7 +1,7 @@
-import { givenKitOf, givenReach } from '#engine/cluster/given.ts';
-import { BrokenRule, type GivenStart, type GivenState } from '#kit/given.ts';
-import { idOf, NODES_MAX, ProtocolError } from '#kit/protocol.ts';
-import type { Reachability } from '#kit/reachability.ts';
+import { givenKitOf, givenReach } from '#cluster/given.ts';
+import { BrokenRule, type GivenStart, type GivenState } from '#protocols/kit/given.ts';
+import { idOf, NODES_MAX, ProtocolError } from '#protocols/kit/protocol.ts';
+import type { Reachability } from '#protocols/kit/reachability.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { withoutNames } from '#util/names.ts';

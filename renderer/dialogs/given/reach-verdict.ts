@@ -1,5 +1,5 @@
 import { shallowRef, watch, type Ref } from 'vue';
-import type { Reachability } from '#kit/reachability.ts';
+import type { Reachability } from '#protocols/kit/reachability.ts';
 import { capital } from '#util/format.ts';
 import { withoutNames } from '#util/names.ts';
 import type { GivenDraftStart } from './draft.ts';

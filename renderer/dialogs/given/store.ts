@@ -1,8 +1,8 @@
 /** The given-state editor's drafts, by protocol. They are kept when the dialog closes. */
 import { defineStore } from 'pinia';
 import { reactive, ref } from 'vue';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import { givenKitOf, givenProtocols } from '#engine/cluster/given.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import { givenKitOf, givenProtocols } from '#cluster/given.ts';
 import { draftOf } from './draft.ts';
 
 export const useGivenDrafts = defineStore('given-drafts', () => {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed, useTemplateRef, watchPostEffect } from 'vue';
-import { groupsOfChecks, type CheckGroup } from '#contract/index.ts';
-import { VIOLATIONS_KEPT_MAX } from '#engine/cluster/world/world.ts';
+import { groupsOfChecks, type CheckGroup } from '#session/contract/index.ts';
+import { VIOLATIONS_KEPT_MAX } from '#cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { sortSending, uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import { checkedIn } from '#protocols/program/report.ts';
@@ -14,7 +14,7 @@ import { useChecks, type CheckState } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useUi } from '../../stores/ui.ts';
-import ProgramVerdict from '../program/ProgramVerdict.vue';
+import ProgramVerdict from '#renderer/features/programs/ProgramVerdict.vue';
 import CheckRow from './CheckRow.vue';
 import ExpectationList from './ExpectationList.vue';
 import ReplaySection from './ReplaySection.vue';

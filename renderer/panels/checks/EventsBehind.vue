@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import type { ViolationWorld } from '#cluster/world/world.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';

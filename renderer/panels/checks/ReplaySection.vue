@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Explains exact replay, and shows how many events were verified or where the replay diverged. */
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { exactnessOf } from '../../actions/status-actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { countText } from '#view/model/moment-text.ts';

@@ -5,9 +5,9 @@
  */
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { DisagreementForecast } from '#contract/index.ts';
-import { earlierMistake } from '#engine/cluster/hand/mistake.ts';
-import { foundWith, harmSentence, ruleSentence, tellViolations } from '#engine/cluster/violations/telling.ts';
+import type { DisagreementForecast } from '#session/contract/index.ts';
+import { earlierMistake } from '#cluster/by-hand/mistake.ts';
+import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/violations/telling.ts';
 import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '#view/model/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';

@@ -2,7 +2,7 @@
 /** Pages through a check's violations, showing the conflicting facts and the events that led to each. */
 import { ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import type { ViolationWorld } from '#engine/cluster/world/world.ts';
+import type { ViolationWorld } from '#cluster/world/world.ts';
 import IconButton from '../../components/IconButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The form that sends a request, above the user's requests and their replies. */
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useDatabase } from '../../stores/database.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Each server's database as a table row, highlighting differences from the most advanced server. */
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
-import { nodeList } from '#kit/face/listing.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
 import { plural } from '#util/plural.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Requests and their replies, newest first: the user's, or those of all clients. */
 import { computed, ref } from 'vue';
-import { valueMissedByRead } from '#service/stale-reads.ts';
+import { valueMissedByRead } from '#protocols/log-service/stale-reads.ts';
 import { useRun } from '../../stores/run.ts';
 import OperationRow from './OperationRow.vue';
 import { isWaiting, operationsOf } from './operations.ts';

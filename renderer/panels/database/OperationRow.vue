@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** One operation: its client, request, result and timing. */
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
-import { describeOperation, describeResult } from '#service/operation.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
 import { latencyText } from '#util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import type { ParsedOperation } from './operations.ts';

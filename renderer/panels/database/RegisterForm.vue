@@ -1,7 +1,13 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
-import { KEY_LENGTH_MAX, readModes, VALUE_LENGTH_MAX, type Operation, type ReadMode } from '#service/operation.ts';
+import {
+  KEY_LENGTH_MAX,
+  readModes,
+  VALUE_LENGTH_MAX,
+  type Operation,
+  type ReadMode,
+} from '#protocols/log-service/operation.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, watch } from 'vue';
 import { plural } from '#util/plural.ts';
-import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '#service/operation.ts';
+import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '#protocols/log-service/operation.ts';
 import UiSegments from '../../components/UiSegments.vue';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../lib/stable.ts';

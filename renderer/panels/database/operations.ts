@@ -1,7 +1,7 @@
 /** Derives client operations, open transactions and throughput from a world, live or past. */
-import { operationKey, type OperationWorld, type World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isUserSession, type Operation, type OperationResult } from '#service/operation.ts';
+import { operationKey, type OperationWorld, type World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isUserSession, type Operation, type OperationResult } from '#protocols/log-service/operation.ts';
 import { mostAdvancedServer } from './tables.ts';
 
 export interface ParsedOperation extends Pick<OperationWorld, 'seq' | 'untilSeq'> {

@@ -1,5 +1,5 @@
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '#kit/protocol.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '#protocols/kit/protocol.ts';
 import { plural } from '#util/plural.ts';
 import { leadingOf } from '#view/model/leader.ts';
 

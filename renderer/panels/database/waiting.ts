@@ -1,9 +1,9 @@
 /** Explains, in terms that a beginner knows, why an operation has no reply yet. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { connected, directionKey } from '#engine/network/topology.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import type { World } from '#cluster/world/world.ts';
+import { connected, directionKey } from '#cluster/network/topology.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';

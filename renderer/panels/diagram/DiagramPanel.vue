@@ -4,11 +4,11 @@
  * keyboard and screen reader.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { packetText, shownSentence } from '#contract/index.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
-import { drawDiagram } from '#picture/diagram/draw.ts';
-import { timesIn } from '#picture/diagram/view.ts';
-import { svgOf } from '#picture/svg.ts';
+import { packetText, shownSentence } from '#session/contract/index.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import { drawDiagram } from '#view/picture/diagram/draw.ts';
+import { timesIn } from '#view/picture/diagram/view.ts';
+import { svgOf } from '#view/picture/svg.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';

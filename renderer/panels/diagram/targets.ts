@@ -1,8 +1,8 @@
 /** Hit testing and keyboard targets for the diagram's event markers (`Sign`) and packets. */
-import type { NodeId } from '#kit/protocol.ts';
-import { flightsIn } from '#picture/diagram/draw.ts';
-import type { Flight, Sign, DiagramStep, DiagramLog } from '#picture/diagram/trace.ts';
-import * as diagramView from '#picture/diagram/view.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { flightsIn } from '#view/picture/diagram/draw.ts';
+import type { Flight, Sign, DiagramStep, DiagramLog } from '#view/picture/diagram/trace.ts';
+import * as diagramView from '#view/picture/diagram/view.ts';
 import { isTouch } from '../../lib/pointer.ts';
 
 /** The hit tolerance, px. */

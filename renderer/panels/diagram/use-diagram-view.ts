@@ -1,7 +1,7 @@
 import { computed, ref, shallowRef } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
-import type { DiagramLog } from '#picture/diagram/trace.ts';
-import * as diagramView from '#picture/diagram/view.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { DiagramLog } from '#view/picture/diagram/trace.ts';
+import * as diagramView from '#view/picture/diagram/view.ts';
 import type { ChartBounds } from '../../chart/chart-viewport.ts';
 import { useChartViewport } from '../../chart/use-chart-viewport.ts';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed, markRaw, onUnmounted, ref, watch, type VNode } from 'vue';
-import type { CheckedFile } from '#check/linearizability/check-file.ts';
-import { layOut } from '#check/linearizability/picture/layout.ts';
+import type { CheckedFile } from '#cluster/checks/linearizability/check-file.ts';
+import { layOut } from '#view/history/layout.ts';
 import { useBridge } from '../../run/bridge.ts';
 import UiDialog from '../../components/UiDialog.vue';
 import { moveFocus } from '../../lib/embedded.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, onUnmounted } from 'vue';
-import { historyBefore } from '#check/linearizability/history.ts';
+import { historyBefore } from '#cluster/checks/linearizability/history.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Bar } from '#check/linearizability/picture/layout.ts';
-import { describeOperation, describeResult } from '#service/operation.ts';
-import type { StepHistory } from '#engine/cluster/place.ts';
+import type { Bar } from '#view/history/layout.ts';
+import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
+import type { StepHistory } from '#cluster/place.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { timesText } from './history-text.ts';
 

@@ -1,12 +1,12 @@
-import { historyStateOf, NOTHING_ANSWERED, programVerdict } from '#check/linearizability/answered.ts';
-import type { PartialOrder, LinearizabilityVerdict } from '#check/linearizability/check.ts';
-import type { Call } from '#check/linearizability/history.ts';
-import type { Bar } from '#check/linearizability/picture/layout.ts';
-import { countOf } from '#check/linearizability/sentences.ts';
-import { describeOperation, describeResult } from '#service/operation.ts';
+import { historyStateOf, NOTHING_ANSWERED, programVerdict } from '#cluster/checks/linearizability/answered.ts';
+import type { PartialOrder, LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
+import type { Call } from '#cluster/checks/linearizability/history.ts';
+import type { Bar } from '#view/history/layout.ts';
+import { countOf } from '#cluster/checks/linearizability/sentences.ts';
+import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
 import { latencyText, momentText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { NO_STEPS, placeText, stepAt } from '#engine/cluster/place.ts';
+import { NO_STEPS, placeText, stepAt } from '#cluster/place.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 
 export function shortText({ client, operation, result }: Call): string {

@@ -1,6 +1,6 @@
 import { computed, shallowRef, type Ref } from 'vue';
-import { barAt, type Bar, type HistoryPicture } from '#check/linearizability/picture/layout.ts';
-import * as pictureView from '#check/linearizability/picture/view.ts';
+import { barAt, type Bar, type HistoryPicture } from '#view/history/layout.ts';
+import * as pictureView from '#view/history/view.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import type { useHistoryView } from './use-history-view.ts';

@@ -1,6 +1,6 @@
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Bar, HistoryPicture } from '#check/linearizability/picture/layout.ts';
-import * as pictureView from '#check/linearizability/picture/view.ts';
+import type { Bar, HistoryPicture } from '#view/history/layout.ts';
+import * as pictureView from '#view/history/view.ts';
 import { clampScale } from '../../chart/chart-viewport.ts';
 import { useChartViewport } from '../../chart/use-chart-viewport.ts';
 import { boundsOf, laneHeightIn, initialScale } from './viewport.ts';

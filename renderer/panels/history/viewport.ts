@@ -2,8 +2,8 @@
  * The bounds and initial scale of the history chart. Lengths are in CSS pixels, and positions are in the picture's
  * unit.
  */
-import type { HistoryPicture } from '#check/linearizability/picture/layout.ts';
-import * as pictureView from '#check/linearizability/picture/view.ts';
+import type { HistoryPicture } from '#view/history/layout.ts';
+import * as pictureView from '#view/history/view.ts';
 import { clampScale, type ChartBounds } from '../../chart/chart-viewport.ts';
 
 /** The initial width of the median bar, px. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Every event that passes the filter. Scrolling up stops following; scrolling to the end or clicking Latest resumes. */
 import { computed, nextTick, onUnmounted, ref, watch } from 'vue';
-import type { LogRow } from '#contract/index.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { LogRow } from '#session/contract/index.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The lines of one node's log, or of all. It follows the run until the user scrolls, and marks the moment in the past. */
 import { computed, onMounted, ref, watch } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { eventsOf, standsAt, type LogLine } from '#view/model/node-log/line.ts';

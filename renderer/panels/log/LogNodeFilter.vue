@@ -2,7 +2,7 @@
 import { Check } from '@lucide/vue';
 import { DropdownMenuCheckboxItem, DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import { useRun } from '../../stores/run.ts';

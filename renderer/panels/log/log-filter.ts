@@ -1,5 +1,5 @@
-import { logGroups, type LogGroup, type LogRow } from '#contract/index.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { logGroups, type LogGroup, type LogRow } from '#session/contract/index.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 
 /** What *Events* lists: a line for each step, those and the folded gossip, or a row for each event. */
 export type LogDepth = 'steps' | 'gossip' | 'events';

@@ -1,7 +1,7 @@
 /** Returns a function that formats a row's sentence, cached for as long as the row lives. */
-import { shownSentence, type LogRow } from '#contract/index.ts';
-import type { Face } from '#kit/face/face.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import { shownSentence, type LogRow } from '#session/contract/index.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { namedParts } from '#view/model/named-parts.ts';
 
 export function sentenceCache(protocol: () => AnyProtocol): (row: LogRow) => string {

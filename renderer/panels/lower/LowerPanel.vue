@@ -15,7 +15,7 @@ const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
 const HistoryPanel = onDemand(() => import('../history/HistoryPanel.vue'));
 const LogPanel = onDemand(() => import('../log/LogPanel.vue'));
 const ResultsPanel = onDemand(() => import('../results/ResultsPanel.vue'));
-const StderrPanel = onDemand(() => import('../program/StderrPanel.vue'));
+const StderrPanel = onDemand(() => import('#renderer/features/programs/StderrPanel.vue'));
 
 interface LowerView {
   readonly value: LowerTab;

@@ -1,4 +1,4 @@
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { LowerTab } from '../../stores/panes.ts';
 import { rowsTitle } from '../rows/title.ts';
 

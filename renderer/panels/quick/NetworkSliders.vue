@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Sliders for network-wide loss and latency. The displayed range also covers links with custom settings. */
 import { computed, reactive } from 'vue';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import type { NumberRange } from '#kit/settings.ts';
+import type { FaultSettings } from '#cluster/network/faults/fault.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 import UiSlider from '../../components/UiSlider.vue';
 import { useRun } from '../../stores/run.ts';
 import { parseFieldValue } from '../settings/fault-fields.ts';
 import { useDraft } from '../settings/use-draft.ts';
-import { latencyRange } from '#engine/network/faults/latency.ts';
+import { latencyRange } from '#cluster/network/faults/latency.ts';
 import {
   linkOverridesOf,
   LATENCY_STOPS,

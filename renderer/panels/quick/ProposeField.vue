@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A field in which the user proposes a value. With a replicated log, a client writes the value. */
 import { computed, toRef, useTemplateRef } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX } from '#kit/protocol.ts';
+import { nameOf, TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
 import type { OwnValue } from '#view/model/own-value.ts';
 import { slotWord } from '#view/model/words.ts';
 import UiTip from '../../components/UiTip.vue';

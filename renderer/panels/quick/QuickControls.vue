@@ -2,7 +2,7 @@
 /** The value field and the two sliders, if `place` is where they are now. */
 import { computed } from 'vue';
 import { useColumn } from '../../stores/column.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import NetworkSliders from './NetworkSliders.vue';

@@ -1,9 +1,9 @@
 /** Summarises network-wide loss and latency, each as a slider position and a short text. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { latencyQuantile } from '#engine/network/faults/latency.ts';
-import { isClient } from '#kit/protocol.ts';
-import type { NumberRange } from '#kit/settings.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { FaultSettings } from '#cluster/network/faults/fault.ts';
+import { latencyQuantile } from '#cluster/network/faults/latency.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 import { fieldValueText, parseFieldValue } from '../settings/fault-fields.ts';
 
 /** The median latencies at which the slider stops, µs. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The figures and charts of the whole run, up to the displayed moment. */
 import { computed, shallowRef, watch } from 'vue';
-import { serviceFacts, type ServiceSeries } from '#contract/index.ts';
+import { serviceFacts, type ServiceSeries } from '#session/contract/index.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';

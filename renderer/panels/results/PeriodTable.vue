@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A row for each island of each period, for *Results* and for comparisons. The slot is the caption. */
-import type { PeriodColumn, PeriodLine } from '#check/service/period-table.ts';
+import type { PeriodColumn, PeriodLine } from '#cluster/results/period-table.ts';
 import NodeText from '../../components/NodeText.vue';
 import { isTouch } from '../../lib/pointer.ts';
 

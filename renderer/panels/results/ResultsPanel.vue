@@ -2,7 +2,7 @@
 /** What each act did, up to the shown moment: as a table by period and island, or as charts. */
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { periodsMarkdown, periodsTsv } from '#check/service/period-table.ts';
+import { periodsMarkdown, periodsTsv } from '#cluster/results/period-table.ts';
 import { useFindable } from '../../actions/findable.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import TextMenu from '../../components/TextMenu.vue';

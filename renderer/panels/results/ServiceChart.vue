@@ -2,8 +2,8 @@
 /** A chart of latency and decisions over time. It imports the chart library, so load it on demand. */
 import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
 import { momentText } from '#util/format.ts';
-import { createChart } from '#experiments/sweep/chart/echarts.ts';
-import { serviceKey, serviceOption, type NamedSeries } from '#experiments/sweep/chart/service.ts';
+import { createChart } from '#view/chart/echarts.ts';
+import { serviceKey, serviceOption, type NamedSeries } from '#view/chart/service.ts';
 import { throttled } from '../../lib/throttle.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { useSize } from '../../lib/use-size.ts';

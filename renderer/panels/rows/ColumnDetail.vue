@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
-import { inRank } from '#kit/face/face.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { inRank } from '#protocols/kit/face/face.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
 import { chosenStatement, conflictOf, isDecided, knowersOf, knowIt, votersFor } from '#view/model/chosen.ts';

@@ -2,11 +2,11 @@
 import { Check } from '@lucide/vue';
 import { DropdownMenuCheckboxItem, DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { PLAIN_WRITES, type LoadConfig } from '#service/client/config.ts';
+import { PLAIN_WRITES, type LoadConfig } from '#protocols/log-service/client/config.ts';
 import TextMenu from '../../components/TextMenu.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
 import { useFindable } from '../../actions/findable.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { canvasOf } from '../../lib/tokens.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** What each server has promised and holds in one slot, unabridged. Servers that agree share a row. */
 import { computed } from 'vue';
-import type { ChosenWorld } from '#engine/cluster/world/world.ts';
-import type { LabelledValue } from '#kit/face/face.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { ChosenWorld } from '#cluster/world/world.ts';
+import type { LabelledValue } from '#protocols/kit/face/face.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import { isDecided } from '#view/model/chosen.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Face } from '#kit/face/face.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import type { ServerRow, ServerSlotState } from '#view/model/server-rows.ts';

@@ -1,5 +1,5 @@
 /** Finds the cells of the *Ballots* table, for the pointer and the keyboard, and says what each one means. */
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import type { AttemptFacts } from '#view/model/attempts.ts';
 import { readable } from '#view/model/words.ts';

@@ -1,5 +1,5 @@
 /** Finds the controls of a replicated log By hand, for the pointer and the keyboard. */
-import type { Face } from '#kit/face/face.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
 import { columnAt } from '#view/stage/rows/draw-rows.ts';
 import { CONTROL_COLUMNS } from '#view/stage/rows/hand/log-controls.ts';
 import type { CellControl } from '#view/stage/rows/hand/offers.ts';

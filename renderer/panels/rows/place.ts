@@ -1,4 +1,4 @@
-import type { Phase } from '#kit/votes/quorum.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import type { ControlColumn } from '#view/stage/rows/hand/log-controls.ts';
 
 /** A place in the rows. `row` is -1 on the heading. Without `attempt`, it is in the slot's own column. */

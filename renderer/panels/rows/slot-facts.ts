@@ -1,9 +1,9 @@
-import { votersFor } from '#engine/cluster/world/credits.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { Face, ShownRank } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId, type ValueSort } from '#kit/protocol.ts';
-import { compareRanks, sameRank } from '#kit/votes/rank.ts';
+import { votersFor } from '#cluster/world/credits.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { Face, ShownRank } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId, type ValueSort } from '#protocols/kit/protocol.ts';
+import { compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import { faceIn, rankOf } from '#view/model/cluster.ts';
 import { chosenEntry, isChosenEntry, replacedAt } from '#view/model/entries.ts';
 import { stateOf, type ServerRow, type ServerSlotState } from '#view/model/server-rows.ts';

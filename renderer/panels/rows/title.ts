@@ -1,4 +1,4 @@
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 
 /** The label of the rows' tab. */

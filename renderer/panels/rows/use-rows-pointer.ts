@@ -7,7 +7,7 @@ import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { useActing } from '../../stores/acting.ts';
 import { useByHand } from '../../stores/by-hand.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useUi } from '../../stores/ui.ts';

@@ -9,7 +9,7 @@ import { useByHand } from '../../stores/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useLecture } from '../../stores/lecture.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ClientSettings } from '#engine/cluster/client/client-settings.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { ClientSettings } from '#cluster/client/client-settings.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import UiTip from '../../components/UiTip.vue';

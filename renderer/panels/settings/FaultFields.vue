@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A fault's form, generated from its field descriptions. A new fault needs no change here. */
 import { computed } from 'vue';
-import type { Fault, FaultSettings, FieldValue } from '#engine/network/faults/fault.ts';
+import type { Fault, FaultSettings, FieldValue } from '#cluster/network/faults/fault.ts';
 import ChoiceSetting from './ChoiceSetting.vue';
 import { patchOfFault, shownFields } from './fault-fields.ts';
 import LatencyCurve from './LatencyCurve.vue';

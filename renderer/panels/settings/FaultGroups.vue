@@ -2,9 +2,9 @@
 /** Lists link faults: common and active ones first, the rest under "More faults". */
 import { ChevronRight } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
-import type { LinkFault } from '#engine/network/faults/fault.ts';
-import { defaultNetwork, everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
-import type { Direction } from '#engine/network/topology.ts';
+import type { LinkFault } from '#cluster/network/faults/fault.ts';
+import { defaultNetwork, everyFault, presets, type NetworkSettings } from '#cluster/network/settings.ts';
+import type { Direction } from '#cluster/network/topology.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 import { sameSettings } from './fault-fields.ts';

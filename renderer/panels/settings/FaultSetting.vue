@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { linkList } from '#engine/cluster/events/fault-text.ts';
-import type { FaultSettings, LinkFault } from '#engine/network/faults/fault.ts';
-import type { Direction } from '#engine/network/topology.ts';
+import { linkList } from '#cluster/events/fault-text.ts';
+import type { FaultSettings, LinkFault } from '#cluster/network/faults/fault.ts';
+import type { Direction } from '#cluster/network/topology.ts';
 import { changeLink } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The density curve of the latency distribution, computed with the function that the network samples from. */
 import { computed } from 'vue';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { latencyQuantile } from '#engine/network/faults/latency.ts';
+import type { FaultSettings } from '#cluster/network/faults/fault.ts';
+import { latencyQuantile } from '#cluster/network/faults/latency.ts';
 import { latencyText } from '#util/format.ts';
 
 const props = defineProps<{ settings: FaultSettings }>();

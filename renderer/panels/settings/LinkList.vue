@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** All links, grouped by their faults. Unlike a table of senders and receivers, this fits any cluster in any width. */
 import { RovingFocusGroup, RovingFocusItem } from 'reka-ui';
-import { directionOf, type Direction } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { directionOf, type Direction } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import { isLinked, linkGroups, linkName } from '#view/model/links.ts';

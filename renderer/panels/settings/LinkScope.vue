@@ -2,7 +2,7 @@
 /** The link that the network's editor changes: its direction, and whether it is cut or has settings of its own. */
 import { ChevronLeft, Link, RotateCcw, Unlink } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Direction } from '#engine/network/topology.ts';
+import type { Direction } from '#cluster/network/topology.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue';
-import type { ListField } from '#engine/network/faults/fault.ts';
+import type { ListField } from '#cluster/network/faults/fault.ts';
 import UiTip from '../../components/UiTip.vue';
 import { parseFieldList, listText, unitOf } from './fault-fields.ts';
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { LoadConfig } from '#service/client/config.ts';
+import type { LoadConfig } from '#protocols/log-service/client/config.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import { stableObject } from '../../lib/stable.ts';

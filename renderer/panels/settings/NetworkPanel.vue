@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The one editor of the network, for all of it or for one link. */
 import { computed } from 'vue';
-import type { LinkFault } from '#engine/network/faults/fault.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import { everyFault, presets, type NetworkSettings } from '#engine/network/settings.ts';
+import type { LinkFault } from '#cluster/network/faults/fault.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import { everyFault, presets, type NetworkSettings } from '#cluster/network/settings.ts';
 import { directionsOf, settingsOf } from '#view/model/links.ts';
 import { roundTripsText } from '#view/model/regions.ts';
 import { choosePreset } from '../../actions/link-actions.ts';

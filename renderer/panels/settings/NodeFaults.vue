@@ -2,9 +2,9 @@
 /** The inspector's section for a node's clock faults, disk faults and timers. */
 import { ChevronRight, Zap } from '@lucide/vue';
 import { computed, useId } from 'vue';
-import type { NodeWorld } from '#engine/cluster/world/world.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeWorld } from '#cluster/world/world.ts';
+import { nodeFaults } from '#cluster/network/faults/registry.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText, withDurations } from '#util/format.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { activeFaults, isFrozen } from '#view/model/freeze.ts';

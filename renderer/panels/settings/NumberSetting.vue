@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { LockKeyhole } from '@lucide/vue';
 import { computed, ref, useId, watch } from 'vue';
-import type { NumberRange } from '#kit/settings.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 import UiSlider from '../../components/UiSlider.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasQuorums } from '#kit/votes/quorum.ts';
+import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
 import { systemOf } from '#protocols/systems.ts';
 import UiSection from '../../components/UiSection.vue';
 import { useRun } from '../../stores/run.ts';

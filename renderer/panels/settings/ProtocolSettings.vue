@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChevronRight, TriangleAlert } from '@lucide/vue';
 import { computed, ref, useId } from 'vue';
-import { effectiveConfig } from '#kit/config/engines.ts';
-import type { Setting, SettingGroup } from '#kit/settings.ts';
+import { effectiveConfig } from '#protocols/kit/config/engines.ts';
+import type { Setting, SettingGroup } from '#protocols/kit/settings.ts';
 import UiSwitch from '../../components/UiSwitch.vue';
 import { useRun } from '../../stores/run.ts';
 import ChoiceSetting from './ChoiceSetting.vue';

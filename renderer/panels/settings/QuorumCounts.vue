@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import UiTip from '../../components/UiTip.vue';
 import { countedPresets } from './quorum-kinds.ts';
 import QuorumThreshold from './QuorumThreshold.vue';

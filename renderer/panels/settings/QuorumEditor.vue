@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { convertQuorums, quorumKinds } from './quorum-kinds.ts';
 import QuorumCounts from './QuorumCounts.vue';

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Selects a grid of voters, and previews a row quorum and a column quorum in the stage's style. */
 import { computed } from 'vue';
-import { initialsOf } from '#kit/face/initials.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { gridsOf, type GridQuorums } from './quorum-kinds.ts';
 
 const props = defineProps<{ voters: readonly NodeId[] }>();

@@ -2,8 +2,8 @@
 /** Explains a quorum system: each phase's quorum and fault tolerance, and whether the system is safe. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { explainQuorumSystem } from './quorum-kinds.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Plus, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { describeSet, SETS_MAX, type Phase, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { describeSet, SETS_MAX, type Phase, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import UiTip from '../../components/UiTip.vue';
 import { toggleQuorumMember, removeQuorumSet, addQuorumSet, type ExplicitQuorums } from './quorum-kinds.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { stableList } from '../../lib/stable.ts';
 import { votersOf, quorumsOf } from '#view/model/voters.ts';
 import { useRun } from '../../stores/run.ts';

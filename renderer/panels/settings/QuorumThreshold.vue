@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Phase } from '#kit/votes/quorum.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import UiSlider from '../../components/UiSlider.vue';
 
 const props = defineProps<{ phase: Phase; max: number; locked: boolean; unit: string }>();

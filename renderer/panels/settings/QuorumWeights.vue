@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Minus, Plus } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { WEIGHT_MAX, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { WEIGHT_MAX, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import { totalWeightOf, withWeight, type WeightedQuorums } from './quorum-kinds.ts';
 import QuorumThreshold from './QuorumThreshold.vue';

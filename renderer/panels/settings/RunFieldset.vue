@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Settings that `move` changes. They are disabled while the run is locked, and plain values if a challenge forbids it. */
-import type { ChallengeMove } from '#engine/cluster/commands/moves.ts';
+import type { ChallengeMove } from '#cluster/commands/moves.ts';
 import { useRun } from '../../stores/run.ts';
 
 const { move = 'configure' } = defineProps<{ move?: ChallengeMove }>();

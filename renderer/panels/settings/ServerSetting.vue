@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A setting whose number stands for a server, which is chosen by its name. */
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
-import type { NumberRange } from '#kit/settings.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 import { rolesOf } from '#view/model/voters.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import UiTip from '../../components/UiTip.vue';

@@ -1,4 +1,4 @@
-import type { NumberRange } from '#kit/settings.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
 
 export const LOAD_SWITCH = 'Clients send requests';
 export const CLIENT_SWITCH = 'Keep proposing';

@@ -2,8 +2,8 @@
  * Formats and parses setting values, and maps them to sliders. Shares are displayed as percentages, and times in
  * milliseconds.
  */
-import type { Fault, FaultSettings, FaultField, FieldValue, ListField } from '#engine/network/faults/fault.ts';
-import type { NumberRange, Setting } from '#kit/settings.ts';
+import type { Fault, FaultSettings, FaultField, FieldValue, ListField } from '#cluster/network/faults/fault.ts';
+import type { NumberRange, Setting } from '#protocols/kit/settings.ts';
 import { countBelow } from '#util/bisect.ts';
 import { hasAmbiguousComma } from '#util/spelling.ts';
 

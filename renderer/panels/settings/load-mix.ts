@@ -2,8 +2,8 @@
  * Converts between a load's mix and its sliders. The mix stores transactions as a percentage of all operations, and
  * reads and swaps as percentages of the rest. The sliders show percentages of the whole.
  */
-import type { NumberRange } from '#kit/settings.ts';
-import type { LoadConfig } from '#service/client/config.ts';
+import type { NumberRange } from '#protocols/kit/settings.ts';
+import type { LoadConfig } from '#protocols/log-service/client/config.ts';
 
 export type Mix = Pick<LoadConfig, 'transactions' | 'reads' | 'swaps'>;
 

@@ -1,5 +1,5 @@
-import type { AnyProtocol } from '#kit/protocol.ts';
-import type { Choice, NumberRange, SettingGroup } from '#kit/settings.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import type { Choice, NumberRange, SettingGroup } from '#protocols/kit/settings.ts';
 import { fieldApplies, withUnit } from './fault-fields.ts';
 
 export type ProtocolConfigValues = { readonly [field: string]: unknown };

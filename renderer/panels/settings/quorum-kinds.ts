@@ -1,4 +1,4 @@
-import { ProtocolError, type NodeId } from '#kit/protocol.ts';
+import { ProtocolError, type NodeId } from '#protocols/kit/protocol.ts';
 import {
   checkQuorum,
   describePhase,
@@ -10,7 +10,7 @@ import {
   SETS_MAX,
   type Phase,
   type QuorumSystem,
-} from '#kit/votes/quorum.ts';
+} from '#protocols/kit/votes/quorum.ts';
 
 type QuorumKind = QuorumSystem['type'];
 export type WeightedQuorums = Extract<QuorumSystem, { type: 'weighted' }>;

@@ -1,12 +1,12 @@
 /** Lists a run's settings by their visible labels, for the command palette. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { FaultSettings, FaultField, LinkFault } from '#engine/network/faults/fault.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import { everyFault } from '#engine/network/settings.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
-import type { Setting } from '#kit/settings.ts';
-import { hasQuorums } from '#kit/votes/quorum.ts';
-import type { LoadConfig } from '#service/client/config.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { FaultSettings, FaultField, LinkFault } from '#cluster/network/faults/fault.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import { everyFault } from '#cluster/network/settings.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import type { Setting } from '#protocols/kit/settings.ts';
+import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
+import type { LoadConfig } from '#protocols/log-service/client/config.ts';
 import {
   CLIENT_SWITCH,
   hotField,

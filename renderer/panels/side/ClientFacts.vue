@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import { countText } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** A node's memory beside its disk, its timers and faults, and what a program has printed. */
 import { computed } from 'vue';
-import { diskTexts } from '#engine/cluster/events/fault-text.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { diskTexts } from '#cluster/events/fault-text.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { shownText } from '#view/model/withheld.ts';
 import { stableObject } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
-import { stderrOf } from '../program/stderr.ts';
-import StderrLines from '../program/StderrLines.vue';
+import { stderrOf } from '#renderer/features/programs/stderr.ts';
+import StderrLines from '#renderer/features/programs/StderrLines.vue';
 import NodeFaults from '../settings/NodeFaults.vue';
 import ClientFacts from './ClientFacts.vue';
 import ReplicaFacts from './ReplicaFacts.vue';

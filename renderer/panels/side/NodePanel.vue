@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A server or client: its actions, the state of each role, and its log. Memory and disk take the log's place. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { roleStates } from '#view/model/node-log/role-states.ts';
 import { useFindable } from '../../actions/findable.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { InspectorLine } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { InspectorLine } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { pluralOf } from '#util/plural.ts';
 import RankTag from '../../components/RankTag.vue';
 import NodeDot from '../../components/NodeDot.vue';

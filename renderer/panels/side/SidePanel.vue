@@ -6,7 +6,7 @@ import { capital } from '#util/format.ts';
 import IconButton from '../../components/IconButton.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import ToastList from '../../components/ToastList.vue';
-import LessonOffer from '../../learn/LessonOffer.vue';
+import LessonOffer from '#renderer/features/teaching/LessonOffer.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import LegendCard from '../../stage/packets/LegendCard.vue';
 import { useByHand } from '../../stores/by-hand.ts';

@@ -3,14 +3,14 @@
 import ToastList from '../../components/ToastList.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import { useColumn } from '../../stores/column.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import QuickControls from '../quick/QuickControls.vue';
 
-const ChallengeCard = onDemand(() => import('../../learn/ChallengeCard.vue'));
+const ChallengeCard = onDemand(() => import('#renderer/features/teaching/ChallengeCard.vue'));
 const FindingCard = onDemand(() => import('../checks/FindingCard.vue'));
-const LessonPanel = onDemand(() => import('../../learn/LessonPanel.vue'));
+const LessonPanel = onDemand(() => import('#renderer/features/teaching/LessonPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 
 const run = useRun();

@@ -1,6 +1,6 @@
 /** Flattens a node's memory and disk trees into aligned table rows. */
-import type { NodeInspection } from '#engine/cluster/run.ts';
-import type { Json } from '#kit/protocol.ts';
+import type { NodeInspection } from '#cluster/run.ts';
+import type { Json } from '#protocols/kit/protocol.ts';
 
 export interface StateTreeRow {
   /** The path in both trees, such as `disk.4.value`. */

@@ -1,7 +1,7 @@
 /** Fetches the selected node's memory and disk, and refetches them after each of its steps. */
 import { onUnmounted, shallowRef, watch } from 'vue';
-import type { NodeInspection } from '#engine/cluster/run.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../lib/throttle.ts';
 import { changedPaths, leavesOf } from './json-rows.ts';

@@ -3,8 +3,8 @@
 import { ChevronDown } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, shallowRef, useId, useTemplateRef } from 'vue';
-import { whyNotStep } from '#engine/cluster/hand/world-view.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import { useByHand } from '../../stores/by-hand.ts';
@@ -57,7 +57,7 @@ async function submit(): Promise<void> {
   const text = typed.value;
   const line = `${nameOf(node)} is asked to ${spelledOut(text.trim()) || suggestion.value}`;
   // The grammar is large, and the window needs it nowhere else.
-  const { readTrace } = await import('#engine/cluster/hand/read-step.ts');
+  const { readTrace } = await import('#scenario/trace/read-step.ts');
   const { steps, problems, warnings } = readTrace([line], run.session!.header);
   const [remark] = [...problems, ...warnings];
   // The advice on how to write a whole line does not apply to this field.

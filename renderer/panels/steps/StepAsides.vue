@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** What stands between two steps of the list: comments, and commands that are not steps. */
-import type { StepsText } from '#contract/steps.ts';
+import type { StepsText } from '#session/contract/steps.ts';
 
 defineProps<{ asides: StepsText['asides'] }>();
 </script>

@@ -2,7 +2,7 @@
 /** The steps as text, a line each. A whole scenario may be pasted too. */
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
 import { isScenarioText, splitCluster } from '#view/model/step-draft.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { votersOf } from '#view/model/voters.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
-import { commandText } from '#contract/command-text.ts';
-import type { LibraryListing } from '#contract/index.ts';
-import { patternText } from '#engine/cluster/script/pattern-text.ts';
-import type { ScriptedCommand } from '#engine/cluster/script/scripted.ts';
+import { commandText } from '#view/text/command-text.ts';
+import type { LibraryListing } from '#session/contract/index.ts';
+import { patternText } from '#cluster/script/pattern-text.ts';
+import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { capital, latencyText, momentText } from '#util/format.ts';
 import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';

@@ -2,8 +2,8 @@
 /** One period of the story: its heading, its sentences, and its entries as far as they are unfolded. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { briefStory, periodStory } from '#check/service/period-story.ts';
-import type { Period } from '#check/service/period.ts';
+import { briefStory, periodStory } from '#cluster/results/period-story.ts';
+import type { Period } from '#cluster/results/period.ts';
 import { shownText } from '#view/model/withheld.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';

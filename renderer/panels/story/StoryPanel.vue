@@ -5,7 +5,7 @@ import { groupBy } from '#util/group-by.ts';
 import { sameJson } from '#util/json.ts';
 import { inOwnFrame } from '../../lib/animation-frames.ts';
 import { useTimeline } from '../../stores/timeline.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
 import { usePeriods } from '../../stores/periods.ts';

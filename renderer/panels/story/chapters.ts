@@ -1,6 +1,6 @@
 /** Divides the story's entries among the periods, and picks those that a folded period shows. */
-import type { Period } from '#check/service/period.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { Period } from '#cluster/results/period.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { countUpTo } from '#util/bisect.ts';
 import type { StoryEntry } from './entries.ts';
 

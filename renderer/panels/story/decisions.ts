@@ -1,7 +1,7 @@
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { shortList } from '#kit/face/phrases.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { isDecided, onlyBelieved } from '#view/model/chosen.ts';

@@ -1,6 +1,6 @@
-import { discardVerb } from '#check/service/period-story.ts';
-import type { Period } from '#check/service/period.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import { discardVerb } from '#cluster/results/period-story.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { readable, slotWord } from '#view/model/words.ts';
 import type { StoryEntry } from './entries.ts';

@@ -1,10 +1,10 @@
-import type { Incident } from '#check/incident/incident.ts';
-import type { Claim } from '#kit/face/claim.ts';
-import { shortList } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { Incident } from '#cluster/checks/incident/incident.ts';
+import type { Claim } from '#protocols/kit/face/claim.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { namesOf } from '#view/model/why/reason.ts';
 import { shownText } from '#view/model/withheld.ts';
-import type { RunPlace } from '#engine/cluster/run.ts';
+import type { RunPlace } from '#cluster/run.ts';
 
 /** One moment of the story. A later event gets an entry of its own, so that the story is always in order of time. */
 export interface StoryEntry {

@@ -1,13 +1,13 @@
 /** The story's entries about ranks: every rank of a duel, and each value that an earlier vote forced. */
-import type { Period } from '#check/service/period.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
-import type { PhaseReader, PhaseRequest } from '#kit/face/phases.ts';
-import { shortList, wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import type { Period } from '#cluster/results/period.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { World } from '#cluster/world/world.ts';
+import { joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import type { PhaseReader, PhaseRequest } from '#protocols/kit/face/phases.ts';
+import { shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { Reader } from '#util/codec.ts';
 import { groupBy } from '#util/group-by.ts';
 import { pluralOf } from '#util/plural.ts';

@@ -1,7 +1,7 @@
 /** What the story says about a requested value after the request: how far it has got, and how it ended. */
-import type { UserRequest, World } from '#engine/cluster/world/world.ts';
-import { say, type Statement } from '#kit/face/claim.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { UserRequest, World } from '#cluster/world/world.ts';
+import { say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { awaited, decisionFor } from '#view/model/endings.ts';
 import { ownValueOf } from '#view/model/own-value.ts';

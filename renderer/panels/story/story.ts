@@ -2,19 +2,19 @@
  * Turns log rows into the story's entries about requests, elections and decisions. An act has an entry only if there is
  * more to say than the heading of its period does.
  */
-import { breachOf, tellViolations } from '#engine/cluster/violations/telling.ts';
-import { plainText } from '#kit/plain-text.ts';
-import type { Period } from '#check/service/period.ts';
-import { isResumption, sentence, type LogRow } from '#contract/index.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import { createSaves, savedBy } from '#engine/cluster/scheduler/saves.ts';
-import { operationKey, type ChosenWorld, type World } from '#engine/cluster/world/world.ts';
-import { phrase } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { breachOf, tellViolations } from '#cluster/violations/telling.ts';
+import { plainText } from '#protocols/kit/plain-text.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { isResumption, sentence, type LogRow } from '#session/contract/index.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';
+import { operationKey, type ChosenWorld, type World } from '#cluster/world/world.ts';
+import { phrase } from '#protocols/kit/face/claim.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { describeResult, isUserSession } from '#service/operation.ts';
+import { describeResult, isUserSession } from '#protocols/log-service/operation.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { Reader } from '#util/codec.ts';
 import { capital, withDurations } from '#util/format.ts';
@@ -22,10 +22,10 @@ import { breachText } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
 import { fateOf, readable } from '#view/model/words.ts';
-import type { RunPlace } from '#engine/cluster/run.ts';
-import { namedText } from '#kit/named-text.ts';
+import type { RunPlace } from '#cluster/run.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
 import { operationsOf } from '../database/operations.ts';
-import { valueMissedByRead } from '#service/stale-reads.ts';
+import { valueMissedByRead } from '#protocols/log-service/stale-reads.ts';
 import { islandKey, periodIndexOf } from './chapters.ts';
 import { decisionEntries } from './decisions.ts';
 import { discardEntries } from './discards.ts';

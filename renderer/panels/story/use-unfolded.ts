@@ -2,7 +2,7 @@
 import { shallowRef } from 'vue';
 import { useBridge } from '../../run/bridge.ts';
 import { pastOf } from '../../run/past.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
 import type { StoryEntry } from './entries.ts';

@@ -1,8 +1,8 @@
 /** Follows each candidate's requests and their answers, to say who elected it. */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { Candidacy, ElectionReader } from '#kit/face/election.ts';
-import { shortList } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { Candidacy, ElectionReader } from '#protocols/kit/face/election.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
 
 interface Canvass {

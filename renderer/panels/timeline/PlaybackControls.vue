@@ -3,7 +3,7 @@
 import { Pause, Play, Square } from '@lucide/vue';
 import { DropdownMenuRadioGroup, DropdownMenuRadioItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { speeds, type Speed } from '#engine/cluster/events/frames.ts';
+import { speeds, type Speed } from '#cluster/events/frames.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';

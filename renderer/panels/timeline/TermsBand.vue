@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A bar for each leader's term, above the timeline. Overlapping terms use a second lane. */
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,6 +1,6 @@
 /** Places the periods as labelled bands below the timeline's line. Lengths are in CSS pixels. */
-import type { Period } from '#check/service/period.ts';
-import { fitted, textWidth } from '#picture/shapes.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { fitted, textWidth } from '#view/picture/shapes.ts';
 import { trackXOf } from './mark-clusters.ts';
 
 /** The room for the act's mark, before the label. */

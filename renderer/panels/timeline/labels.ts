@@ -1,6 +1,6 @@
 /** Places labels beside timeline marks where they overlap nothing. Lengths are in CSS pixels. */
-import type { TimelineMark } from '#engine/cluster/timeline.ts';
-import { textWidth } from '#picture/shapes.ts';
+import type { TimelineMark } from '#cluster/timeline.ts';
+import { textWidth } from '#view/picture/shapes.ts';
 import type { MarkCluster } from './mark-clusters.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Speed } from '#engine/cluster/events/frames.ts';
+import type { Speed } from '#cluster/events/frames.ts';
 
 export function speedText(speed: Speed): string {
   if (speed === 'max') return 'Max';

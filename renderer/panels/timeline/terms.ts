@@ -3,11 +3,11 @@
  * here. Terms that the window never saw (the run was loaded, or the window was hidden) are inferred from marks, and
  * assumed to end when the leader crashes or another is elected.
  */
-import type { TimelineMark } from '#engine/cluster/timeline.ts';
-import type { Term } from '#engine/cluster/world/world.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+import type { TimelineMark } from '#cluster/timeline.ts';
+import type { Term } from '#cluster/world/world.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
 
 /** One leader's term. `text` is its label: `n2 7.2`, or `n2` if it is known only from a mark. */
 export interface TermSpan {

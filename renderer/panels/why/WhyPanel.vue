@@ -2,7 +2,7 @@
 /** Explains an outcome as numbered reasons. Each jumps to its moment and is highlighted in the diagram. */
 import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
@@ -15,8 +15,8 @@ import { useRun } from '../../stores/run.ts';
 import { useTrace } from '../../stores/trace.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
-import DecisionCard from './DecisionCard.vue';
-import FutureCard from './FutureCard.vue';
+import DecisionCard from '#renderer/features/search/DecisionCard.vue';
+import FutureCard from '#renderer/features/search/FutureCard.vue';
 import ElectionList from './ElectionList.vue';
 import type { Reason } from '#view/model/why/reason.ts';
 import { usePlaces } from '../../stores/places.ts';

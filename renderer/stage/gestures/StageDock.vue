@@ -5,15 +5,15 @@
  */
 import { Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import { memberCountText } from '#view/model/member-texts.ts';
 import { slotWord } from '#view/model/words.ts';
-import { initialsOf } from '#kit/face/initials.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
 
 const props = defineProps<{
   empty: boolean;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The spare server while it is dragged from the dock. The animation loop positions it. */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { initialsOf } from '#kit/face/initials.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
 
 defineProps<{ node: NodeId }>();
 </script>

@@ -1,7 +1,7 @@
 /** A DOM-free state machine for dragging on the stage. */
-import { groupsBehind, tidyIslands } from '#engine/network/bridges.ts';
-import { sameGroups, type Groups } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { groupsBehind, tidyIslands } from '#cluster/network/bridges.ts';
+import { sameGroups, type Groups } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { movedTo } from '#view/model/island-moves.ts';
 import { rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 

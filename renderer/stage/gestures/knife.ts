@@ -1,6 +1,6 @@
 /** Finds the links that a knife stroke crosses. Coordinates are in px. */
-import type { Direction, Groups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { Direction, Groups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { isLinked, type LinkPair } from '#view/model/links.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { LinkPair } from '#view/model/links.ts';
 
 export type StageSubject =

@@ -1,5 +1,5 @@
 import { computed, shallowRef, type Ref } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Drag, DragOutcome } from './drag.ts';

@@ -1,7 +1,7 @@
 import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import { groupsBehind, partnerOf } from '#engine/network/bridges.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { groupsBehind, partnerOf } from '#cluster/network/bridges.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import {
   fitsBin,
   heldNodes,

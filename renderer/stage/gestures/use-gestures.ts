@@ -1,8 +1,8 @@
 /** Turns the pointer and the keys on the stage into drags, cuts, clicks and menus, and carries out what they ask for. */
 import { nextTick, shallowRef, watch, type Ref } from 'vue';
-import { shownIslands } from '#engine/network/bridges.ts';
-import { sameGroups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import { sameGroups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { islandKey } from '#view/stage/layout/layout.ts';
 import { useActions } from '../../actions/actions.ts';

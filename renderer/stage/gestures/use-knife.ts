@@ -1,7 +1,7 @@
 /** The knife tool: pointer strokes that cut links, and the keys that toggle it. */
 import { computed, onMounted, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import type { Direction, Groups } from '#engine/network/topology.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { Direction, Groups } from '#cluster/network/topology.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { cut } from '../../actions/link-actions.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { useRun } from '../../stores/run.ts';

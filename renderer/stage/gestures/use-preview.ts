@@ -1,8 +1,8 @@
 /** Previews a drop: the links that it would cut and heal, and a description. */
 import { computed, type Ref } from 'vue';
-import { shownIslands, tidyIslands } from '#engine/network/bridges.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { shownIslands, tidyIslands } from '#cluster/network/bridges.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { plannedTopology } from '../../actions/partition.ts';
 import { stableList } from '../../lib/stable.ts';
 import { useMembers } from '../../stores/members.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
-import { nodeList } from '#kit/face/listing.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
 import { countTexts } from '#view/model/islands.ts';
 import { captionOf } from '#view/stage/captions.ts';
 import { openMenuOf } from '../gestures/subject.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What a partition or a cut offers: *Heal* on the water, and a write for a leader that is cut off. */
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
@@ -11,7 +11,7 @@ import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useActing } from '../../stores/acting.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 
 const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; heal: Point | null }>();
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '#kit/protocol.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import { blend, DIRECTIONS, outline, shorePath } from '#view/stage/layout/shore.ts';

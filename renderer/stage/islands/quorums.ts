@@ -1,7 +1,7 @@
 /** Chooses the quorums to draw on the stage, and their descriptions. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import {
   describePhase,
   disjointPair,
@@ -9,7 +9,7 @@ import {
   missingFor,
   type Phase,
   type QuorumSystem,
-} from '#kit/votes/quorum.ts';
+} from '#protocols/kit/votes/quorum.ts';
 import { faceIn, reachableVoters } from '#view/model/cluster.ts';
 import { quorumsOf, votersOf, votersUp } from '#view/model/voters.ts';
 import { withoutClient } from '#view/model/words.ts';

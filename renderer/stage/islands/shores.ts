@@ -1,7 +1,7 @@
 /** Tracks the identity of islands as the partition changes, and animates their outlines. */
-import { partnerOf } from '#engine/network/bridges.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { partnerOf } from '#cluster/network/bridges.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import type { Side } from '#view/stage/layout/plate.ts';

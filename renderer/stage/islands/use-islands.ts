@@ -1,6 +1,6 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { Groups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { captionStatus, changeText, pendingChange } from '#view/stage/captions.ts';

@@ -1,5 +1,5 @@
 import { computed, watch } from 'vue';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { stableObject } from '../../lib/stable.ts';
 import { useQuorums } from '../../stores/quorums.ts';
 import { useRun } from '../../stores/run.ts';

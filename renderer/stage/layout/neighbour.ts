@@ -1,4 +1,4 @@
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 
 const ways: Record<string, Point> = {

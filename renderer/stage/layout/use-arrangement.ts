@@ -1,10 +1,10 @@
 /** Recomputes the layout when the islands or the stage's size change, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { CommandPlace } from '#contract/index.ts';
-import { groupsBehind, shownIslands } from '#engine/network/bridges.ts';
-import { sameGroups, type Groups } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { useLesson } from '../../stores/lesson.ts';
+import type { CommandPlace } from '#session/contract/index.ts';
+import { groupsBehind, shownIslands } from '#cluster/network/bridges.ts';
+import { sameGroups, type Groups } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import { useUi } from '../../stores/ui.ts';

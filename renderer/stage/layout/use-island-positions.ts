@@ -2,9 +2,9 @@
  * Remembers island positions per partition, so the stage looks the same after an undo, a seek or a branch switch. The
  * main process saves them in run files; localStorage covers runs without a file.
  */
-import type { StagePlaces } from '#engine/cluster/run-file/stage.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { StagePlaces } from '#cluster/run-file/stage.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';

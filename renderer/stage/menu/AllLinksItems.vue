@@ -3,8 +3,8 @@
 import { Undo2, WavesHorizontal } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import type { LinkOverride } from '#engine/network/settings.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import type { LinkOverride } from '#cluster/network/settings.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { linkOffersOf } from '#view/model/link-offers.ts';
 import { hasOwnSettings } from '#view/model/links.ts';
 import { useRun } from '../../stores/run.ts';

@@ -2,8 +2,8 @@
 import { Network } from '@lucide/vue';
 import { ContextMenuItem } from 'reka-ui';
 import { computed } from 'vue';
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { cutPattern, patternsFor } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import SubMenu from './SubMenu.vue';

@@ -3,8 +3,8 @@
 import { HeartPulse, Undo2 } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { nodeFaults } from '#cluster/network/faults/registry.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { mendFault, setFault } from '../../actions/fault-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { activeFaults } from '#view/model/freeze.ts';

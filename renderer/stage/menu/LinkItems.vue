@@ -2,7 +2,7 @@
 import { ArrowLeft, ArrowRight, Link, SlidersHorizontal, Unlink } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { cut, healLinks } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '#view/model/links.ts';

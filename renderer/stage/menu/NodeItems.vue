@@ -2,7 +2,7 @@
 import { Link, Mail, ScanSearch, Skull, SlidersHorizontal, Timer, Unlink } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { cut, healLinks } from '../../actions/link-actions.ts';

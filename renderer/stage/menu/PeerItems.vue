@@ -2,7 +2,7 @@
 /** A choice among a node's links: a submenu of their other ends, or a plain entry if there is only one. */
 import { ContextMenuItem } from 'reka-ui';
 import type { Component } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import SubMenu from './SubMenu.vue';
 
 defineProps<{ label: string; icon: Component; links: readonly Link[]; danger?: boolean; disabled?: boolean }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The main actions of a tapped node, beside it. */
 import { computed, onUnmounted, useTemplateRef } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { shifted } from '#view/stage/layout/geometry.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import { actionsRect } from '#view/stage/layout/offer.ts';

@@ -2,7 +2,7 @@
 /** A node on the stage: a disc for a server or a square for a client, with a text label (the plate) for its activity. */
 import { Crown, Hourglass, RotateCw, Snowflake } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { isClient } from '#kit/protocol.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';

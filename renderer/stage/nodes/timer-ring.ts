@@ -1,7 +1,7 @@
 /** Chooses the timer to draw as a countdown ring around a node. */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { connected } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { connected } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { leaderOf } from '#view/model/leader.ts';
 
 export interface TimerScene {

@@ -1,7 +1,7 @@
 /** Computes the nodes' cards once per committed frame. An unchanged card keeps its identity. */
 import { computed, shallowRef, watch } from 'vue';
 import { slotInFocus } from '#view/model/slots.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { cardsOf, type Focus, type NodeCard } from '#view/stage/nodes/cards.ts';

@@ -2,8 +2,8 @@
 /** The packet kinds with their counts and costs, and how to read the stage. It stays open while the user works on the stage. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { inRank } from '#kit/face/face.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { inRank } from '#protocols/kit/face/face.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { slotWord } from '#view/model/words.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import { lossCauses } from '#engine/network/packet.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import { lossCauses } from '#cluster/network/packet.ts';
 import { useRun } from '../../stores/run.ts';
 
 const words: Record<LossCause, string> = {

@@ -1,6 +1,6 @@
-import type { Term, World } from '#engine/cluster/world/world.ts';
-import type { AnyProtocol, MessageKind } from '#kit/protocol.ts';
-import { hidesVotes } from '#kit/face/face.ts';
+import type { Term, World } from '#cluster/world/world.ts';
+import type { AnyProtocol, MessageKind } from '#protocols/kit/protocol.ts';
+import { hidesVotes } from '#protocols/kit/face/face.ts';
 import { faceIn } from '#view/model/cluster.ts';
 
 /** Packet categories: agreement, client traffic, and the rest (learning and heartbeats). */

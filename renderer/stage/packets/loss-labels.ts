@@ -1,5 +1,5 @@
 /** Places the cause labels of lost packets where they cover no other text. Sizes are in px. */
-import type { LossCause } from '#engine/cluster/events/events.ts';
+import type { LossCause } from '#cluster/events/events.ts';
 import type { RecentLoss } from '../../run/feed.ts';
 import { isWithin, overlaps, squareAround, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 

@@ -1,8 +1,8 @@
-import { waitText } from '#contract/index.ts';
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import { say, type Statement } from '#kit/face/claim.ts';
-import { slotWord, type Face } from '#kit/face/face.ts';
-import { nameOf, packetLabel, type AnyProtocol } from '#kit/protocol.ts';
+import { waitText } from '#session/contract/index.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import { say, type Statement } from '#protocols/kit/face/claim.ts';
+import { slotWord, type Face } from '#protocols/kit/face/face.ts';
+import { nameOf, packetLabel, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
 import { latencyText, withDurations } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';

@@ -3,14 +3,14 @@
  * are too many, they are drawn on one shared canvas instead.
  */
 import { FINGER_REACH, isTouch } from '../../lib/pointer.ts';
-import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { packetProgress, type PacketWorld, type World } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
 import { CUT_AT, type Lanes } from '#view/stage/layout/flight.ts';
 import { boundingBox, isWithin, squareAround, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
 import { queueEndOf, queueLengths } from '#view/stage/queues.ts';
-import type { PacketInks } from '#picture/inks.ts';
+import type { PacketInks } from '#view/picture/inks.ts';
 import { Sprites } from '../paint/sprites.ts';
 import { ABREAST_GAP, ABREAST_MAX, separatePackets, type Disc, type StationaryPacket } from './separate-packets.ts';
 import { pillBox, pillCentre, type Pill } from './pills.ts';

@@ -2,9 +2,9 @@
  * Picks one packet of each broadcast to carry its label, as a pill. A pill can be as wide as the gap between two discs,
  * so it travels only the stretch of its lane on which it covers nothing. Sizes are in px.
  */
-import { packetProgress, type PacketWorld } from '#engine/cluster/world/world.ts';
-import { isClient } from '#kit/protocol.ts';
-import { textWidth } from '#picture/shapes.ts';
+import { packetProgress, type PacketWorld } from '#cluster/world/world.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import { textWidth } from '#view/picture/shapes.ts';
 import type { Lanes } from '#view/stage/layout/flight.ts';
 import { clamp, overlaps, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import type { Disc } from './separate-packets.ts';

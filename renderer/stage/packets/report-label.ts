@@ -1,8 +1,8 @@
 /** The label of a promise that reports an earlier vote. Such a promise is the reason for phase 1. */
-import { phrase, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
-import type { PhasePromise } from '#kit/face/phases.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { phrase, type Statement } from '#protocols/kit/face/claim.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import type { PhasePromise } from '#protocols/kit/face/phases.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { valueInSentence } from '#view/model/phases.ts';
 
 const VALUE_MAX = 9;

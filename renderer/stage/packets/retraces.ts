@@ -1,6 +1,6 @@
 /** A program's packets arrive before any frame can show them. Copies retrace their paths afterwards, in wall time. */
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
 import type { RecentArrival } from '../../run/feed.ts';
 import type { PacketScene } from './packets.ts';
 

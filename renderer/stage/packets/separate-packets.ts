@@ -1,7 +1,7 @@
 /** Positions paused and held packets without overlap, as near to their true positions as possible. Sizes are in px. */
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Lanes } from '#view/stage/layout/flight.ts';
 import { clamp, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 import { DOT_RADIUS } from '../paint/sprites.ts';

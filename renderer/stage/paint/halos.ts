@@ -1,6 +1,6 @@
 /** Paints the countdown rings of timers and freezes around nodes, on one sticker per node. */
-import type { NodeWorld } from '#engine/cluster/world/world.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { NodeWorld } from '#cluster/world/world.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { freezeOf } from '#view/model/freeze.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';

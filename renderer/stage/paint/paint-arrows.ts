@@ -1,12 +1,12 @@
 /** Draws the packets of an explanation as arrows along their lanes. A lost packet ends in a cross. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { Flight } from '#picture/diagram/trace.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
 import type { Lanes } from '#view/stage/layout/flight.ts';
 import { clamp } from '#view/stage/layout/geometry.ts';
 import type { SvgContext } from '#view/stage/paint/svg-context.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
-import { valueInk } from '#picture/inks.ts';
+import { valueInk } from '#view/picture/inks.ts';
 
 /** An arrow has the colour of the value that it carries, or else of the node `of`, which is 0 if there is none. */
 export interface Arrow extends Pick<Flight, 'carried'> {

@@ -1,5 +1,5 @@
 /** Paints lost packets: a cross at a cut, otherwise fragments with the cause. They fade, or stay while paused. */
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import type { RecentLoss } from '../../run/feed.ts';
 import { placeLossLabels, type LossLabel } from '../packets/loss-labels.ts';
 import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '#view/stage/layout/flight.ts';

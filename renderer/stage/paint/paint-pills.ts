@@ -1,9 +1,9 @@
 /** Paints each pill once on a sticker, which the compositor then moves. */
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import type { MessageKind } from '#kit/protocol.ts';
-import { isHollow } from '#picture/signs.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
+import { isHollow } from '#view/picture/signs.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
-import { solidOf } from '#picture/value-palette.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import { DRIFT_MS, type PacketScene } from '../packets/packets.ts';
 import { PILL, pillCentre, type Pill } from '../packets/pills.ts';
 import { Sticker } from './sticker.ts';

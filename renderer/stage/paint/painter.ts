@@ -3,10 +3,10 @@
  * small canvases that the compositor moves and fades. One large canvas would instead be copied and blended whole on
  * every frame.
  */
-import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
-import { shownIslands } from '#engine/network/bridges.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import type { MessageKind, NodeId } from '#kit/protocol.ts';
+import { packetProgress, type PacketWorld, type World } from '#cluster/world/world.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
 import { SvgContext } from '#view/stage/paint/svg-context.ts';
 import { Lanes } from '#view/stage/layout/flight.ts';
 import { squareAround, type Point } from '#view/stage/layout/geometry.ts';
@@ -22,7 +22,7 @@ import { LinkPainter, type LinkScene } from '#view/stage/paint/paint-links.ts';
 import { paintThreads, type VoteLine } from '#view/stage/paint/paint-threads.ts';
 import { paintArrows, type Arrow } from './paint-arrows.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
-import type { PacketInks } from '#picture/inks.ts';
+import type { PacketInks } from '#view/picture/inks.ts';
 import { Pulses, type PulseScene } from './pulses.ts';
 import type { OccupiedAreas } from './occupied-areas.ts';
 import type { NextFrameDelay } from '../motion/use-loop.ts';

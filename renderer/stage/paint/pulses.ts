@@ -1,6 +1,6 @@
 /** Expanding rings that mark a packet's arrival or a decision at a node. Each is painted once, then animated. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { RecentArrival } from '../../run/feed.ts';
 import { enclosingRadius } from './halos.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';

@@ -1,8 +1,8 @@
 /** Sprite sheets of packets, drawn once off screen and then copied. */
 import type { Palette } from '#view/stage/paint/palette.ts';
-import type { MessageKind } from '#kit/protocol.ts';
-import { isHollow, shapePath } from '#picture/signs.ts';
-import { solidOf } from '#picture/value-palette.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
+import { isHollow, shapePath } from '#view/picture/signs.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 
 /** `duplicate` is a copy made by the network; `dot` is used in crowds. */
 type SpriteVariant = 'plain' | 'duplicate' | 'dot';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, shallowRef, triggerRef } from 'vue';
-import type { Groups } from '#engine/network/topology.ts';
+import type { Groups } from '#cluster/network/topology.ts';
 import type { RegionStatus } from '#view/model/regions.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeList } from '#kit/face/listing.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
 import { regionLabel, roundTripsText, type RegionStatus } from '#view/model/regions.ts';
 import { tintOf } from '#view/stage/regions.ts';
 import ActionButton from '../../components/ActionButton.vue';

@@ -2,7 +2,7 @@
 /** By hand: the current step's arrows, and at each node the count that opens its waiting messages. */
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { StepPicture } from '#view/stage/step/picture.ts';
 import { drawArrows } from '#view/stage/svg/draw-step.ts';
 import SvgLayers from '../../panels/rows/SvgLayers.vue';

@@ -1,4 +1,4 @@
-import { say } from '#kit/face/claim.ts';
+import { say } from '../kit/face/claim.ts';
 import type {
   SlotAttempt,
   FaceCluster,
@@ -8,11 +8,11 @@ import type {
   IslandStatus,
   FaceServer,
   ReplyTally,
-} from '#kit/face/face.ts';
-import { headCount, tallied } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+} from '../kit/face/face.ts';
+import { headCount, tallied } from '../kit/face/phrases.ts';
+import { nameOf, type NodeId, type SlotView } from '../kit/protocol.ts';
+import { majorityOf } from '../kit/votes/quorum.ts';
+import type { Rank } from '../kit/votes/rank.ts';
 
 /**
  * Returns formatters for terms or epochs, which are plain numbers.

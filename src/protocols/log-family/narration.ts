@@ -1,8 +1,8 @@
 /** The clauses that the logs of Raft and ZAB share. */
-import { nodeList } from '#kit/face/listing.ts';
-import { effectsOf, type NodeStep, type RoleState } from '#kit/face/narrator.ts';
-import type { ReplicaView } from '#kit/protocol.ts';
-import { decisionClauses, type SlotNouns } from '#service/narration.ts';
+import { nodeList } from '../kit/face/listing.ts';
+import { effectsOf, type NodeStep, type RoleState } from '../kit/face/narrator.ts';
+import type { ReplicaView } from '../kit/protocol.ts';
+import { decisionClauses, type SlotNouns } from '../log-service/narration.ts';
 
 /** The line of state for a server's log. A server that is down has forgotten what is committed. */
 export function logState({ highest, applied }: ReplicaView, up: boolean, [one]: SlotNouns): RoleState {

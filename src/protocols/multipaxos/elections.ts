@@ -1,4 +1,4 @@
-import type { Candidacy, CandidateInput, ElectionReader } from '#kit/face/election.ts';
+import type { Candidacy, CandidateInput, ElectionReader } from '../kit/face/election.ts';
 import { compareBallots, formatBallot, sameBallot } from '../paxos-family/ballot.ts';
 import { phaseOneWords, promisedHigher } from '../paxos-family/face/phase-one.ts';
 import type { PaxosReplica } from '../paxos-family/view.ts';

@@ -1,11 +1,11 @@
-import type { FaceCluster, ElectionStatus, Face, LabelledValue, FaceHeadline, FaceServer } from '#kit/face/face.ts';
-import type { Bid } from '#kit/face/chance.ts';
-import { say } from '#kit/face/claim.ts';
-import { haveStatus, isBeaten, leads, tallied } from '#kit/face/phrases.ts';
-import { nameOf, type ReplicaView } from '#kit/protocol.ts';
+import type { FaceCluster, ElectionStatus, Face, LabelledValue, FaceHeadline, FaceServer } from '../kit/face/face.ts';
+import type { Bid } from '../kit/face/chance.ts';
+import { say } from '../kit/face/claim.ts';
+import { haveStatus, isBeaten, leads, tallied } from '../kit/face/phrases.ts';
+import { nameOf, type ReplicaView } from '../kit/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
-import { commandOfClient } from '#service/command.ts';
-import { leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
+import { commandOfClient } from '../log-service/command.ts';
+import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDuel } from '../paxos-family/face/now.ts';

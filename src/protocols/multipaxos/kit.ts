@@ -1,4 +1,4 @@
-import type { Kit } from '#kit/kit.ts';
+import type { Kit } from '../kit/kit.ts';
 import { multipaxosFace } from './face.ts';
 import { multipaxosNarrator } from './narrator.ts';
 import { multipaxosGiven } from './given/given.ts';

@@ -13,9 +13,9 @@ import {
   type Narrator,
   type NodeStep,
   type Wording,
-} from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+} from '../kit/face/narrator.ts';
+import { namedText } from '../kit/named-text.ts';
+import { nameOf, type NodeId } from '../kit/protocol.ts';
 import {
   decisionClauses,
   entriesText,
@@ -23,7 +23,7 @@ import {
   replyClauses,
   serviceInput,
   serviceSends,
-} from '#service/narration.ts';
+} from '../log-service/narration.ts';
 import { formatBallot, type Ballot } from '../paxos-family/ballot.ts';
 import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosReplica } from '../paxos-family/view.ts';

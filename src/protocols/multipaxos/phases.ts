@@ -1,5 +1,5 @@
-import type { PhaseReader } from '#kit/face/phases.ts';
-import { textOf } from '#service/command.ts';
+import type { PhaseReader } from '../kit/face/phases.ts';
+import { textOf } from '../log-service/command.ts';
 import type { MultiPaxosMessage } from './machine/messages.ts';
 
 export const phases: PhaseReader<MultiPaxosMessage> = {

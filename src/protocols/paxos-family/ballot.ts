@@ -9,4 +9,4 @@ export {
   NO_RANK as NO_BALLOT,
   sameRank as sameBallot,
   type Rank as Ballot,
-} from '#kit/votes/rank.ts';
+} from '../kit/votes/rank.ts';

@@ -1,4 +1,4 @@
-import type { BrokenRules } from '#kit/mutants/mutant.ts';
+import type { BrokenRules } from '../kit/mutants/mutant.ts';
 
 /** The rules that the mutants of Paxos and Multi-Paxos break. */
 export const ballotRules: BrokenRules = [

@@ -1,5 +1,5 @@
 /** The clauses that the logs of Paxos and Multi-Paxos share. */
-import { alike, has, type Heard, type Wording } from '#kit/face/narrator.ts';
+import { alike, has, type Heard, type Wording } from '../kit/face/narrator.ts';
 import { formatBallot, type Ballot } from './ballot.ts';
 
 type Refusal = { readonly ballot: Ballot; readonly promised: Ballot };

@@ -1,6 +1,6 @@
 /** Draws safe quorum systems for the fuzzer: every phase-1 quorum intersects every phase-2 quorum. */
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '../kit/protocol.ts';
+import type { QuorumSystem } from '../kit/votes/quorum.ts';
 import { nextInteger, nextItem, type Random } from '#util/random.ts';
 
 const WEIGHT_MAX = 3;

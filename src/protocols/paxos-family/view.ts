@@ -1,5 +1,5 @@
 import type { Ballot } from './ballot.ts';
-import type { NodeId, ReplicaView, SlotView } from '#kit/protocol.ts';
+import type { NodeId, ReplicaView, SlotView } from '../kit/protocol.ts';
 
 /** A node may hold any set of roles (*Paxos Made Simple*, section 2.1). */
 export type PaxosRole = 'proposer' | 'acceptor' | 'learner';

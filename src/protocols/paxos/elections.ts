@@ -1,4 +1,4 @@
-import type { ElectionReader } from '#kit/face/election.ts';
+import type { ElectionReader } from '../kit/face/election.ts';
 import { compareBallots, sameBallot } from '../paxos-family/ballot.ts';
 import { phaseOneWords, promisedHigher } from '../paxos-family/face/phase-one.ts';
 import type { PaxosSlot } from '../paxos-family/view.ts';

@@ -1,4 +1,4 @@
-import type { Face } from '#kit/face/face.ts';
+import type { Face } from '../kit/face/face.ts';
 import { attemptOf, preparingBids } from '../paxos-family/face/attempts.ts';
 import { instanceFace, slotMeaning } from '../paxos-family/face/instance.ts';
 import { islandOf } from '../paxos-family/face/island.ts';

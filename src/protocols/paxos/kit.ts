@@ -1,4 +1,4 @@
-import type { Kit } from '#kit/kit.ts';
+import type { Kit } from '../kit/kit.ts';
 import { paxosFace } from './face.ts';
 import { paxosNarrator } from './narrator.ts';
 import { paxosGiven } from './given/given.ts';

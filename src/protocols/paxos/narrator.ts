@@ -1,5 +1,5 @@
 /** The log of a Paxos node, in the words of *Paxos Made Simple*. */
-import { listText, nodeList } from '#kit/face/listing.ts';
+import { listText, nodeList } from '../kit/face/listing.ts';
 import {
   alike,
   effectsOf,
@@ -11,9 +11,9 @@ import {
   type Narrator,
   type NodeStep,
   type Wording,
-} from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import type { NodeView } from '#kit/protocol.ts';
+} from '../kit/face/narrator.ts';
+import { namedText } from '../kit/named-text.ts';
+import type { NodeView } from '../kit/protocol.ts';
 import { formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
 import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';

@@ -1,4 +1,4 @@
-import type { PhaseReader } from '#kit/face/phases.ts';
+import type { PhaseReader } from '../kit/face/phases.ts';
 import { isBallot } from '../paxos-family/ballot.ts';
 import type { PaxosRequest } from './machine/config.ts';
 import type { PaxosMessage } from './machine/messages.ts';

@@ -2,11 +2,16 @@
  * A lin-kv client. Programs do not deduplicate requests, so it never sends one twice: after a timeout it gives the
  * operation up, and continues in a new session of the history.
  */
-import { CLIENT_FIRST, nameOf, type Input, type Json, type NodeId, type NodeView } from '#kit/protocol.ts';
-import { replyWith } from '#kit/reply.ts';
-import { samplePause } from '#service/client/load.ts';
-import { describeOperation, describeResult, USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '#service/operation.ts';
-import type { ObservedResult } from '#service/operation.ts';
+import { CLIENT_FIRST, nameOf, type Input, type Json, type NodeId, type NodeView } from '../kit/protocol.ts';
+import { replyWith } from '../kit/reply.ts';
+import { samplePause } from '../log-service/client/load.ts';
+import {
+  describeOperation,
+  describeResult,
+  USER_SESSION_FIRST,
+  SESSIONS_PER_INCARNATION,
+} from '../log-service/operation.ts';
+import type { ObservedResult } from '../log-service/operation.ts';
 import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import type { ProgramConfig } from './config.ts';
 import { excerpt, type JsonFields } from './json-text.ts';

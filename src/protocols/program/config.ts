@@ -1,9 +1,9 @@
-import { DURATION, type Declarations } from '#kit/config/declaration.ts';
-import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
-import { integerField, oneOfField } from '#kit/fields.ts';
-import { NODES_MAX, ProtocolError, type NodeId } from '#kit/protocol.ts';
-import { checkText } from '#service/check.ts';
-import { loadSettings } from '#service/client/config.ts';
+import { DURATION, type Declarations } from '../kit/config/declaration.ts';
+import { defineSettings, type ConfigOf } from '../kit/config/table.ts';
+import { integerField, oneOfField } from '../kit/fields.ts';
+import { NODES_MAX, ProtocolError, type NodeId } from '../kit/protocol.ts';
+import { checkText } from '../log-service/check.ts';
+import { loadSettings } from '../log-service/client/config.ts';
 
 export const PROGRAM = 'program';
 /** A program that decides values, in place of serving a store. */

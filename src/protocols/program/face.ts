@@ -1,7 +1,7 @@
 /**
  * The face of a user's program. Its rules are unknown, so captions describe only the network and the program's reports.
  */
-import { phrase, say } from '#kit/face/claim.ts';
+import { phrase, say } from '../kit/face/claim.ts';
 import {
   withoutRanks,
   type FaceCluster,
@@ -9,12 +9,12 @@ import {
   type LabelledValue,
   type FaceHeadline,
   type IslandStatus,
-} from '#kit/face/face.ts';
-import { haveStatus, headCount, shortList } from '#kit/face/phrases.ts';
-import { isClient, nameOf, type NodeId, type ReplicaView } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { leadersIn, progressFact } from '#service/log-face.ts';
+} from '../kit/face/face.ts';
+import { haveStatus, headCount, shortList } from '../kit/face/phrases.ts';
+import { isClient, nameOf, type NodeId, type ReplicaView } from '../kit/protocol.ts';
+import { majorityOf } from '../kit/votes/quorum.ts';
+import type { Rank } from '../kit/votes/rank.ts';
+import { leadersIn, progressFact } from '../log-service/log-face.ts';
 import { entryCells } from '../log-family/face.ts';
 import { readableEntry } from './lin-kv.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';

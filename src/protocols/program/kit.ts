@@ -1,4 +1,4 @@
-import type { Kit } from '#kit/kit.ts';
+import type { Kit } from '../kit/kit.ts';
 import { programFace } from './face.ts';
 import { program } from './machine.ts';
 import { programNarrator } from './narrator.ts';

@@ -1,6 +1,6 @@
 /** What the fuzzer reads in a program's labels, and how its findings tell them. */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nameOf, type NodeId } from '../kit/protocol.ts';
+import { majorityOf } from '../kit/votes/quorum.ts';
 import { plural } from '#util/plural.ts';
 import { ballotKey, ballotText } from './labels/ballot.ts';
 import { instanceText, labelIn, quotedValue, type BallotLabel, type LabelAt } from './labels/label.ts';

@@ -1,7 +1,7 @@
-import { show } from '#kit/fields.ts';
-import { ProtocolError } from '#kit/protocol.ts';
-import { checkOperation } from '#service/check.ts';
-import type { ObservedResult, Operation } from '#service/operation.ts';
+import { show } from '../kit/fields.ts';
+import { ProtocolError } from '../kit/protocol.ts';
+import { checkOperation } from '../log-service/check.ts';
+import type { ObservedResult, Operation } from '../log-service/operation.ts';
 import { excerpt, isObject, membersOf, parsed, valueText, type JsonFields } from './json-text.ts';
 
 /** Keys and values are whole numbers, written as text. */

@@ -2,11 +2,11 @@
  * Adapts a user's program to a protocol: simulated servers relay to its processes, and clients send lin-kv requests
  * (docs/guide/own-nodes.md).
  */
-import { configuredBy } from '#kit/config/describe.ts';
-import { objectField, oneOfField } from '#kit/fields.ts';
-import { isClient, nameOf, type Input, type Json, type Protocol } from '#kit/protocol.ts';
-import { replyWith } from '#kit/reply.ts';
-import { describeLogRequest, serverField } from '#service/log-request.ts';
+import { configuredBy } from '../kit/config/describe.ts';
+import { objectField, oneOfField } from '../kit/fields.ts';
+import { isClient, nameOf, type Input, type Json, type Protocol } from '../kit/protocol.ts';
+import { replyWith } from '../kit/reply.ts';
+import { describeLogRequest, serverField } from '../log-service/log-request.ts';
 import { assert } from '#util/assert.ts';
 import { forkClient, initClient, memoryOfClient, NEXT, stepClient, TIMEOUT, viewClient } from './client.ts';
 import type { ProgramClientState, ProgramRequest } from './client.ts';

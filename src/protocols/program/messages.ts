@@ -1,4 +1,4 @@
-import type { Effect, MessageKind } from '#kit/protocol.ts';
+import type { Effect, MessageKind } from '../kit/protocol.ts';
 import type { Reader, Writer } from '#util/codec.ts';
 import type { BallotLabel } from './labels/label.ts';
 

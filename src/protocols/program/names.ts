@@ -1,4 +1,4 @@
-import { CLIENT_FIRST, CLIENTS_MAX, isClient, type NodeId, type NodeSetup } from '#kit/protocol.ts';
+import { CLIENT_FIRST, CLIENTS_MAX, isClient, type NodeId, type NodeSetup } from '../kit/protocol.ts';
 import { PROGRAM, type ProgramConfig } from './config.ts';
 
 export type Setup = NodeSetup<ProgramConfig>;

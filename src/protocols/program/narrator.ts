@@ -1,5 +1,5 @@
 /** The log of a user's program, from its messages, saves and reports. Only labels say what they mean. */
-import { listText } from '#kit/face/listing.ts';
+import { listText } from '../kit/face/listing.ts';
 import {
   alike,
   effectsOf,
@@ -8,7 +8,7 @@ import {
   type Narrator,
   type NodeStep,
   type Wording,
-} from '#kit/face/narrator.ts';
+} from '../kit/face/narrator.ts';
 import { excerpt } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import { OUTPUT_TIMER, OWN_TIMER } from './server-state.ts';

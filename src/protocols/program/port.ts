@@ -1,5 +1,5 @@
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { Violation } from '../kit/proofs/checker.ts';
+import type { NodeId } from '../kit/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
 import { createFacts, forkFacts, type ReportFacts } from './checks/facts.ts';
 import { createServices, forkServices, type Services } from './services.ts';

@@ -1,5 +1,5 @@
-import { ENGINE_REPORT_CHECKS, ENGINE_LABELS } from '#kit/engine.ts';
-import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { ENGINE_REPORT_CHECKS, ENGINE_LABELS } from '../kit/engine.ts';
+import { isClient, TEXT_LENGTH_MAX, type NodeId } from '../kit/protocol.ts';
 import { reportedProtocols } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, type JsonFields } from './json-text.ts';
 import {

@@ -1,5 +1,5 @@
-import type { Proofs } from '#kit/proofs/proofs.ts';
-import { oneDecision } from '#kit/rules/proofs.ts';
+import type { Proofs } from '../kit/proofs/proofs.ts';
+import { oneDecision } from '../kit/rules/proofs.ts';
 import { reportChecks } from './checks/unchecked.ts';
 import { labelChecker } from './labels/checks.ts';
 import { decisionChecks, labelChecks } from './labels/unchecked.ts';

@@ -1,7 +1,7 @@
 /** A program's reports of its role, term, log and commit index. checks/invariants.ts compares them. */
-import { ENGINE_REPORT_CHECKS, ENGINE_REPORTED_SNAPSHOTS } from '#kit/engine.ts';
-import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+import { ENGINE_REPORT_CHECKS, ENGINE_REPORTED_SNAPSHOTS } from '../kit/engine.ts';
+import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '../kit/protocol.ts';
+import type { Rank } from '../kit/votes/rank.ts';
 import { clearPaged, createPaged, deletePaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import type { ReportedState, ReportFacts } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, partsOf, valueText, type JsonFields } from './json-text.ts';

@@ -1,5 +1,5 @@
 /** The state of a puppet: the simulated server that represents one process of a program. */
-import type { Json, NodeView } from '#kit/protocol.ts';
+import type { Json, NodeView } from '../kit/protocol.ts';
 import { forkPaged } from '#util/paged.ts';
 import type { ProgramMessage } from './messages.ts';
 import { serverName, type Setup } from './names.ts';

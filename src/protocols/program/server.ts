@@ -2,8 +2,8 @@
  * The steps of a server that represents a program's process: each input becomes a line for the program, and its output
  * becomes effects.
  */
-import { ENGINE_LAB_RULES } from '#kit/engine.ts';
-import { isClient, type Input, type Saved } from '#kit/protocol.ts';
+import { ENGINE_LAB_RULES } from '../kit/engine.ts';
+import { isClient, type Input, type Saved } from '../kit/protocol.ts';
 import { checkReport } from './checks/invariants.ts';
 import { checkTerm } from './checks/terms.ts';
 import { excerpt, objectText, parsed, partsOf } from './json-text.ts';

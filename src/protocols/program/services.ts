@@ -1,5 +1,5 @@
 /** Maelstrom's services, as seeded data. A program calls them like any other node. */
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '../kit/protocol.ts';
 import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import { canonical, membersOf, objectText } from './json-text.ts';

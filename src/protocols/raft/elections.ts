@@ -1,5 +1,5 @@
-import type { VoteContext, ElectionReader, RefusalRule } from '#kit/face/election.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { VoteContext, ElectionReader, RefusalRule } from '../kit/face/election.ts';
+import { nameOf } from '../kit/protocol.ts';
 import type { PreVote, RaftMessage } from './machine/messages.ts';
 import type { RaftReplica } from './machine/view.ts';
 

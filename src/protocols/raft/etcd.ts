@@ -1,5 +1,5 @@
 /** etcd 3.5. Its limits are those of `Config.Validate` in server/embed/config.go. */
-import type { RealSystem, SystemObjection } from '#kit/system.ts';
+import type { RealSystem, SystemObjection } from '../kit/system.ts';
 import type { RaftConfig } from './machine/config.ts';
 
 const MS = 1000;

@@ -9,16 +9,16 @@ import {
   type FaceHeadline,
   type IslandStatus,
   type FaceServer,
-} from '#kit/face/face.ts';
-import type { Bid } from '#kit/face/chance.ts';
-import { joined, phrase, say } from '#kit/face/claim.ts';
-import { haveStatus, isBeaten, leads, nodesWithStatus, sharesText, tallied } from '#kit/face/phrases.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { nameOf, type NodeId, type ReplicaView, type SlotView } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import { tallyIn } from '#service/members/joint.ts';
-import { commandOfClient } from '#service/command.ts';
-import { leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
+} from '../kit/face/face.ts';
+import type { Bid } from '../kit/face/chance.ts';
+import { joined, phrase, say } from '../kit/face/claim.ts';
+import { haveStatus, isBeaten, leads, nodesWithStatus, sharesText, tallied } from '../kit/face/phrases.ts';
+import type { Rank } from '../kit/votes/rank.ts';
+import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
+import { majorityOf } from '../kit/votes/quorum.ts';
+import { tallyIn } from '../log-service/members/joint.ts';
+import { commandOfClient } from '../log-service/command.ts';
+import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import {
   entryCells,
   logFaceDefaults,

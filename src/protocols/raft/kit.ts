@@ -1,4 +1,4 @@
-import type { Kit } from '#kit/kit.ts';
+import type { Kit } from '../kit/kit.ts';
 import { raftFace } from './face.ts';
 import { raftNarrator } from './narrator.ts';
 import { raftGiven } from './given/given.ts';

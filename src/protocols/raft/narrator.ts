@@ -14,9 +14,9 @@ import {
   type NodeStep,
   type Recall,
   type Wording,
-} from '#kit/face/narrator.ts';
-import { nameOf, type NodeView } from '#kit/protocol.ts';
-import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+} from '../kit/face/narrator.ts';
+import { nameOf, type NodeView } from '../kit/protocol.ts';
+import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '../log-service/narration.ts';
 import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Append, PreVote, RaftMessage, Refuse } from './machine/messages.ts';
 import { readRecord, TERM } from './machine/records.ts';

@@ -9,12 +9,12 @@ import {
   type SlotOutcome,
   type SlotPacket,
   type PendingProposal,
-} from '#kit/face/face.ts';
-import { joined, phrase, say, type MissingVote, type Statement } from '#kit/face/claim.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { haveStatus, headCount } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
-import { namesOf } from '#kit/rules/rules.ts';
+} from '../kit/face/face.ts';
+import { joined, phrase, say, type MissingVote, type Statement } from '../kit/face/claim.ts';
+import { nodeList } from '../kit/face/listing.ts';
+import { haveStatus, headCount } from '../kit/face/phrases.ts';
+import { nameOf, type NodeId, type SlotView } from '../kit/protocol.ts';
+import { namesOf } from '../kit/rules/rules.ts';
 import { rules, waitText, type TwoPhaseMessage, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;

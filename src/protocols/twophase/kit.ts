@@ -1,6 +1,6 @@
 /** The kit of two-phase commit, with one mutant. */
-import type { Kit } from '#kit/kit.ts';
-import { tampered } from '#kit/mutants/mutant.ts';
+import type { Kit } from '../kit/kit.ts';
+import { tampered } from '../kit/mutants/mutant.ts';
 import { twophaseFace } from './face.ts';
 import { twophaseNarrator } from './narrator.ts';
 import { twophase } from './machine.ts';

@@ -5,11 +5,11 @@
  */
 import { assert } from '#util/assert.ts';
 import { nextFloat, nextInteger } from '#util/random.ts';
-import { between } from '#kit/config/sample.ts';
-import { defineSettings } from '#kit/config/table.ts';
-import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '#kit/protocol.ts';
-import { namesOf, protocolFromRules, type Rules } from '#kit/rules/rules.ts';
-import type { Turn } from '#kit/rules/turn.ts';
+import { between } from '../kit/config/sample.ts';
+import { defineSettings } from '../kit/config/table.ts';
+import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '../kit/protocol.ts';
+import { namesOf, protocolFromRules, type Rules } from '../kit/rules/rules.ts';
+import type { Turn } from '../kit/rules/turn.ts';
 
 type Outcome = 'commit' | 'abort';
 

@@ -8,8 +8,8 @@ import {
   type Narrator,
   type NodeStep,
   type Wording,
-} from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
+} from '../kit/face/narrator.ts';
+import { namedText } from '../kit/named-text.ts';
 import type { TwoPhaseMessage, TwoPhaseTransaction } from './machine.ts';
 
 type Step = NodeStep<TwoPhaseMessage>;

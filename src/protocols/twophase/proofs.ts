@@ -1,9 +1,9 @@
 /** The checks and fuzz settings of two-phase commit. */
-import type { Proofs } from '#kit/proofs/proofs.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { releasedSamplers } from '#kit/config/sample.ts';
-import { oneDecision, outlookOf } from '#kit/rules/proofs.ts';
-import type { RulesConfig } from '#kit/rules/rules.ts';
+import type { Proofs } from '../kit/proofs/proofs.ts';
+import type { NodeId } from '../kit/protocol.ts';
+import { releasedSamplers } from '../kit/config/sample.ts';
+import { oneDecision, outlookOf } from '../kit/rules/proofs.ts';
+import type { RulesConfig } from '../kit/rules/rules.ts';
 import { rules, settings } from './machine.ts';
 
 export const twophaseProofs: Proofs = {

@@ -1,4 +1,4 @@
-import type { Face } from '#kit/face/face.ts';
+import type { Face } from '../kit/face/face.ts';
 
 export const breaches: Face['breaches'] = {
   Agreement: {

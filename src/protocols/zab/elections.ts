@@ -1,5 +1,5 @@
-import type { ElectionReader, VoteRefusal } from '#kit/face/election.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { ElectionReader, VoteRefusal } from '../kit/face/election.ts';
+import { nameOf } from '../kit/protocol.ts';
 import type { Vote, ZabMessage } from './machine/messages.ts';
 import type { ZabReplica } from './machine/view.ts';
 import { beats, isAhead } from './machine/zxid.ts';

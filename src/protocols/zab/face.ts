@@ -9,13 +9,13 @@ import {
   type FaceHeadline,
   type IslandStatus,
   type FaceServer,
-} from '#kit/face/face.ts';
-import { say } from '#kit/face/claim.ts';
-import { leads, nodesWithStatus } from '#kit/face/phrases.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { nameOf, type NodeId, type ReplicaView, type SlotView } from '#kit/protocol.ts';
-import { commandOfClient } from '#service/command.ts';
-import { leaderHeadline, leadersIn, progressFact } from '#service/log-face.ts';
+} from '../kit/face/face.ts';
+import { say } from '../kit/face/claim.ts';
+import { leads, nodesWithStatus } from '../kit/face/phrases.ts';
+import type { Rank } from '../kit/votes/rank.ts';
+import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
+import { commandOfClient } from '../log-service/command.ts';
+import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import {
   entryCells,
   logFaceDefaults,

@@ -1,4 +1,4 @@
-import type { Kit } from '#kit/kit.ts';
+import type { Kit } from '../kit/kit.ts';
 import { zabFace } from './face.ts';
 import { zabNarrator } from './narrator.ts';
 import { corrections } from './machine/legacy.ts';

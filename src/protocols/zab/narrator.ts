@@ -13,10 +13,10 @@ import {
   type Narrator,
   type NodeStep,
   type Wording,
-} from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '#service/narration.ts';
+} from '../kit/face/narrator.ts';
+import { namedText } from '../kit/named-text.ts';
+import { nameOf } from '../kit/protocol.ts';
+import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '../log-service/narration.ts';
 import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Choice, Vote, ZabMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';

@@ -1,4 +1,4 @@
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '../kit/protocol.ts';
 import type { ZabMessage } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 

@@ -1,5 +1,5 @@
 /** ZooKeeper 3.8 with zoo_sample.cfg. Its leader pings twice a tick, and its limits are whole numbers of ticks. */
-import type { RealSystem, SystemObjection } from '#kit/system.ts';
+import type { RealSystem, SystemObjection } from '../kit/system.ts';
 import type { ZabConfig } from './machine/config.ts';
 
 const MS = 1000;

@@ -1,6 +1,6 @@
 /** Finds a condition that nobody in the cluster can bring about, whatever the protocol does. */
-import type { Pattern } from '#engine/cluster/script/patterns.ts';
-import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import type { Pattern } from '#cluster/script/patterns.ts';
+import { isClient, nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { isProgram } from '#protocols/program/config.ts';
 import { plural } from '#util/plural.ts';

@@ -2,22 +2,22 @@
  * Follows what a run gives a `never` or an `at most` to judge. Only events count: a command that was skipped or never ran
  * proposes nothing. That a correct protocol cannot break an expectation is no lack of evidence.
  */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { namesOperation } from '#engine/cluster/script/named-value.ts';
-import type { ObservedRun } from '#engine/cluster/script/observer-state.ts';
-import type { Pattern } from '#engine/cluster/script/patterns.ts';
-import { looksSame } from '#engine/cluster/world/same-text.ts';
-import { isClient, nameOf, type AnyProtocol, type NodeId, type Saved } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { namesOperation } from '#cluster/script/named-value.ts';
+import type { ObservedRun } from '#cluster/script/observer-state.ts';
+import type { Pattern } from '#cluster/script/patterns.ts';
+import { looksSame } from '#cluster/world/same-text.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
-import { sortOf, textOf, textOfOperation } from '#service/command.ts';
-import type { Operation } from '#service/operation.ts';
-import { parseValue } from '#service/text.ts';
+import { sortOf, textOf, textOfOperation } from '#protocols/log-service/command.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
+import { parseValue } from '#protocols/log-service/text.ts';
 import { plural } from '#util/plural.ts';
 import { nodesNamedIn, type Expectation } from '../expectations.ts';
 import { whyNobodyCan } from './actors.ts';
-import { NOTHING_ANSWERED } from '#check/linearizability/answered.ts';
+import { NOTHING_ANSWERED } from '#cluster/checks/linearizability/answered.ts';
 import { FIXED_RESULT, proposalIn, whyUnproposed, whyUnwritten } from './values.ts';
-import { labelledBy } from '#engine/cluster/world/votes.ts';
+import { labelledBy } from '#cluster/world/votes.ts';
 
 const SUGGESTIONS_MAX = 100;
 

@@ -1,5 +1,5 @@
 /** Decides whether an expected violation explains a history that is not linearizable. */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations.ts';
 import type { HistoryJudge } from './history-verdict.ts';
 

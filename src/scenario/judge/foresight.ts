@@ -2,11 +2,11 @@
  * Finds the lack of evidence that a file shows before it is played, so that a slip is reported at once and with its line.
  * This is only advice: the user may still supply what is missing, and the run decides the verdict.
  */
-import { looksSame } from '#engine/cluster/world/same-text.ts';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import { looksSame } from '#cluster/world/same-text.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { sortOf } from '#service/command.ts';
-import { parseValue } from '#service/text.ts';
+import { sortOf } from '#protocols/log-service/command.ts';
+import { parseValue } from '#protocols/log-service/text.ts';
 import { nodesNamedIn, type Expectation } from '../expectations.ts';
 import type { Scenario } from '../schema.ts';
 import { whyNobodyCan } from './actors.ts';

@@ -5,10 +5,10 @@ import {
   NOTHING_ANSWERED,
   type AnswerCounts,
   type HistoryEvidence,
-} from '#check/linearizability/answered.ts';
-import { checkHistory, type LinearizabilityVerdict } from '#check/linearizability/check.ts';
-import { CALLS_MAX, historyBefore, HistoryRecorder, type Call } from '#check/linearizability/history.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
+} from '#cluster/checks/linearizability/answered.ts';
+import { checkHistory, type LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
+import { CALLS_MAX, historyBefore, HistoryRecorder, type Call } from '#cluster/checks/linearizability/history.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import { plural } from '#util/plural.ts';
 
 export { NOTHING_ANSWERED };

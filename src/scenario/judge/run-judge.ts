@@ -2,11 +2,11 @@
  * The verdict on a run, for `run`, `replay`, `compare`, the library, lessons and challenges: its expectations, its history,
  * and what it left untested. With `--strict`, any warning fails the run.
  */
-import { LINEARIZABILITY } from '#check/linearizability/check.ts';
-import { CALLS_MAX } from '#check/linearizability/history.ts';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import type { ExpectationState } from '#engine/cluster/timeline.ts';
+import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
+import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { ExpectationState } from '#cluster/timeline.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ExpectationJudge, type Expected } from '../expect.ts';

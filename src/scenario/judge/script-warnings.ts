@@ -1,9 +1,9 @@
 /** Collects the parts of a scenario, other than its expectations, that had no effect on a run. */
-import type { RunEvent } from '#engine/cluster/events/events.ts';
-import { afterEvent, placeText, type StepHistory } from '#engine/cluster/place.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { namedText } from '#kit/named-text.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { afterEvent, placeText, type StepHistory } from '#cluster/place.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { timeText } from '../quantity.ts';
 import type { UnrunCommands } from '../waiting.ts';
 

@@ -1,6 +1,6 @@
 /** Relates the value that an expectation names to what must be proposed or written for it. */
-import type { AnyProtocol } from '#kit/protocol.ts';
-import { isOperationText } from '#service/text.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { isOperationText } from '#protocols/log-service/text.ts';
 import { didYouMean } from '#util/spelling.ts';
 
 /** The results that are not a client's value. */

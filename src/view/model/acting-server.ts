@@ -1,11 +1,11 @@
 /** By hand, clicks in the logs act for one leader or candidate. This finds that server, and how the others answered it. */
-import { standingOf } from '#engine/cluster/hand/standings.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { ENGINE_PROGRAM_STEPS, ENGINE_STEP_RULES } from '#kit/engine.ts';
-import { isLogStep, type VoteCast } from '#kit/log-steps.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { standingOf } from '#cluster/by-hand/standings.ts';
+import type { World } from '#cluster/world/world.ts';
+import { ENGINE_PROGRAM_STEPS, ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
+import { isLogStep, type VoteCast } from '#protocols/kit/log-steps.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { serverIn, type ServerStanding } from '#service/hand/standing.ts';
+import { serverIn, type ServerStanding } from '#protocols/log-service/hand/standing.ts';
 
 /** A server's report, with the fields that only some protocols have. */
 export interface ServerReport extends ServerStanding {

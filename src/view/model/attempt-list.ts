@@ -1,9 +1,9 @@
 /** The ballots of a slot, ascending by rank. A long trace has hundreds, so their facts are worked out on demand. */
-import { attemptsAt, findAttempt, lastUpTo, SHARED, type Attempt } from '#engine/cluster/world/attempt-log.ts';
-import { attemptSummaries, hasNode, type AttemptSummary } from '#engine/cluster/world/attempt-search.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { attemptsAt, findAttempt, lastUpTo, SHARED, type Attempt } from '#cluster/world/attempt-log.ts';
+import { attemptSummaries, hasNode, type AttemptSummary } from '#cluster/world/attempt-search.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { itemAt, itemsOf, sharedListOf, type SharedList } from '#util/shared-list.ts';
 import { decidingRanks, factsOf, type AttemptFacts } from './attempts.ts';
 

@@ -1,15 +1,15 @@
 /**
  * What each ballot (attempt) did in a slot, acceptor by acceptor: the facts that the *Ballots* table shows.
- * test/property/claims/attempts.ts checks every field.
+ * test/property/view/claims/attempts.ts checks every field.
  */
-import { findAttempt, SHARED, type Attempt, type Exchange } from '#engine/cluster/world/attempt-log.ts';
-import { isDecided } from '#engine/cluster/world/credits.ts';
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import { decidedValues } from '#engine/cluster/world/votes.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
-import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
+import { findAttempt, SHARED, type Attempt, type Exchange } from '#cluster/world/attempt-log.ts';
+import { isDecided } from '#cluster/world/credits.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import { decidedValues } from '#cluster/world/votes.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
+import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { faceIn } from './cluster.ts';
 
 export interface CastVote {

@@ -1,9 +1,9 @@
-import { chosenValues, isDecided, knownTo, votersFor } from '#engine/cluster/world/credits.ts';
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { joined, phrase, say, type ClaimFields, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
-import { shortList } from '#kit/face/phrases.ts';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import { chosenValues, isDecided, knownTo, votersFor } from '#cluster/world/credits.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { joined, phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { faceIn } from './cluster.ts';
 import { readable, slotWord } from './words.ts';

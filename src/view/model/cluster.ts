@@ -1,14 +1,14 @@
-/** Converts the world state to the cluster view that a protocol's presentation code expects (src/kit/face/face.ts). */
-import { arrivalsAbout } from '#engine/cluster/world/arrivals.ts';
-import { chanceOf } from '#engine/cluster/world/chances.ts';
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { defaultNetwork } from '#engine/network/settings.ts';
-import { connected } from '#engine/network/topology.ts';
-import type { FaceCluster, Face, ShownRank, FaceServer } from '#kit/face/face.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
-import { isRank, type Rank } from '#kit/votes/rank.ts';
+/** Converts the world state to the cluster view that a protocol's presentation code expects (src/protocols/kit/face/face.ts). */
+import { arrivalsAbout } from '#cluster/world/arrivals.ts';
+import { chanceOf } from '#cluster/world/chances.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import { isLinkOpen } from '#cluster/world/open-links.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
+import { connected } from '#cluster/network/topology.ts';
+import type { FaceCluster, Face, ShownRank, FaceServer } from '#protocols/kit/face/face.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import { isRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { isFrozen } from './freeze.ts';
 import { termOf } from './leader.ts';

@@ -1,11 +1,11 @@
 /** What the headline says of a program that decides values, where the sentences about its ballots do not suffice. */
-import { attemptsAt } from '#engine/cluster/world/attempt-log.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { say, type Statement } from '#kit/face/claim.ts';
-import type { FaceHeadline } from '#kit/face/face.ts';
-import { wantedValue } from '#kit/face/phrases.ts';
-import { isOfPhase, nameOf } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { attemptsAt } from '#cluster/world/attempt-log.ts';
+import type { World } from '#cluster/world/world.ts';
+import { say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { FaceHeadline } from '#protocols/kit/face/face.ts';
+import { wantedValue } from '#protocols/kit/face/phrases.ts';
+import { isOfPhase, nameOf } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { itemsOf } from '#util/shared-list.ts';
 import { faceIn } from './cluster.ts';
 import { lastSlotOf, pendingRequests } from './proposal-slot.ts';

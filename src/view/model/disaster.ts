@@ -1,12 +1,12 @@
 /** Describes a safety failure (two values chosen in one slot) in the protocol's own terms. */
-import type { SessionInfo } from '#engine/cluster/events/frames.ts';
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import type { ChosenWorld, ViolationWorld, World } from '#engine/cluster/world/world.ts';
-import { clientHarms, isHarm } from '#kit/proofs/harm.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import type { ChosenWorld, ViolationWorld, World } from '#cluster/world/world.ts';
+import { clientHarms, isHarm } from '#protocols/kit/proofs/harm.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { breachHeadline } from '#engine/cluster/violations/telling.ts';
+import { breachHeadline } from '#cluster/violations/telling.ts';
 import { chosenWord, isBrief, slotWord } from './words.ts';
 
 export { isHarm };

@@ -1,13 +1,13 @@
 /** Says how a proposed value ended: chosen, lost to which value and why, or waiting and for what. */
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import type { ChosenWorld, UserRequest, World } from '#engine/cluster/world/world.ts';
-import { connected } from '#engine/network/topology.ts';
-import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { haveStatus, shortList } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import type { ChosenWorld, UserRequest, World } from '#cluster/world/world.ts';
+import { connected } from '#cluster/network/topology.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { haveStatus, shortList } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { namedText } from '#kit/named-text.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
 import { AttemptList } from './attempt-list.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';

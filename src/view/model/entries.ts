@@ -2,9 +2,9 @@
  * Queries on logs whose entries keep the term in which they were appended and can be overwritten until
  * chosen (`Face.entries`).
  */
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import type { SlotView } from '#kit/protocol.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import type { SlotView } from '#protocols/kit/protocol.ts';
+import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { faceIn } from './cluster.ts';
 
 interface KnownLog {

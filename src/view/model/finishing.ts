@@ -1,15 +1,15 @@
 /** Finds what an island without a quorum can still decide, because enough votes or promises were given earlier. */
-import { arrivalsOf, isArriving, isResponsive } from '#engine/cluster/world/arrivals.ts';
-import { chanceOf, heldBids, mayStillVote, unsyncedVotes } from '#engine/cluster/world/chances.ts';
-import { latestTallies, talliesAt } from '#engine/cluster/world/votes.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { Bid } from '#kit/face/chance.ts';
-import { phrase, type Finishing } from '#kit/face/claim.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import { arrivalsOf, isArriving, isResponsive } from '#cluster/world/arrivals.ts';
+import { chanceOf, heldBids, mayStillVote, unsyncedVotes } from '#cluster/world/chances.ts';
+import { latestTallies, talliesAt } from '#cluster/world/votes.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { Bid } from '#protocols/kit/face/chance.ts';
+import { phrase, type Finishing } from '#protocols/kit/face/claim.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { messagesIn } from '#engine/cluster/hand/world-messages.ts';
-import { lowestOpenRound } from '#engine/cluster/world/open-rounds.ts';
+import { messagesIn } from '#cluster/by-hand/world-messages.ts';
+import { lowestOpenRound } from '#cluster/world/open-rounds.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { slotWord } from './words.ts';
 

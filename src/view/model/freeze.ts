@@ -1,6 +1,6 @@
-import type { NodeWorld } from '#engine/cluster/world/world.ts';
-import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
-import { nodeFaults } from '#engine/network/faults/registry.ts';
+import type { NodeWorld } from '#cluster/world/world.ts';
+import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
+import { nodeFaults } from '#cluster/network/faults/registry.ts';
 
 /** The period of a freeze, in virtual µs. */
 export interface Freeze {

@@ -1,8 +1,8 @@
-import type { ChosenWorld } from '#engine/cluster/world/world.ts';
-import { phrase, say, type ClaimFields, type Statement } from '#kit/face/claim.ts';
-import { inRank } from '#kit/face/face.ts';
-import { numberText, sharesText } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import type { ChosenWorld } from '#cluster/world/world.ts';
+import { phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
+import { inRank } from '#protocols/kit/face/face.ts';
+import { numberText, sharesText } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { namesOf } from './why/reason.ts';
 import { slotWord } from './words.ts';

@@ -1,8 +1,8 @@
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { joined, phrase, say, type Claim, type Statement } from '#kit/face/claim.ts';
-import { hidesVotes, type Face } from '#kit/face/face.ts';
-import { haveStatus, leads, sharesText, shortList, wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { joined, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
+import { hidesVotes, type Face } from '#protocols/kit/face/face.ts';
+import { haveStatus, leads, sharesText, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
@@ -30,7 +30,7 @@ import {
   slotWord,
   withoutSameStart,
 } from './words.ts';
-import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#cluster/scheduler/saves.ts';
 
 export interface HeadlineText {
   /** The highlighted opening, which states what is decided: `Red is chosen.` */

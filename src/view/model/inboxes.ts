@@ -1,9 +1,9 @@
 /** What waits at each node while the run is played by hand. */
-import { textOfMessage } from '#engine/cluster/hand/step-messages.ts';
-import { decoded, placeOf } from '#engine/cluster/hand/waiting.ts';
-import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
-import { STEP_SLOT_DEFAULT } from '#kit/trace.ts';
+import { textOfMessage } from '#cluster/by-hand/step-messages.ts';
+import { decoded, placeOf } from '#cluster/by-hand/waiting.ts';
+import type { PacketWorld, World } from '#cluster/world/world.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { STEP_SLOT_DEFAULT } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { withDurations } from '#util/format.ts';
 import { briefMessageText, type MessageWords } from './step-text.ts';

@@ -1,7 +1,7 @@
 /** Moves nodes between islands that may overlap, and finds the commands that give the result. */
-import type { CommandInput } from '#engine/cluster/commands/moves.ts';
-import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
-import type { World } from '#engine/cluster/world/world.ts';
+import type { CommandInput } from '#cluster/commands/moves.ts';
+import { stepForLinks } from '#cluster/by-hand/link-step.ts';
+import type { World } from '#cluster/world/world.ts';
 import {
   directionsAcross,
   groupsBehind,
@@ -11,7 +11,7 @@ import {
   shownIslands,
   tidyIslands,
   type Topology,
-} from '#engine/network/bridges.ts';
+} from '#cluster/network/bridges.ts';
 import {
   connected,
   directionKey,
@@ -19,8 +19,8 @@ import {
   sameGroups,
   type Direction,
   type Groups,
-} from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+} from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 
 type Nodes = readonly NodeId[];
 

@@ -1,7 +1,7 @@
-import { leaderOf } from '#engine/cluster/world/leader.ts';
-import type { Term, World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { compareRanks } from '#kit/votes/rank.ts';
+import { leaderOf } from '#cluster/world/leader.ts';
+import type { Term, World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { compareRanks } from '#protocols/kit/votes/rank.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 
 export { leaderOf };

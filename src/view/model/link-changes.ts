@@ -1,13 +1,13 @@
 /** How links differ from the network, with the links that are changed alike told together. */
-import { faultChanges } from '#engine/cluster/events/setting-changes.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { latencyQuantile, latencyRange } from '#engine/network/faults/latency.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import { directionKey, directionOf, type Direction } from '#engine/network/topology.ts';
-import { phrase, type Statement } from '#kit/face/claim.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
-import { isShown } from '#kit/settings.ts';
+import { faultChanges } from '#cluster/events/setting-changes.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { FaultSettings } from '#cluster/network/faults/fault.ts';
+import { latencyQuantile, latencyRange } from '#cluster/network/faults/latency.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import { directionKey, directionOf, type Direction } from '#cluster/network/topology.ts';
+import { phrase, type Statement } from '#protocols/kit/face/claim.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { isShown } from '#protocols/kit/settings.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { isLinked } from './links.ts';
 

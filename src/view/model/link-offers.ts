@@ -1,8 +1,8 @@
-import type { World } from '#engine/cluster/world/world.ts';
-import { LATENCY_MAX_US, latencyQuantile } from '#engine/network/faults/latency.ts';
-import { regionDelay } from '#engine/network/regions.ts';
-import type { LinkOverride } from '#engine/network/settings.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { LATENCY_MAX_US, latencyQuantile } from '#cluster/network/faults/latency.ts';
+import { regionDelay } from '#cluster/network/regions.ts';
+import type { LinkOverride } from '#cluster/network/settings.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 
 const SLOWER = [2, 5, 20];

@@ -1,12 +1,12 @@
-import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
-import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
-import type { FaultSettings } from '#engine/network/faults/fault.ts';
-import { latencyQuantile } from '#engine/network/faults/latency.ts';
-import { linkFaults } from '#engine/network/faults/registry.ts';
-import { regionDelay } from '#engine/network/regions.ts';
-import { everyFault, type NetworkSettings } from '#engine/network/settings.ts';
-import { connected, directionKey, type Direction } from '#engine/network/topology.ts';
-import { isClient, nameOf, type NodeId } from '#kit/protocol.ts';
+import { isLinkOpen } from '#cluster/world/open-links.ts';
+import type { PacketWorld, World } from '#cluster/world/world.ts';
+import type { FaultSettings } from '#cluster/network/faults/fault.ts';
+import { latencyQuantile } from '#cluster/network/faults/latency.ts';
+import { linkFaults } from '#cluster/network/faults/registry.ts';
+import { regionDelay } from '#cluster/network/regions.ts';
+import { everyFault, type NetworkSettings } from '#cluster/network/settings.ts';
+import { connected, directionKey, type Direction } from '#cluster/network/topology.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 
 /** The two ends of a link within one island, lower number first. At most one is a client. */

@@ -1,8 +1,8 @@
-import { isMember, type Membership } from '#engine/cluster/members/membership.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { describeQuorums, majorityOf } from '#kit/votes/quorum.ts';
+import { isMember, type Membership } from '#cluster/members/membership.ts';
+import type { World } from '#cluster/world/world.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { describeQuorums, majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { leaderOf } from './leader.ts';
 import { quorumsOf } from './voters.ts';
 

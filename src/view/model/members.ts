@@ -1,6 +1,6 @@
-import { membershipWith, type Membership } from '#engine/cluster/members/membership.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { isClient, NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import { membershipWith, type Membership } from '#cluster/members/membership.ts';
+import type { World } from '#cluster/world/world.ts';
+import { isClient, NODES_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 
 export function membershipOf(world: World): Membership {
   return membershipWith(world.members, world.founders, highestApplied(world));

@@ -1,4 +1,4 @@
-import { latencyMin, type NetworkSettings } from '#engine/network/settings.ts';
+import { latencyMin, type NetworkSettings } from '#cluster/network/settings.ts';
 import { capital } from '#util/format.ts';
 
 /** Below this latency, µs, tenths of a second do not tell events apart. */

@@ -1,4 +1,4 @@
-import { nodeCalled, type NodeId } from '#kit/protocol.ts';
+import { nodeCalled, type NodeId } from '#protocols/kit/protocol.ts';
 
 /**
  * A quoted, assigned or proposed value is one token, and so is a rank. So is an article with the word after it, since `A`

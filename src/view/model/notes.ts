@@ -1,4 +1,4 @@
-import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
 
 /**
  * Returns the note to show after the run advanced from `before` to `now` (µs): the first question passed, else the last

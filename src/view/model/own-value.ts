@@ -1,14 +1,14 @@
 /** The fate of the user's values and writes. */
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import { concerns } from '#engine/cluster/world/user-request.ts';
-import type { UserRequest } from '#engine/cluster/world/world-types.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import { shortList } from '#kit/face/phrases.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import { concerns } from '#cluster/world/user-request.ts';
+import type { UserRequest } from '#cluster/world/world-types.ts';
+import type { World } from '#cluster/world/world.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { describeOperation, type Operation } from '#service/operation.ts';
+import { describeOperation, type Operation } from '#protocols/log-service/operation.ts';
 import { capital } from '#util/format.ts';
 import { faceIn } from './cluster.ts';
 import { proposalEnding, VALUE_MAX, type Ending } from './endings.ts';

@@ -1,10 +1,10 @@
 /** Sentences about the two phases of a rank, for the headline: who is in which phase, and whose vote forces a value. */
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type ClaimFields, type Statement } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { wantedValue } from '#kit/face/phrases.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { sameRank } from '#kit/votes/rank.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';

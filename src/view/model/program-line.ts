@@ -1,8 +1,8 @@
 /** The headline for a user's program, from its own reports and the state of its processes, network and clients. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
-import type { FaceHeadline } from '#kit/face/face.ts';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { FaceHeadline } from '#protocols/kit/face/face.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';

@@ -1,7 +1,7 @@
 /** Picks the slot of a value that the user proposes in the window, so that rival values meet. */
-import { slotAskedIn } from '#engine/cluster/world/user-request.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { slotAskedIn } from '#cluster/world/user-request.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { faceIn } from './cluster.ts';
 import { latestSlot, slotOf } from './slots.ts';

@@ -1,10 +1,10 @@
 /** What the headline says after a fault has ended: who catches up, and which values lost or must be given up. */
-import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '#check/service/period-story.ts';
-import type { IslandRow, Period } from '#check/service/period.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { say, type Statement } from '#kit/face/claim.ts';
-import { shortList, wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '#cluster/results/period-story.ts';
+import type { IslandRow, Period } from '#cluster/results/period.ts';
+import type { World } from '#cluster/world/world.ts';
+import { say, type Statement } from '#protocols/kit/face/claim.ts';
+import { shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { AttemptList } from './attempt-list.ts';
 import { clusterOf, faceIn } from './cluster.ts';

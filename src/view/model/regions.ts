@@ -1,7 +1,7 @@
-import type { World } from '#engine/cluster/world/world.ts';
-import { isIsolated, roundTripsOf, type Region } from '#engine/network/regions.ts';
-import { connected } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { isIsolated, roundTripsOf, type Region } from '#cluster/network/regions.ts';
+import { connected } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 
 export interface RegionStatus {

@@ -1,6 +1,6 @@
 /** Each server's log state, slot by slot. The cost is independent of the log's length. */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { isClient, type NodeId, type SlotView, type MemberStatus, type NodeView } from '#kit/protocol.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { isClient, type NodeId, type SlotView, type MemberStatus, type NodeView } from '#protocols/kit/protocol.ts';
 import { faceIn } from './cluster.ts';
 import { isChosenEntry } from './entries.ts';
 import { leadingOf } from './leader.ts';

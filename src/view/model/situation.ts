@@ -1,12 +1,12 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { bridgesOf, serversAmong } from '#engine/network/bridges.ts';
-import { connected, directionOf } from '#engine/network/topology.ts';
-import { joined, phrase, say, type Statement } from '#kit/face/claim.ts';
-import { hidesVotes, type Face, type IslandStatus } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { haveStatus, leads, numberText, shortList } from '#kit/face/phrases.ts';
-import { isClient, nameOf, nodeCalled, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';
+import { connected, directionOf } from '#cluster/network/topology.ts';
+import { joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { hidesVotes, type Face, type IslandStatus } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { haveStatus, leads, numberText, shortList } from '#protocols/kit/face/phrases.ts';
+import { isClient, nameOf, nodeCalled, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';

@@ -1,6 +1,6 @@
-import type { ChosenWorld, NodeWorld, World } from '#engine/cluster/world/world.ts';
-import type { ReplyTally } from '#kit/face/face.ts';
-import type { NodeId, SlotView } from '#kit/protocol.ts';
+import type { ChosenWorld, NodeWorld, World } from '#cluster/world/world.ts';
+import type { ReplyTally } from '#protocols/kit/face/face.ts';
+import type { NodeId, SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { knownTo } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';

@@ -1,4 +1,4 @@
-import { STEP_SLOT_DEFAULT, type TraceStep } from '#kit/trace.ts';
+import { STEP_SLOT_DEFAULT, type TraceStep } from '#protocols/kit/trace.ts';
 import { sameJson } from '#util/json.ts';
 
 /** A step may leave these out, since the run determines them. */

@@ -1,14 +1,14 @@
-import type { WindowArgument } from '#contract/contract.ts';
-import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
-import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
-import { handViewOf, stepForPacket } from '#engine/cluster/hand/world-view.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { regionNamed } from '#engine/network/regions.ts';
-import type { Direction } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
-import type { TraceStep } from '#kit/trace.ts';
-import { clientIn } from '#service/hand/standing.ts';
-import type { LogRequest } from '#service/log-request.ts';
+import type { WindowArgument } from '#session/contract/contract.ts';
+import { stepForLinks } from '#cluster/by-hand/link-step.ts';
+import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
+import { handViewOf, stepForPacket } from '#cluster/by-hand/world-view.ts';
+import type { World } from '#cluster/world/world.ts';
+import { regionNamed } from '#cluster/network/regions.ts';
+import type { Direction } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import type { TraceStep } from '#protocols/kit/trace.ts';
+import { clientIn } from '#protocols/log-service/hand/standing.ts';
+import type { LogRequest } from '#protocols/log-service/log-request.ts';
 import { actingServer, hasLogSteps, hasRequestSteps } from './acting-server.ts';
 import { leaderOf } from './leader.ts';
 

@@ -1,9 +1,9 @@
 /** Finds the steps of a run that show something new, and says what their nodes did. */
-import { shownSentence, type LogRow } from '#contract/log.ts';
-import { isEffect, isNews } from '#engine/cluster/events/news.ts';
-import type { Face } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { shownSentence, type LogRow } from '../text/log.ts';
+import { isEffect, isNews } from '#cluster/events/news.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
 import { capital } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';

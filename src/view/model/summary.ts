@@ -1,8 +1,8 @@
-import { isDecided, votersFor } from '#engine/cluster/world/credits.ts';
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import type { Face } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
+import { isDecided, votersFor } from '#cluster/world/credits.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
 import { conflictOf, knowersOf } from './chosen.ts';
 import { faceIn } from './cluster.ts';
 import { groundsOf } from './grounds.ts';

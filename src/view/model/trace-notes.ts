@@ -1,11 +1,11 @@
 /** Says what follows a trace, where its author may expect otherwise. These are no warnings: the run is as specified. */
-import { isHandCommand } from '#engine/cluster/commands/commands.ts';
-import { moveNames, type ChallengeMove } from '#engine/cluster/commands/moves.ts';
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { arrivalsOf } from '#engine/cluster/world/arrivals.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { listText } from '#kit/face/listing.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { isHandCommand } from '#cluster/commands/commands.ts';
+import { moveNames, type ChallengeMove } from '#cluster/commands/moves.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { arrivalsOf } from '#cluster/world/arrivals.ts';
+import type { World } from '#cluster/world/world.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 
 /** Names the commands that look as if they ran before or during the trace. */
 export function lateCommandNotes({ script = [] }: RunHeader): string[] {

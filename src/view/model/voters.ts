@@ -1,7 +1,7 @@
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { RoleCounts } from '#kit/separate-roles.ts';
-import { quorumsIn, type QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { RoleCounts } from '#protocols/kit/separate-roles.ts';
+import { quorumsIn, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { faceOf, kitNamed } from '#protocols/kits.ts';
 import { membershipOf } from './members.ts';
 

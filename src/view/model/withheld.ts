@@ -2,9 +2,9 @@
  * What the window shows in place of its verdicts while a question is open. A verdict is what only an observer of the
  * whole cluster can say: what is chosen, who can decide, which rule is broken. What a node holds or knows is a fact.
  */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { IslandStatus } from '#kit/face/face.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { IslandStatus } from '#protocols/kit/face/face.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { HeadlineText } from './headline.ts';
 
 export const ANSWER_FIRST = 'Answer the question first: this could give it away.';

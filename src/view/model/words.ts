@@ -1,6 +1,13 @@
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { isAborted, rankPhrase, readable, slotWord as wordOf, type Face, type ShownRank } from '#kit/face/face.ts';
-import type { AnyProtocol } from '#kit/protocol.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import {
+  isAborted,
+  rankPhrase,
+  readable,
+  slotWord as wordOf,
+  type Face,
+  type ShownRank,
+} from '#protocols/kit/face/face.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { graphemesOf, shortened } from '#util/graphemes.ts';

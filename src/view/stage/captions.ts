@@ -1,7 +1,7 @@
 /** The line under an island, and the change of members that its numbers refer to. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { IslandStatus } from '#kit/face/face.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { IslandStatus } from '#protocols/kit/face/face.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { quorumStatus, shownStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';

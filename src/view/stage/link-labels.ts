@@ -1,7 +1,7 @@
 /** Places the labels of changed links clear of nodes, captions and each other. Lengths are in px. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { linkChangesOf, linkLabelText, type ChangedLinks } from '../model/link-changes.ts';
 import { isLinked, type LinkPair } from '../model/links.ts';
 import type { RegionStatus } from '../model/regions.ts';

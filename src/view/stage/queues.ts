@@ -1,6 +1,6 @@
 /** Packets that wait on TCP connections. The stage draws each queue as its first packet, with a count. */
-import { packetProgress, type PacketWorld, type World } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
+import { packetProgress, type PacketWorld, type World } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
 import { clamp } from './layout/geometry.ts';
 
 /** Returns the end of its link at which a packet waits at `now` (µs), or `null` if it does not stand in a queue. */

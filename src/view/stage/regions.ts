@@ -1,9 +1,9 @@
 /** Regions on the stage: a tinted band under each region's nodes on an island, and its label. Lengths are in px. */
-import { groupsBehind } from '#engine/network/bridges.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { groupsBehind } from '#cluster/network/bridges.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RegionStatus } from '../model/regions.ts';
-import { widthBound } from '#picture/shapes.ts';
+import { widthBound } from '../picture/shapes.ts';
 import { isWithin, overlaps, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';
 import { discRect, plateRect, reachOf } from './layout/plate.ts';

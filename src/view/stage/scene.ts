@@ -2,8 +2,8 @@
  * What the stage shows at one moment. The window draws these parts as HTML that reacts to the pointer; handouts,
  * animations and the camera draw them as SVG (`svg/`).
  */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { IslandStatus } from '#kit/face/face.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import { headlineOf, type HeadlineText } from '../model/headline.ts';
 import { captionStatus, pendingChange } from './captions.ts';
 import { questionHeadline } from '../model/withheld.ts';

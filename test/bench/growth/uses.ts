@@ -1,19 +1,19 @@
 /** What users do with a run, each through the code that the product runs for it. */
-import type { ExportFormat } from '#contract/exports.ts';
-import { logGroups } from '#contract/log.ts';
-import { formatNames } from '#exports/formats.ts';
-import { writeRun } from '#exports/write-run.ts';
-import { driveInline } from '#headless/drive/inline.ts';
-import { conclude, endingOf } from '#headless/run/conclude.ts';
-import { RunReport } from '#headless/run/report.ts';
-import { savedRunText } from '#headless/run/save.ts';
-import { Replayer } from '#host/replayer/replayer.ts';
+import type { ExportFormat } from '#view/exports/names.ts';
+import { logGroups } from '#view/text/log.ts';
+import { formatNames } from '#view/exports/formats.ts';
+import { writeRun } from '#view/exports/write-run.ts';
+import { driveInline } from '#session/terminal/drive/inline.ts';
+import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { RunReport } from '#session/terminal/run/report.ts';
+import { savedRunText } from '#session/terminal/run/save.ts';
+import { Replayer } from '#cluster/replayer/replayer.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { finish } from '#simulator/replay.ts';
+import { finish } from '#cluster/inline/replay.ts';
 
 const ignore = (): void => {};
 

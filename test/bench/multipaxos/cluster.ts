@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { workerData } from 'node:worker_threads';
-import { Disk, type DiskData, type DiskSave } from '#engine/cluster/disk/disk.ts';
-import { createHeader, type NodeInspection, type RunHeader } from '#engine/cluster/run.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { LevelStorage } from '#host/storage/level.ts';
-import { serveNode, type NodeStorage, type Storages } from '#host/thread/node-server.ts';
-import { ThreadCluster } from '#host/thread/thread-cluster.ts';
-import { CLIENT_FIRST, type AnyProtocol } from '#kit/protocol.ts';
+import { Disk, type DiskData, type DiskSave } from '#cluster/disk/disk.ts';
+import { createHeader, type NodeInspection, type RunHeader } from '#cluster/run.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { LevelStorage } from '#cluster/threads/storage/level.ts';
+import { serveNode, type NodeStorage, type Storages } from '#cluster/threads/node-server.ts';
+import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
+import { CLIENT_FIRST, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 
 export interface BenchWorkload {
   readonly protocol: 'multipaxos' | 'raft';

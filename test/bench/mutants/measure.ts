@@ -1,8 +1,8 @@
-import type { ExploreRequest } from '#explore/job.ts';
+import type { ExploreRequest } from '#session/jobs/job.ts';
 import { explorable } from '#protocols/proofs.ts';
-import { exploreJob } from '#explore/search/explore-job.ts';
+import { exploreJob } from '#features/search/explore/explore-job.ts';
 import { mutants } from '#protocols/kits.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { hunt, HUNTS } from '../../support/mutant-hunt.ts';
 import { median } from '../row.ts';
 

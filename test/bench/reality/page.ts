@@ -2,7 +2,7 @@
 import { table } from '../../manual/table.ts';
 import { isMiss, SYSTEMS, TITLES, type System } from './cases.ts';
 import type { Series } from './real.ts';
-import { FIGURES, figureText, type MeasuredCase } from '#check/reality/table.ts';
+import { FIGURES, figureText, type MeasuredCase } from '#cluster/checks/reality/table.ts';
 import { systems } from '#protocols/systems.ts';
 
 export type Measurements = Record<string, Partial<Record<System, Series>> & { readonly machine: string }>;

@@ -1,5 +1,5 @@
 /** Predicts a case on virtual time, from a scenario that a user could write. */
-import { ComparedCluster } from '#experiments/compare/run/cluster.ts';
+import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { median } from '../row.ts';

@@ -1,7 +1,7 @@
 /** Writes the product's table of measured cases, and from it the manual's. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { profileOf } from '#check/reality/profile.ts';
-import type { MeasuredCase } from '#check/reality/table.ts';
+import { profileOf } from '#cluster/checks/reality/profile.ts';
+import type { MeasuredCase } from '#cluster/checks/reality/table.ts';
 import { systemNamed } from '#protocols/systems.ts';
 import { median } from '../row.ts';
 import { cases, SYSTEMS, TITLES, type System } from './cases.ts';

@@ -4,7 +4,7 @@ import RankTag from '#renderer/components/RankTag.vue';
 import { clusterOf } from '#view/model/cluster.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { Proposing } from '#protocols/paxos-family/view.ts';
-import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from '../mounting.ts';
+import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from '../support/mounting.ts';
 
 const face = faceOf({ name: 'paxos' });
 let on: TestScene;

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { createWorld } from '#engine/cluster/world/world.ts';
+import { createWorld } from '#cluster/world/world.ts';
 import { directionState, directionTexts, isDown, settingsOf } from '#view/model/links.ts';
 import { linkAt } from '#renderer/stage/gestures/link-at.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
-import { clear, scene, settled } from '../mounting.ts';
+import { clear, scene, settled } from '../support/mounting.ts';
 
 afterEach(clear);
 

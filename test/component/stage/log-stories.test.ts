@@ -4,8 +4,8 @@ import { countTexts, islandStatus } from '#view/model/islands.ts';
 import { slotInFocus, tallyAt } from '#view/model/slots.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
-import { clear, play, settled, show, type TestScene } from '../mounting.ts';
-import { opened, fullHeadline } from '../headline.ts';
+import { clear, play, settled, show, type TestScene } from '../support/mounting.ts';
+import { opened, fullHeadline } from '../support/headline.ts';
 
 afterEach(clear);
 

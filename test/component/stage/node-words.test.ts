@@ -6,7 +6,7 @@ import { cardOf } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
 import { fittedValue, widthOf } from '#view/stage/nodes/fit-text.ts';
 import { rolesLine } from '#view/stage/nodes/roles.ts';
-import { one, play, scene, type TestScene } from '../mounting.ts';
+import { one, play, scene, type TestScene } from '../support/mounting.ts';
 import { clearStage, node, stage, stubStageLayout } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Lanes } from '#view/stage/layout/flight.ts';
 import { Packets } from '#renderer/stage/packets/packets.ts';
 import { paletteOf } from '#view/stage/paint/palette.ts';
-import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 const packet = {

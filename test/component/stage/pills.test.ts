@@ -3,12 +3,12 @@ import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
 import { pillBox, Pills } from '#renderer/stage/packets/pills.ts';
 import { Retraces } from '#renderer/stage/packets/retraces.ts';
 import { BreakPainter } from '#renderer/stage/paint/paint-breaks.ts';
-import type { PacketWorld } from '#engine/cluster/world/world.ts';
-import { defaultNetwork } from '#engine/network/settings.ts';
+import type { PacketWorld } from '#cluster/world/world.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
 import { Lanes } from '#view/stage/layout/flight.ts';
 import { overlaps, squareAround } from '#view/stage/layout/geometry.ts';
 import { DIRECTIONS } from '#view/stage/layout/shore.ts';
-import { clear, scene } from '../mounting.ts';
+import { clear, scene } from '../support/mounting.ts';
 
 afterEach(clear);
 

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
 import { marksOf, quorumFacts, quorumsShown } from '#renderer/stage/islands/quorums.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { createWorld, type ChosenWorld, type World } from '#engine/cluster/world/world.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { createHeader } from '#cluster/run.ts';
+import { createWorld, type ChosenWorld, type World } from '#cluster/world/world.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { one, settled } from '../mounting.ts';
+import { one, settled } from '../support/mounting.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 

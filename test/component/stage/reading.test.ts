@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { isHollow } from '#picture/signs.ts';
+import { isHollow } from '#view/picture/signs.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import StageLegend from '#renderer/stage/packets/StageLegend.vue';
 import { eventually } from '../../support/eventually.ts';
-import { clear, one, play, scene, settled, show } from '../mounting.ts';
+import { clear, one, play, scene, settled, show } from '../support/mounting.ts';
 import { SLOW } from '../../support/tiers.ts';
 
 afterEach(clear);

@@ -3,8 +3,8 @@ import { headlineOf } from '#view/model/headline.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
-import { play, type TestScene } from '../mounting.ts';
-import { fullHeadline } from '../headline.ts';
+import { play, type TestScene } from '../support/mounting.ts';
+import { fullHeadline } from '../support/headline.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
 import { SLOW, slowUnless } from '../../support/tiers.ts';
 

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
 import SettingsColumn from '#renderer/panels/settings/SettingsColumn.vue';
 import { useStage } from '#renderer/stores/stage.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import { one, play, press, settled, show, advanceClock } from '../mounting.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import { one, play, press, settled, show, advanceClock } from '../support/mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
 import { useMembers } from '#renderer/stores/members.ts';
-import { one, play, settled, type TestScene } from '../mounting.ts';
+import { one, play, settled, type TestScene } from '../support/mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 

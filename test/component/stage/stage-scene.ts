@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import StageView from '#renderer/stage/StageView.vue';
-import { clear, one, scene, settled, show, type TestScene } from '../mounting.ts';
+import { clear, one, scene, settled, show, type TestScene } from '../support/mounting.ts';
 
 const SIZE = { width: 1000, height: 620 };
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { usePacketKinds } from '#renderer/stores/packet-kinds.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
-import { one, play, press, settled, advanceClock } from '../mounting.ts';
+import { one, play, press, settled, advanceClock } from '../support/mounting.ts';
 import { clearStage, drag, stubStageLayout, node, placeOf, pointer, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';
 

@@ -6,7 +6,7 @@ import type { Rect } from '#view/stage/layout/geometry.ts';
 import { Packets } from '#renderer/stage/packets/packets.ts';
 import { paletteOf } from '#view/stage/paint/palette.ts';
 import { separatePackets, type StationaryPacket } from '#renderer/stage/packets/separate-packets.ts';
-import type { PacketWorld, World } from '#engine/cluster/world/world.ts';
+import type { PacketWorld, World } from '#cluster/world/world.ts';
 
 const RADIUS = 9.5;
 const REACH = 36;

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { isTouch } from '#renderer/lib/pointer.ts';
 import { useStage } from '#renderer/stores/stage.ts';
 import { useUi } from '#renderer/stores/ui.ts';
-import { advanceClock, one, settled } from '../mounting.ts';
+import { advanceClock, one, settled } from '../support/mounting.ts';
 import { clearStage, node, placeOf, pointer, stage, stubStageLayout } from './stage-scene.ts';
 
 const FINGER = { pointerType: 'touch' };

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { defineComponent } from 'vue';
 import { useCards } from '#renderer/stage/nodes/use-cards.ts';
-import { clear, play, scene, show, flushThrottled } from '../mounting.ts';
+import { clear, play, scene, show, flushThrottled } from '../support/mounting.ts';
 
 const NOBODY = new Map<number, string>();
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { SPEED_MIN } from '#engine/cluster/events/frames.ts';
+import { SPEED_MIN } from '#cluster/events/frames.ts';
 import { STATE_MS } from '../../support/timeouts.ts';
 import type { SynodApp } from '../app.ts';
 import { installProbe, type WindowSnapshot } from './probe.ts';

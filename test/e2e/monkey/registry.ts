@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Action } from '#renderer/actions/actions.ts';
-import type { MenuAction } from '#contract/contract.ts';
+import type { MenuAction } from '#session/contract/contract.ts';
 
 export type ListedAction = Pick<Action, 'id' | 'meaning' | 'chords' | 'perNode'>;
 
@@ -19,7 +19,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const SCRIPT = `
   await import('./test/support/native/register.mjs');
   const { actions } = await import('./renderer/actions/actions.ts');
-  const { menuActions } = await import('./src/contract/index.ts');
+  const { menuActions } = await import('./src/session/contract/index.ts');
   const { protocols } = await import('./src/protocols/kits.ts');
   console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));
 `;
@@ -35,6 +35,6 @@ export function registry(): Registry {
 export function protocolFolders(): string[] {
   const folder = join(root, 'src', 'protocols');
   return readdirSync(folder)
-    .filter((name) => name !== 'program' && existsSync(join(folder, name, 'kit.ts')))
+    .filter((name) => !['kit', 'program'].includes(name) && existsSync(join(folder, name, 'kit.ts')))
     .sort();
 }

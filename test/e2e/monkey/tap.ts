@@ -1,6 +1,6 @@
 /** Hooks in the main process that record the window's requests and answer system dialogs. */
-import type { IpcResult } from '#contract/contract.ts';
-import type { KnownProgram } from '#contract/programs.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import type { KnownProgram } from '#features/programs/window/contract.ts';
 import type { SynodApp } from '../app.ts';
 
 export interface RecordedRequest {

@@ -1,6 +1,6 @@
 /** Random moves in each mode in turn. If a move leaves the mode, the next one re-enters it. */
 import { expect } from '@playwright/test';
-import { SPEED_MIN } from '#engine/cluster/events/frames.ts';
+import { SPEED_MIN } from '#cluster/events/frames.ts';
 import { Person } from '../person.ts';
 import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
@@ -10,7 +10,7 @@ import { actionMoves, cellMoves, controlMoves, makeOne, survey, type, scaleWeigh
 import { registry } from './registry.ts';
 import { saveAndReopen } from './reopen.ts';
 import { setSaving } from './tap.ts';
-import { assignToRegions, regionPresets } from '#engine/network/region-presets.ts';
+import { assignToRegions, regionPresets } from '#cluster/network/region-presets.ts';
 
 export const MODES = ['paused', 'past', 'present', 'hand', 'live', 'compare'] as const;
 type WalkMode = (typeof MODES)[number];

@@ -1,7 +1,7 @@
 /** Prints the released runs as JSON. It runs apart, because Playwright's compiler cannot load the engine. */
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import { isRunFile, parseRunFile } from '#engine/cluster/run-file/run-file.ts';
+import { isRunFile, parseRunFile } from '#cluster/run-file/run-file.ts';
 
 const runs = globSync('test/released/**/*.synod').flatMap((name) => {
   const text = readFileSync(name, 'utf8');

@@ -7,54 +7,57 @@ export const events: RuleTable = {
       rule: 'a step takes over the replies that led to it',
       edit: ['if (countOf(topic) !== null) merge(countOf(topic)!, line);', ''],
       test: [
-        'property/node-log.property.test.ts',
+        'property/view/node-log.property.test.ts',
         'a step takes over the replies that led to it, which then have no line of their own',
       ],
     },
     {
       rule: 'a late reply belongs to a line',
       edit: ['earlier.later.push(...rows);', ''],
-      test: ['property/node-log.property.test.ts', 'every event is in one line, which says only what its events say'],
+      test: [
+        'property/view/node-log.property.test.ts',
+        'every event is in one line, which says only what its events say',
+      ],
     },
   ],
-  'src/engine/cluster/scheduler/saves.ts': [
+  'src/cluster/scheduler/saves.ts': [
     {
       rule: 'a vote counts only once its disk has synced',
       edit: ['else if (saves.slow.has(event.node))', 'else if (false)'],
       test: [
-        'unit/engine/cluster/world/world.test.ts',
+        'unit/cluster/world/world.test.ts',
         'a chosen value counts a vote on a slow disk after the sync, and on a lying disk at once',
       ],
     },
   ],
-  'src/engine/cluster/world/world.ts': [
+  'src/cluster/world/world.ts': [
     {
       rule: 'a vote on a lying disk counts',
       edit: ['if (world.votes === null) return chosen;', 'if (world.votes === null || lies) return chosen;'],
       test: [
-        'unit/engine/cluster/world/world.test.ts',
+        'unit/cluster/world/world.test.ts',
         'a chosen value counts a vote on a slow disk after the sync, and on a lying disk at once',
       ],
     },
   ],
-  'src/engine/cluster/world/votes.ts': [
+  'src/cluster/world/votes.ts': [
     {
       rule: 'a value is chosen by votes of one ballot',
       edit: ['tallies = talliesAt(votes, slot, rank)', 'tallies = latestTallies(votes, slot, Infinity)'],
-      test: ['unit/engine/cluster/promises.test.ts', 'votes of two ballots for one value choose nothing'],
+      test: ['unit/cluster/promises.test.ts', 'votes of two ballots for one value choose nothing'],
     },
     {
       rule: 'a value is chosen by a phase-2 quorum',
       edit: ['isQuorumMask(votes.quorums, 2,', 'isQuorumMask(votes.quorums, 1,'],
-      test: ['unit/engine/cluster/promises.test.ts', 'what is chosen follows the phase-2 quorum'],
+      test: ['unit/cluster/promises.test.ts', 'what is chosen follows the phase-2 quorum'],
     },
   ],
-  'src/kit/votes/log-votes.ts': [
+  'src/protocols/kit/votes/log-votes.ts': [
     {
       rule: 'an entry is chosen by both groups of a change',
       edit: ['groups.every((group, i) => isQuorumMask', 'groups.some((group, i) => isQuorumMask'],
       test: [
-        'unit/kit/votes/log-votes.test.ts',
+        'unit/protocols/kit/votes/log-votes.test.ts',
         'a membership change, and later entries until it commits, need a quorum of both groups',
       ],
     },
@@ -62,60 +65,63 @@ export const events: RuleTable = {
       rule: 'copies of an older entry choose nothing',
       edit: ['isNewVote = counts && !includes', 'isNewVote = !includes'],
       test: [
-        'unit/kit/votes/log-votes.test.ts',
+        'unit/protocols/kit/votes/log-votes.test.ts',
         "copies of an older entry choose nothing until a quorum adopts the leader's history",
       ],
     },
   ],
-  'src/engine/cluster/world/attempts.ts': [
+  'src/cluster/world/attempts.ts': [
     {
       rule: 'a reply belongs to the request that its node took last',
       edit: [
         'log.handling.set(place.voter, request);',
         'if (!log.handling.has(place.voter)) log.handling.set(place.voter, { message, place: { ...place, phase: 1 } });',
       ],
-      test: ['unit/engine/cluster/promises.test.ts', 'a nack belongs to the request that its node took last'],
+      test: ['unit/cluster/promises.test.ts', 'a nack belongs to the request that its node took last'],
     },
   ],
-  'src/check/monitor.ts': [
+  'src/cluster/checks/monitor.ts': [
     {
       rule: 'a step reports all its violations',
       edit: ['if (!this.reportsAll) return this.reportOne', 'if (true) return this.reportOne'],
-      test: ['unit/engine/cluster/promises.test.ts', 'a step reports all its violations'],
+      test: ['unit/cluster/promises.test.ts', 'a step reports all its violations'],
     },
   ],
-  'src/host/frames.ts': [
+  'src/cluster/threads/frames.ts': [
     {
       rule: 'a window that falls behind gets a snapshot',
       edit: ['this.behind || waiting > FRAME_EVENTS_MAX)', 'this.behind)'],
-      test: ['unit/host/frames.test.ts', 'a frame with too many events becomes a snapshot with the latest ones'],
+      test: [
+        'unit/cluster/threads/frames.test.ts',
+        'a frame with too many events becomes a snapshot with the latest ones',
+      ],
     },
   ],
-  'src/check/recheck.ts': [
+  'src/cluster/checks/recheck.ts': [
     {
       rule: 'a released run is rechecked',
       edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (true'],
-      test: ['unit/check/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
     },
     {
       rule: 'a recheck reports all violations of a step',
       edit: ['from?.monitor, true)', 'from?.monitor, false)'],
-      test: ['unit/check/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
     },
     {
       rule: 'a new run is not rechecked',
       edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (false'],
-      test: ['unit/check/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
     },
     {
       rule: "a program's run is not rechecked",
       edit: ['|| protocol.name === PROGRAM', ''],
-      test: ['unit/check/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
     },
     {
       rule: 'the oldest engines are rechecked by their own rules',
       edit: ['run.engine < ENGINE_LOG_RULES ?', 'false ?'],
-      test: ['unit/check/recheck.test.ts', 'the oldest engines are rechecked by their own rules'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'the oldest engines are rechecked by their own rules'],
     },
     {
       rule: "later engines are rechecked by today's rules",
@@ -128,30 +134,30 @@ export const events: RuleTable = {
     {
       rule: 'a recorded violation keeps its event number',
       edit: ['same?.at === one.at ?', 'false ?'],
-      test: ['unit/check/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
     },
     {
       rule: 'a recorded violation is listed once',
       edit: ['!keys.has(violationKey(one))', 'true'],
-      test: ['unit/check/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recorded violation is listed once, with its event number'],
     },
     {
       rule: 'an unconfirmed violation stays',
       edit: ['all: [...found, ...unconfirmed]', 'all: [...found]'],
-      test: ['unit/check/recheck.test.ts', 'a recorded violation stays, even if the recheck does not find it'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recorded violation stays, even if the recheck does not find it'],
     },
     {
       rule: 'a recheck resumes with its findings',
       edit: ['from?.found ?? []', '[]'],
-      test: ['unit/check/recheck.test.ts', 'a recheck resumes from any event'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recheck resumes from any event'],
     },
     {
       rule: "a recheck resumes with its checks' state",
       edit: ['protocol, from?.monitor', 'protocol, undefined'],
-      test: ['unit/check/recheck.test.ts', 'a recheck resumes from any event'],
+      test: ['unit/cluster/checks/recheck.test.ts', 'a recheck resumes from any event'],
     },
   ],
-  'src/headless/run/report.ts': [
+  'src/session/terminal/run/report.ts': [
     {
       rule: 'a summary lists rechecked violations',
       edit: ['this.#recheck?.take(event);', ''],
@@ -171,7 +177,7 @@ export const events: RuleTable = {
       ],
     },
   ],
-  'src/engine/cluster/given.ts': [
+  'src/cluster/given.ts': [
     {
       rule: 'the header keeps a given state as written',
       edit: ['{ given: state }', '{ given: read(header).complete }'],

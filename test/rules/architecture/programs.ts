@@ -2,7 +2,7 @@
 import type { RuleTable } from '../table.ts';
 
 export const programs: RuleTable = {
-  'src/simulator/program/live-node.ts': [
+  'src/cluster/runner/program/live-node.ts': [
     {
       rule: 'after a fork, a process gets the earlier inputs',
       edit: ['while (this.fed < count &&', 'while (false &&'],
@@ -62,49 +62,49 @@ export const programs: RuleTable = {
       test: ['unit/protocols/program/terms.test.ts', 'a restart must keep a term in which a message was sent'],
     },
   ],
-  'src/explore/fuzz/program/overtaking.ts': [
+  'src/features/fuzz/program/overtaking.ts': [
     {
       rule: 'overtaking is blamed only if order alone removes the failure',
       edit: ['[{ ...fuzzed, keepsOrder: true }, ...overTcp]', 'overTcp'],
       test: [
-        'unit/explore/fuzz-tcp.test.ts',
+        'unit/features/fuzz/fuzz-tcp.test.ts',
         'a failure that a lost message causes is not blamed on overtaking, although TCP would hide it',
       ],
     },
   ],
-  'src/api/test-program.ts': [
+  'src/entry/library/test-program.ts': [
     {
       rule: 'the library imports nothing from the command line',
-      edit: ['export async function testProgram', "import '#cli/main.ts'; export async function testProgram"],
+      edit: ['export async function testProgram', "import '#entry/cli/main.ts'; export async function testProgram"],
       test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
     },
   ],
-  'src/host/program/probe.ts': [
+  'src/features/programs/processes/probe.ts': [
     {
       rule: 'the probe builds a lab',
       edit: ['await buildIfLab(options);', ''],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the probe builds a lab'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the probe builds a lab'],
     },
   ],
-  'src/host/go-lab/overlay.ts': [
+  'src/features/programs/go-lab/overlay.ts': [
     {
       rule: "the overlay hides the course's labrpc",
       edit: ['overlay[path] = null', 'void path'],
       test: [
-        'unit/host/go-lab/go-lab.test.ts',
+        'unit/features/programs/go-lab/go-lab.test.ts',
         "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
       ],
     },
     {
       rule: "the overlay adds Synod's labrpc",
       edit: ['of Object.entries(adapter)', 'of []'],
-      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
     },
     {
       rule: 'the overlay hides the tester',
       edit: ['overlay[file.path] = remnantOf(file)', 'void file'],
       test: [
-        'unit/host/go-lab/go-lab.test.ts',
+        'unit/features/programs/go-lab/go-lab.test.ts',
         "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
       ],
     },
@@ -112,72 +112,72 @@ export const programs: RuleTable = {
       rule: 'the overlay keeps the Persister',
       edit: ["!file.code.includes('func MakePersister(')", 'true'],
       test: [
-        'unit/host/go-lab/go-lab.test.ts',
+        'unit/features/programs/go-lab/go-lab.test.ts',
         "the overlay hides the tester, and keeps the Persister, a student's config.go and their language version",
       ],
     },
   ],
-  'src/host/go-lab/runtime.ts': [
+  'src/features/programs/go-lab/runtime.ts': [
     {
       rule: 'the overlay replaces the clock',
       edit: ["{ [join(folder, 'time_fake.go')]: clock }", '{}'],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'the overlay fixes the choice of a select',
       edit: ["'uint32(synodRand() % uint64($1))'", "'$&'"],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'the overlay fixes the order of maps',
       edit: ['return synodRand()', ''],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'the overlay fixes the keys of the hash function',
       edit: ["'$1([32]byte{1})'", "'$&'"],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'the overlay stops preemption',
       edit: ['return synodMonitor()', ''],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'the overlay stops the scavenger',
       edit: ['{ return };', '{};'],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'edits of one file of the runtime add up',
       edit: ['overlay[path] ?? (existsSync', '(existsSync'],
-      test: ['unit/host/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'the overlay takes control of %s'],
     },
     {
       rule: 'lock-step needs every edit of the runtime',
       edit: ['if (!find.test(text)) return null;', ''],
       test: [
-        'unit/host/go-lab/overlay.test.ts',
+        'unit/features/programs/go-lab/overlay.test.ts',
         'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
       ],
     },
   ],
-  'src/host/go-lab/build.ts': [
+  'src/features/programs/go-lab/build.ts': [
     {
       rule: "a lab is built with the runtime's overlay",
       edit: ["''), ...runtime }", "''), }"],
-      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
     },
     {
       rule: "a lab is built with Go's fake time",
       edit: ['}, tags))', "}, ''))"],
-      test: ['unit/host/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
+      test: ['unit/features/programs/go-lab/overlay.test.ts', 'a lab is built with Synod’s clock and labrpc'],
     },
     {
       rule: 'a fallback to wall-clock time is told',
       edit: ["if (notice !== '')", 'if (false)'],
       test: [
-        'unit/host/go-lab/overlay.test.ts',
+        'unit/features/programs/go-lab/overlay.test.ts',
         'a lab runs in wall-clock time, with a warning, if one edit does not fit the runtime',
       ],
     },

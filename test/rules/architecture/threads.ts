@@ -2,12 +2,12 @@
 import type { RuleTable } from '../table.ts';
 
 export const threads: RuleTable = {
-  'src/host/thread/watchdog.ts': [
+  'src/cluster/threads/watchdog.ts': [
     {
       rule: 'a batch may take 20 seconds',
       edit: ['NODE_TIMEOUT_MS = 20_000', 'NODE_TIMEOUT_MS = 2_000'],
       test: [
-        'unit/host/thread/node-server.test.ts',
+        'unit/cluster/threads/node-server.test.ts',
         'the watchdog ends a node after 20 seconds for one batch, and neither sooner nor after the batch',
       ],
     },
@@ -15,7 +15,7 @@ export const threads: RuleTable = {
       rule: 'a batch may take no more than 20 seconds',
       edit: ['waitedMs >= NODE_TIMEOUT_MS', 'waitedMs >= 2 * NODE_TIMEOUT_MS'],
       test: [
-        'unit/host/thread/node-server.test.ts',
+        'unit/cluster/threads/node-server.test.ts',
         'the watchdog ends a node after 20 seconds for one batch, and neither sooner nor after the batch',
       ],
     },
@@ -23,32 +23,35 @@ export const threads: RuleTable = {
       rule: 'the watchdog forgets a finished batch',
       edit: ['promise.finally(() => this.waiting.delete(link))', 'promise'],
       test: [
-        'unit/host/thread/node-server.test.ts',
+        'unit/cluster/threads/node-server.test.ts',
         'the watchdog ends a node after 20 seconds for one batch, and neither sooner nor after the batch',
       ],
     },
   ],
-  'src/host/thread/thread-nodes.ts': [
+  'src/cluster/threads/thread-nodes.ts': [
     {
       rule: 'a thread that ends in a batch fails the run',
       edit: ['this.assertWorking(); this.scheduler.merge', 'this.scheduler.merge'],
       test: [
-        'unit/host/thread/router-server.test.ts',
+        'unit/cluster/threads/router-server.test.ts',
         'a node that times out on a batch fails the run at the moment before the batch',
       ],
     },
     {
       rule: 'a thread that ends by itself fails the run',
       edit: ['this.failure ??= failure;', ''],
-      test: ['unit/host/thread/router-server.test.ts', 'a node whose thread ends while the run is idle fails the run'],
+      test: [
+        'unit/cluster/threads/router-server.test.ts',
+        'a node whose thread ends while the run is idle fails the run',
+      ],
     },
   ],
-  'src/host/thread/mailbox.ts': [
+  'src/cluster/threads/mailbox.ts': [
     {
       rule: "one exchange settles a batch's route",
       edit: ['if (!this.compareAndSwap(BATCH, PARKED, GIVEN))', 'if (!Atomics.store(this.cells, BATCH, GIVEN))'],
       test: [
-        'unit/host/thread/node-server.test.ts',
+        'unit/cluster/threads/node-server.test.ts',
         'a batch goes by port if the node leaves while the router writes it',
       ],
     },
@@ -56,12 +59,12 @@ export const threads: RuleTable = {
       rule: "one exchange settles an output's route",
       edit: ['if (!this.compareAndSwap(OUTPUT, AWAITED, state))', 'if (!Atomics.store(this.cells, OUTPUT, state))'],
       test: [
-        'unit/host/thread/node-server.test.ts',
+        'unit/cluster/threads/node-server.test.ts',
         'an output goes by port if the router leaves while the node writes it',
       ],
     },
   ],
-  'src/experiments/compare/run/cluster-group.ts': [
+  'src/features/experiments/compare/run/cluster-group.ts': [
     {
       rule: 'compared clusters reach the same time',
       edit: [
@@ -69,17 +72,17 @@ export const threads: RuleTable = {
         'this.clusters.forEach((one, i) => one.runUntil(at - i));',
       ],
       test: [
-        'unit/experiments/compare/live.test.ts',
+        'unit/features/experiments/compare/live.test.ts',
         'a fault hits all clusters at the same virtual time, and every run replays to its digest',
       ],
     },
   ],
-  'src/experiments/compare/run/live-comparison.ts': [
+  'src/features/experiments/compare/run/live-comparison.ts': [
     {
       rule: 'a fault strikes all compared clusters',
       edit: ['if (!all || other === index)', 'if (true)'],
       test: [
-        'unit/experiments/compare/live.test.ts',
+        'unit/features/experiments/compare/live.test.ts',
         'a fault hits all clusters at the same virtual time, and every run replays to its digest',
       ],
     },
@@ -87,7 +90,7 @@ export const threads: RuleTable = {
       rule: 'a fault strikes compared clusters at once',
       edit: ['if (own !== null)', 'follower.runUntil(shown.now + 1); if (own !== null)'],
       test: [
-        'unit/experiments/compare/live.test.ts',
+        'unit/features/experiments/compare/live.test.ts',
         'a fault hits all clusters at the same virtual time, and every run replays to its digest',
       ],
     },
@@ -95,7 +98,7 @@ export const threads: RuleTable = {
       rule: 'a command for one cluster spares the others',
       edit: ['if (!all || other === index)', 'if (other === index)'],
       test: [
-        'unit/experiments/compare/live.test.ts',
+        'unit/features/experiments/compare/live.test.ts',
         'a command for one cluster affects only that one, and a refused command affects none',
       ],
     },
@@ -106,16 +109,19 @@ export const threads: RuleTable = {
         'const { shown } = this; shown.clusters[0].runUntil(shown.now + 1); const before',
       ],
       test: [
-        'unit/experiments/compare/past.test.ts',
+        'unit/features/experiments/compare/past.test.ts',
         'a command in the past forks all clusters, and undo restores the previous future',
       ],
     },
   ],
-  'src/experiments/compare/run/mirror-command.ts': [
+  'src/features/experiments/compare/run/mirror-command.ts': [
     {
       rule: "a fault of the leader strikes each cluster's own",
       edit: ["if ('leader' in command &&", 'if (false &&'],
-      test: ['unit/experiments/compare/live.test.ts', 'a fault of the leader strikes the own leader of each cluster'],
+      test: [
+        'unit/features/experiments/compare/live.test.ts',
+        'a fault of the leader strikes the own leader of each cluster',
+      ],
     },
   ],
 };

@@ -41,12 +41,12 @@ export const safety: RuleTable = {
       test: ['unit/protocols/program/replies.test.ts', 'no value is written twice, by any client'],
     },
   ],
-  'src/check/linearizability/model.ts': [
+  'src/cluster/checks/linearizability/model.ts': [
     {
       rule: 'a read must return the current value',
       edit: ["given.type === 'value' && given.value === result.value", "given.type === 'value'"],
       test: [
-        'unit/check/linearizability/linearizability.test.ts',
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
         'the checker gives the known verdict for model %s, linearizable %s: %s',
       ],
     },
@@ -54,57 +54,60 @@ export const safety: RuleTable = {
       rule: 'a failed swap must have found another value',
       edit: ["result.type === 'swapped' && !result.swapped;", "result.type === 'swapped';"],
       test: [
-        'unit/check/linearizability/linearizability.test.ts',
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
         'the checker gives the known verdict for model %s, linearizable %s: %s',
       ],
     },
   ],
-  'src/check/linearizability/pending.ts': [
+  'src/cluster/checks/linearizability/pending.ts': [
     {
       rule: 'operations keep their order in real time',
       edit: ['return this.#calls[this.#byReturn.first]!.returned;', 'return Infinity;'],
       test: [
-        'unit/check/linearizability/linearizability.test.ts',
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
         'the checker gives the known verdict for model %s, linearizable %s: %s',
       ],
     },
   ],
-  'src/check/linearizability/check.ts': [
+  'src/cluster/checks/linearizability/check.ts': [
     {
       rule: 'an unanswered write may have taken effect',
       edit: ['call.result !== null || model.kindOf(call) !== null', 'call.result !== null'],
       test: [
-        'unit/check/linearizability/linearizability.test.ts',
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
         'the checker gives the known verdict for model %s, linearizable %s: %s',
       ],
     },
     {
       rule: 'every key is checked',
       edit: ['hopeless === undefined ? parts :', 'hopeless === undefined ? parts.slice(0, 1) :'],
-      test: ['unit/check/linearizability/linearizability.test.ts', 'the checker orders the operations of every key'],
+      test: [
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
+        'the checker orders the operations of every key',
+      ],
     },
     {
       rule: 'a search that gives up is no pass',
       edit: ['if (open !== null)', 'if (false)'],
       test: [
-        'unit/check/linearizability/linearizability.test.ts',
+        'unit/cluster/checks/linearizability/linearizability.test.ts',
         'the linearizability checker returns unknown at the state, memory or time limit',
       ],
     },
   ],
-  'src/check/linearizability/answered.ts': [
+  'src/cluster/checks/linearizability/answered.ts': [
     {
       rule: 'a history without a success is no pass',
       edit: ['isProgram ? answered.succeeded', 'isProgram ? 1'],
       test: [
-        'unit/headless/program/outcome.test.ts',
+        'unit/features/programs/cli/outcome.test.ts',
         'a history without a success is no pass, although it is linearizable',
       ],
     },
     {
       rule: 'an undecided history is no pass',
       edit: ["verdict.type === 'unknown' ?", 'false ?'],
-      test: ['unit/headless/program/outcome.test.ts', 'an undecided or cut history is no pass'],
+      test: ['unit/features/programs/cli/outcome.test.ts', 'an undecided or cut history is no pass'],
     },
   ],
   'src/protocols/program/checks/invariants.ts': [
@@ -154,12 +157,12 @@ export const safety: RuleTable = {
       test: ['unit/protocols/program/reports.test.ts', 'a lying disk excuses entries that are lost in a restart'],
     },
   ],
-  'src/check/incident/wrong-reply.ts': [
+  'src/cluster/checks/incident/wrong-reply.ts': [
     {
       rule: 'the first wrong reply is the one explained',
       edit: ['const wrong = firstWrong(calls);', 'const wrong = firstWrong(calls.slice(4));'],
       test: [
-        'unit/check/incident/wrong-reply.test.ts',
+        'unit/cluster/checks/incident/wrong-reply.test.ts',
         'a stale read is told with both writes, and later wrong replies are left out',
       ],
     },

@@ -2,57 +2,63 @@
 import type { RuleTable } from '../table.ts';
 
 export const service: RuleTable = {
-  'src/explore/judge/recovery.ts': [
+  'src/features/fuzz/judge/recovery.ts': [
     {
       rule: 'a laggard is blamed only if the others serve without it',
       edit: ['return isSpare ? failAt', 'return true ? failAt'],
-      test: ['unit/explore/judge.test.ts', 'there is no finding for %s'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'there is no finding for %s'],
     },
     {
       rule: 'a laggard that serves is not blamed',
       edit: ["if (serves) return 'recovered';", "if (false) return 'recovered';"],
-      test: ['unit/explore/judge.test.ts', 'there is no finding for %s'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'there is no finding for %s'],
     },
     {
       rule: 'lost data excuses a lack of writes',
       edit: ["if (run.hasLostData) return 'disk'; const writes", 'const writes'],
       test: [
-        'unit/explore/judged-run.test.ts',
+        'unit/features/fuzz/judge/judged-run.test.ts',
         'a run fails if only reads succeed after healing, unless a disk has lost data',
       ],
     },
   ],
-  'src/explore/judge/service.ts': [
+  'src/features/fuzz/judge/service.ts': [
     {
       rule: 'one success is no service',
       edit: ['successes.length >= SUCCESSES &&', 'successes.length >= 1 &&'],
-      test: ['unit/explore/judged-run.test.ts', 'a program that stops after a few operations does not serve'],
+      test: [
+        'unit/features/fuzz/judge/judged-run.test.ts',
+        'a program that stops after a few operations does not serve',
+      ],
     },
     {
       rule: 'every kind of request must succeed',
       edit: ['if (hasKinds && successes.length', 'if (successes.length'],
-      test: ['unit/explore/test/verdict.test.ts', 'a wall-clock round fails if one kind of request never succeeds'],
+      test: [
+        'unit/features/fuzz/test/verdict.test.ts',
+        'a wall-clock round fails if one kind of request never succeeds',
+      ],
     },
   ],
-  'src/check/incident/no-service.ts': [
+  'src/cluster/checks/incident/no-service.ts': [
     {
       rule: 'five seconds of silence are a lack of service',
       edit: ['end.at - since < silence', 'end.at - since <= silence'],
       test: [
-        'unit/check/incident/no-service.test.ts',
+        'unit/cluster/checks/incident/no-service.test.ts',
         'five seconds without a success are a lack of service, and less is not',
       ],
     },
     {
       rule: 'silence during a fault is no incident',
       edit: ['Math.max(stoppedAt, healedAt)', 'stoppedAt'],
-      test: ['unit/check/incident/no-service.test.ts', 'a silence counts only from the end of the last fault'],
+      test: ['unit/cluster/checks/incident/no-service.test.ts', 'a silence counts only from the end of the last fault'],
     },
     {
       rule: 'a kind of request that never succeeds is an incident',
       edit: ['stoppageIn(calls, trail, end) ?? unservedIn(calls, trail)', 'stoppageIn(calls, trail, end)'],
       test: [
-        'unit/check/incident/no-service.test.ts',
+        'unit/cluster/checks/incident/no-service.test.ts',
         'a kind of request that never succeeds while others do is a lack of service',
       ],
     },
@@ -60,64 +66,64 @@ export const service: RuleTable = {
       rule: 'a read is no write',
       edit: ["call.operation.type !== 'get' && isSuccess(call)", 'isSuccess(call)'],
       test: [
-        'unit/explore/judged-run.test.ts',
+        'unit/features/fuzz/judge/judged-run.test.ts',
         'a run fails if only reads succeed after healing, unless a disk has lost data',
       ],
     },
   ],
-  'src/headless/program/required-service.ts': [
+  'src/features/programs/cli/required-service.ts': [
     {
       rule: 'two leaders are no election',
       edit: ['.size === 1) return', '.size >= 1) return'],
-      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
     {
       rule: 'a run may end during an election',
       edit: ['if (lostAt !== null &&', 'if (false &&'],
-      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
     {
       rule: 'an election must end in time',
       edit: ['&& end - lostAt < SILENCE_US', ''],
-      test: ['unit/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
   ],
-  'src/check/service/leadership.ts': [
+  'src/cluster/results/leadership.ts': [
     {
       rule: 'a leader needs a quorum',
       edit: ['if (reader === null) return true;', 'if (true) return true;'],
-      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a leader needs a running quorum'],
     },
     {
       rule: "a stopped server is no part of a leader's quorum",
       edit: ['if (answers(node) && !stalls', 'if (!stalls'],
-      test: ['unit/check/service/service-log.test.ts', 'a leader needs a running quorum'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a leader needs a running quorum'],
     },
     {
       rule: 'a partition cuts a leader off',
       edit: ['connected(world.groups, a, b) &&', ''],
-      test: ['unit/experiments/compare/service.test.ts', 'failover starts immediately after %s'],
+      test: ['unit/features/experiments/compare/service.test.ts', 'failover starts immediately after %s'],
     },
     {
       rule: 'a leader must reach its quorum',
       edit: ['&& isLinkOpen(world, a, b)', ''],
-      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a leader needs links in both directions'],
     },
     {
       rule: 'a leader must hear its quorum',
       edit: ['&& isLinkOpen(world, b, a)', ''],
-      test: ['unit/check/service/service-log.test.ts', 'a leader needs links in both directions'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a leader needs links in both directions'],
     },
     {
       rule: 'a frozen leader does not serve',
       edit: ['&& frozen.get(node)! <= world.at', ''],
-      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a frozen leader does not count until it resumes'],
     },
     {
       rule: 'a leader with a stalled disk does not serve',
       edit: ['|| stalls.get(leader) === true', ''],
       test: [
-        'unit/check/service/service-log.test.ts',
+        'unit/cluster/results/service-log.test.ts',
         'a leader does not count while its disk, or that of every follower, has stalled',
       ],
     },
@@ -125,7 +131,7 @@ export const service: RuleTable = {
       rule: "a stalled disk is no part of a leader's quorum",
       edit: ['!stalls.has(node) &&', ''],
       test: [
-        'unit/check/service/service-log.test.ts',
+        'unit/cluster/results/service-log.test.ts',
         'a leader does not count while its disk, or that of every follower, has stalled',
       ],
     },
@@ -133,103 +139,103 @@ export const service: RuleTable = {
       rule: "an erased disk is no part of a leader's quorum",
       edit: ['for (const node of voters)', 'for (const node of members)'],
       test: [
-        'unit/experiments/compare/service.test.ts',
+        'unit/features/experiments/compare/service.test.ts',
         "a server with an erased disk counts towards the leader's quorum only after it is admitted again",
       ],
     },
   ],
-  'src/check/service/stalls.ts': [
+  'src/cluster/results/stalls.ts': [
     {
       rule: 'a short sync is no stall',
       edit: ['diskDelay >= (protocol.leaderTimeout?.(world.config) ?? Infinity)', 'diskDelay > 0'],
-      test: ['unit/check/service/service-log.test.ts', 'a disk that is merely slow has not stalled'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a disk that is merely slow has not stalled'],
     },
   ],
-  'src/check/service/service-log.ts': [
+  'src/cluster/results/service-log.ts': [
     {
       rule: 'a leader serves again when its freeze ends',
       edit: ['if (this.leadership.until <= at)', 'if (false)'],
-      test: ['unit/check/service/service-log.test.ts', 'a frozen leader does not count until it resumes'],
+      test: ['unit/cluster/results/service-log.test.ts', 'a frozen leader does not count until it resumes'],
     },
   ],
-  'src/check/service/account.ts': [
+  'src/cluster/results/account.ts': [
     {
       rule: 'an act that undoes another begins a period',
       edit: ['changes.has(change.key) && undoes', 'false && undoes'],
-      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+      test: ['unit/cluster/results/account.test.ts', 'acts: %s'],
     },
     {
       rule: 'a request between two acts keeps them apart',
       edit: ['!isBusy && gap <= QUIET_US', 'gap <= QUIET_US'],
-      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+      test: ['unit/cluster/results/account.test.ts', 'acts: %s'],
     },
     {
       rule: 'the moves of a slider are one act',
       edit: ['return isSameSlider &&', 'return false &&'],
-      test: ['unit/check/service/account.test.ts', 'acts: %s'],
+      test: ['unit/cluster/results/account.test.ts', 'acts: %s'],
     },
   ],
-  'src/check/service/discards.ts': [
+  'src/cluster/results/discards.ts': [
     {
       rule: 'an entry that a save replaces or deletes is discarded',
       edit: ['if (before && !this.#isSame(before, vote))', 'if (false)'],
-      test: ['property/accounts.property.test.ts', 'is told to lose it after the heal'],
+      test: ['property/cluster/results/accounts.property.test.ts', 'is told to lose it after the heal'],
     },
   ],
-  'src/check/service/island-tally.ts': [
+  'src/cluster/results/island-tally.ts': [
     {
       rule: 'a waiting request counts towards the time to answer',
       edit: ['estimate(0.5, waits)', 'estimate(0.5)'],
-      test: ['unit/check/service/account.test.ts', 'a request is answered only by the node that was asked'],
+      test: ['unit/cluster/results/account.test.ts', 'a request is answered only by the node that was asked'],
     },
   ],
-  'src/check/service/requests.ts': [
+  'src/cluster/results/requests.ts': [
     {
       rule: 'to begin a transaction is no answer',
       edit: ['if (this.#protocol.votes == null) return;', ''],
-      test: ['unit/check/service/account.test.ts', 'a transaction is answered by its commit, and fails by its abort'],
+      test: ['unit/cluster/results/account.test.ts', 'a transaction is answered by its commit, and fails by its abort'],
     },
     {
       rule: "a program's error is no service",
       edit: ['didNotHappen(event.result) ?', 'false ?'],
-      test: ['unit/check/service/service-log.test.ts', 'an error of a program is no answer'],
+      test: ['unit/cluster/results/service-log.test.ts', 'an error of a program is no answer'],
     },
   ],
-  'src/experiments/compare/ranking.ts': [
+  'src/features/experiments/compare/ranking.ts': [
     {
       rule: 'a run that never answered is worse than any other',
       edit: ['column.needsAnswer === true && run.isUnanswered', 'false'],
       test: [
-        'unit/experiments/compare/unanswered.test.ts',
+        'unit/features/experiments/compare/unanswered.test.ts',
         'a cluster that answers only in its lucky runs wins nothing',
       ],
     },
   ],
-  'src/experiments/compare/spread.ts': [
+  'src/features/experiments/compare/spread.ts': [
     {
       rule: 'a bound wins no comparison',
       edit: ["!spread.bounds.includes('p75') &&", ''],
       test: [
-        'unit/experiments/compare/unanswered.test.ts',
+        'unit/features/experiments/compare/unanswered.test.ts',
         'a bound does not win, even if the run answered another request',
       ],
     },
   ],
-  'src/check/service/summary.ts': [
+  'src/cluster/results/summary.ts': [
     {
       rule: 'a waiting write counts in the latency',
       edit: ['estimate(share, waits)', 'estimate(share)'],
-      test: ['unit/check/service/summary.test.ts', 'a write that still waits counts as longer than it has waited'],
+      test: ['unit/cluster/results/summary.test.ts', 'a write that still waits counts as longer than it has waited'],
     },
     {
       rule: 'a read has no latency',
       edit: ['if (request.isRead) return;', ''],
-      test: ['unit/check/service/summary.test.ts', 'only writes have a latency'],
+      test: ['unit/cluster/results/summary.test.ts', 'only writes have a latency'],
     },
     {
       rule: 'a 99th percentile needs 100 writes',
       edit: ['samples < P99_SAMPLES_MIN', 'false'],
-      test: ['unit/check/service/summary.test.ts', 'a 99th percentile needs 100 writes'],
+      test: ['unit/cluster/results/summary.test.ts', 'a 99th percentile needs 100 writes'],
     },
     {
       rule: 'start-up is no outage',
@@ -237,44 +243,44 @@ export const service: RuleTable = {
         'this.#outage = longer(this.#outage, after(this.#startUpEnd,',
         'this.#outage = longer(this.#outage, after(0,',
       ],
-      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+      test: ['unit/cluster/results/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
     },
     {
       rule: 'a fault ends start-up',
       edit: ['Math.min(this.#startUpEnd, record.at)', 'this.#startUpEnd'],
-      test: ['unit/check/service/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
+      test: ['unit/cluster/results/summary.test.ts', 'start-up is no outage, and ends with the first write or fault'],
     },
     {
       rule: 'a read does not end an outage of writes',
       edit: ['&& (!request.isRead || writes.size === 0)', ''],
-      test: ['unit/check/service/summary.test.ts', 'an answered read does not end an outage while a write waits'],
+      test: ['unit/cluster/results/summary.test.ts', 'an answered read does not end an outage while a write waits'],
     },
     {
       rule: 'a failed request does not end an outage',
       edit: ["'hasFailed' in record ||", ''],
-      test: ['unit/check/service/summary.test.ts', 'a failed request does not end an outage'],
+      test: ['unit/cluster/results/summary.test.ts', 'a failed request does not end an outage'],
     },
     {
       rule: 'the first election is no failover',
       edit: ['if (this.#gaps.length > 0) this.#failover', 'this.#failover'],
-      test: ['unit/check/service/summary.test.ts', 'the first election is no failover'],
+      test: ['unit/cluster/results/summary.test.ts', 'the first election is no failover'],
     },
   ],
-  'src/headless/program/required-recovery.ts': [
+  'src/features/programs/cli/required-recovery.ts': [
     {
       rule: 'only a write after the last fault is a recovery',
       edit: ['call.at!.invoked >= at &&', ''],
-      test: ['unit/headless/program/required-recovery.test.ts', 'only a write after the last fault is a recovery'],
+      test: ['unit/features/programs/cli/required-recovery.test.ts', 'only a write after the last fault is a recovery'],
     },
     {
       rule: '--require-recovery fails a late peer',
       edit: ['if (late) return', 'if (false) return'],
-      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
+      test: ['unit/features/programs/cli/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
     },
     {
       rule: '--require-recovery fails a peer without the last entry',
       edit: ['return idle ?', 'return false ?'],
-      test: ['unit/headless/program/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
+      test: ['unit/features/programs/cli/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
     },
   ],
 };

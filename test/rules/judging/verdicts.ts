@@ -2,49 +2,49 @@
 import type { RuleTable } from '../table.ts';
 
 export const verdicts: RuleTable = {
-  'src/explore/judge/judged-run.ts': [
+  'src/features/fuzz/judge/judged-run.ts': [
     {
       rule: 'violations of the live checks fail a run',
       edit: ['this.report(violations[this.violationsRead++]!)', 'this.violationsRead++'],
-      test: ['unit/explore/judged-run.test.ts', 'contradictory reports fail the run'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'contradictory reports fail the run'],
     },
     {
       rule: 'a failed process fails a run',
       edit: ["watchExceptions(log, (violation) => this.report(violation), 'failed:');", ''],
-      test: ['unit/explore/judged-run.test.ts', 'a process that ends fails the run'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'a process that ends fails the run'],
     },
     {
       rule: 'a wrong reply fails a run',
       edit: ['violation: (wrong && this.wrongReplyBefore(end.seq)) ?? this.found', 'violation: this.found'],
-      test: ['unit/explore/judged-run.test.ts', 'a wrong reply fails the run, which ends there'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'a wrong reply fails the run, which ends there'],
     },
     {
       rule: 'a finding ends at the first wrong reply',
       edit: ['= wrong ?? places.at(-1)!', '= places.at(-1)!'],
-      test: ['unit/explore/judged-run.test.ts', 'a wrong reply fails the run, which ends there'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'a wrong reply fails the run, which ends there'],
     },
     {
       rule: 'an undecided history is not judged',
       edit: ["type === 'unknown' ? 'unknown' : 'judged'", "'judged'"],
-      test: ['unit/explore/judged-run.test.ts', 'a search that gives up leaves the history unknown'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'a search that gives up leaves the history unknown'],
     },
     {
       rule: 'healing ends the faults',
       edit: ['[...repairsOf(cluster.scheduler), ...usualClients', '[...usualClients'],
-      test: ['unit/explore/judged-run.test.ts', 'healing ends every fault, and restarts the servers'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'healing ends every fault, and restarts the servers'],
     },
     {
       rule: 'healing restarts the servers',
       edit: ['if (this.found === null && !cluster', 'if (false && !cluster'],
-      test: ['unit/explore/judged-run.test.ts', 'healing ends every fault, and restarts the servers'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'healing ends every fault, and restarts the servers'],
     },
   ],
-  'src/explore/fuzz/program/execute.ts': [
+  'src/features/fuzz/program/execute.ts': [
     {
       rule: 'a lack of service fails a run',
       edit: ['if (live === false)', 'if (false)'],
       test: [
-        'unit/explore/judged-run.test.ts',
+        'unit/features/fuzz/judge/judged-run.test.ts',
         'a program that does not serve after healing fails, however well it served before',
       ],
     },
@@ -52,20 +52,20 @@ export const verdicts: RuleTable = {
       rule: 'only service after healing counts',
       edit: ['awaitingService(this, { from, patience })', 'awaitingService(this, { from: 0, patience })'],
       test: [
-        'unit/explore/judged-run.test.ts',
+        'unit/features/fuzz/judge/judged-run.test.ts',
         'a program that does not serve after healing fails, however well it served before',
       ],
     },
     {
       rule: 'service has a virtual minute',
       edit: ['{ us: 60_000_000, pauses: 200,', '{ us: 6_000_000, pauses: 20,'],
-      test: ['unit/explore/judged-run.test.ts', 'a healed program has a virtual minute to serve again'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'a healed program has a virtual minute to serve again'],
     },
     {
       rule: 'reads alone are no recovery',
       edit: ['const writes = yield* resumedWrites(this, from, demand);', "const writes = 'recovered';"],
       test: [
-        'unit/explore/judged-run.test.ts',
+        'unit/features/fuzz/judge/judged-run.test.ts',
         'a run fails if only reads succeed after healing, unless a disk has lost data',
       ],
     },
@@ -75,62 +75,65 @@ export const verdicts: RuleTable = {
         'this.highestCommit > 0 ? reportedRecovery',
         "this.highestCommit > 0 ? function* () { return 'recovered'; }",
       ],
-      test: ['unit/explore/judge.test.ts', 'a server that stays behind is named, with reports=%s'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'a server that stays behind is named, with reports=%s'],
     },
     {
       rule: 'a stuck server is looked for without reports',
       edit: [': unreportedRecovery)', ": function* () { return 'recovered'; })"],
-      test: ['unit/explore/judge.test.ts', 'a server that stays behind is named, with reports=%s'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'a server that stays behind is named, with reports=%s'],
     },
     {
       rule: 'a majority is blamed only if it serves without faults',
       edit: ["if (outcome.recovery === 'stuck' &&", 'if (false &&'],
-      test: ['unit/explore/judge.test.ts', 'there is no finding for %s'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'there is no finding for %s'],
     },
     {
       rule: "a lab's peers must apply in time",
       edit: ['else if (late) this.report(late)', 'else if (false) this.report(late)'],
-      test: ['unit/explore/judge.test.ts', 'in a lab, every peer must apply'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'in a lab, every peer must apply'],
     },
     {
       rule: "a lab's peers must apply the last entry",
       edit: ['if (last) this.report(last)', 'if (false) this.report(last)'],
-      test: ['unit/explore/judge.test.ts', 'in a lab, the last entry must be applied without a later one'],
+      test: ['unit/features/fuzz/judge/judge.test.ts', 'in a lab, the last entry must be applied without a later one'],
     },
   ],
-  'src/explore/fuzz/program/fuzzer.ts': [
+  'src/features/fuzz/program/fuzzer.ts': [
     {
       rule: 'processes that differ are not deterministic',
       edit: ["if (exactness.state !== 'differs') return executed;", 'return executed;'],
-      test: ['unit/explore/judged-run.test.ts', 'a program is not deterministic if two processes of a server differ'],
+      test: [
+        'unit/features/fuzz/judge/judged-run.test.ts',
+        'a program is not deterministic if two processes of a server differ',
+      ],
     },
     {
       rule: 'the trial runs on two processes',
       edit: ["this.executing(fuzzed, 'reused', true)", "this.executing(fuzzed, 'reused', false)"],
-      test: ['unit/explore/judged-run.test.ts', 'the trial and every tenth seed run on two processes'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'the trial and every tenth seed run on two processes'],
     },
     {
       rule: 'every tenth seed runs on two processes',
       edit: ['seed % TWICE_EVERY === 0', 'false'],
-      test: ['unit/explore/judged-run.test.ts', 'the trial and every tenth seed run on two processes'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'the trial and every tenth seed run on two processes'],
     },
     {
       rule: 'the trial must repeat',
       edit: ['if (answersIn(again) !== answersIn(executed))', 'if (false)'],
-      test: ['unit/explore/judged-run.test.ts', 'the trial must repeat on processes that are used again'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'the trial must repeat on processes that are used again'],
     },
     {
       rule: 'a finding is confirmed by new processes',
       edit: ["this.executing(run, 'fresh', twice)", "this.executing(run, 'reused', twice)"],
-      test: ['unit/explore/judged-run.test.ts', 'new processes must confirm a finding'],
+      test: ['unit/features/fuzz/judge/judged-run.test.ts', 'new processes must confirm a finding'],
     },
   ],
-  'src/explore/test/lock-step.ts': [
+  'src/features/fuzz/test/lock-step.ts': [
     {
       rule: 'a round without a verdict on service is no pass',
       edit: ['executed.live === true && executed.history', 'executed.history'],
       test: [
-        'unit/explore/test/verdict.test.ts',
+        'unit/features/fuzz/test/verdict.test.ts',
         'a lock-step round passes only with a verdict on its service and on its history',
       ],
     },
@@ -138,7 +141,7 @@ export const verdicts: RuleTable = {
       rule: 'a round without a verdict on its history is no pass',
       edit: ["executed.live === true && executed.history !== 'unknown'", 'executed.live === true'],
       test: [
-        'unit/explore/test/verdict.test.ts',
+        'unit/features/fuzz/test/verdict.test.ts',
         'a lock-step round passes only with a verdict on its service and on its history',
       ],
     },
@@ -149,90 +152,93 @@ export const verdicts: RuleTable = {
         'violation ?? null',
       ],
       test: [
-        'unit/explore/test/verdict.test.ts',
+        'unit/features/fuzz/test/verdict.test.ts',
         'the first lock-step round fails if one kind of request never succeeds',
       ],
     },
   ],
-  'src/explore/test/wall-clock.ts': [
+  'src/features/fuzz/test/wall-clock.ts': [
     {
       rule: 'a wall-clock round without a verdict on its history is no pass',
       edit: ["if (executed.history === 'judged')", 'if (true)'],
-      test: ['unit/explore/test/verdict.test.ts', 'an undecided history leaves the round undecided'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'an undecided history leaves the round undecided'],
     },
     {
       rule: 'a wall-clock round without service is no pass',
       edit: ['if (!wait!.serves) return', 'if (false) return'],
-      test: ['unit/explore/test/verdict.test.ts', 'a round is late if time runs out before service'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a round is late if time runs out before service'],
     },
     {
       rule: 'a lack of service fails a wall-clock round',
       edit: ['if (failure) run.report(failure);', ''],
-      test: ['unit/explore/test/verdict.test.ts', 'a wall-clock round fails if one kind of request never succeeds'],
+      test: [
+        'unit/features/fuzz/test/verdict.test.ts',
+        'a wall-clock round fails if one kind of request never succeeds',
+      ],
     },
   ],
-  'src/explore/test/election.ts': [
+  'src/features/fuzz/test/election.ts': [
     {
       rule: 'an election needs exactly one leader',
       edit: ['leaders.length === 1', 'leaders.length >= 1'],
-      test: ['unit/explore/test/verdict.test.ts', 'an election round fails without exactly one leader'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'an election round fails without exactly one leader'],
     },
     {
       rule: 'an isolated leader must be replaced',
       edit: ["state: 'passed', text: doubt, ...facts", "state: 'passed', ...facts"],
-      test: ['unit/explore/test/verdict.test.ts', 'an isolated leader that is not replaced leaves a doubt'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'an isolated leader that is not replaced leaves a doubt'],
     },
   ],
-  'src/explore/test/tally.ts': [
+  'src/features/fuzz/test/tally.ts': [
     {
       rule: 'a round counts only if its faults struck',
       edit: ["state === 'passed' && hasStruck", "state === 'passed'"],
-      test: ['unit/explore/test/verdict.test.ts', 'a round counts only if one of its stage’s faults struck'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a round counts only if one of its stage’s faults struck'],
     },
     {
       rule: 'an undecided round is no pass',
       edit: ["if (state === 'passed' && hasStruck)", "if (state !== 'failed' && hasStruck)"],
-      test: ['unit/explore/test/verdict.test.ts', 'a stage without a passed round leaves the test incomplete'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a stage without a passed round leaves the test incomplete'],
     },
     {
       rule: 'a doubt keeps a stage from passing',
       edit: ['rounds > 0 && !doubt', 'rounds > 0'],
-      test: ['unit/explore/test/verdict.test.ts', 'a doubt keeps a stage from passing'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a doubt keeps a stage from passing'],
     },
     {
       rule: 'every stage must pass',
       edit: ['!isCancelled && stages.every(isFine)', '!isCancelled && stages.some(isFine)'],
-      test: ['unit/explore/test/verdict.test.ts', 'a stage without a passed round leaves the test incomplete'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a stage without a passed round leaves the test incomplete'],
     },
     {
       rule: 'a cancelled test is no pass',
       edit: ['!isCancelled && stages.every(isFine)', 'stages.every(isFine)'],
       test: [
-        'unit/explore/test/verdict.test.ts',
+        'unit/features/fuzz/test/verdict.test.ts',
         'a cancelled test is incomplete, even if every stage has passed a round',
       ],
     },
     {
       rule: 'a failed recovery is a lack of service',
       edit: ['check === LIVENESS || check === RECOVERY', 'check === LIVENESS'],
-      test: ['unit/explore/test/verdict.test.ts', 'a finding of %s gives the verdict %s'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a finding of %s gives the verdict %s'],
     },
     {
       rule: 'a failed process has its own verdict',
       edit: ["check === NO_EXCEPTION ? 'program-failed' : 'violation'", "'violation'"],
-      test: ['unit/explore/test/verdict.test.ts', 'a finding of %s gives the verdict %s'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'a finding of %s gives the verdict %s'],
     },
     {
       rule: 'different answers fail the test',
       edit: ["if (state === 'differs')", 'if (false)'],
-      test: ['unit/explore/test/verdict.test.ts', 'different answers fail the test as not deterministic'],
+      test: ['unit/features/fuzz/test/verdict.test.ts', 'different answers fail the test as not deterministic'],
     },
   ],
-  'src/headless/program/outcome.ts': [
+  'src/features/programs/cli/outcome.ts': [
     {
       rule: 'a cut history is no pass',
       edit: ['programVerdict(evidence)', 'programVerdict({ ...evidence, full: false })'],
-      test: ['unit/headless/program/outcome.test.ts', 'an undecided or cut history is no pass'],
+      test: ['unit/features/programs/cli/outcome.test.ts', 'an undecided or cut history is no pass'],
     },
     {
       rule: '--require-service fails a run that stops serving',
@@ -241,7 +247,7 @@ export const verdicts: RuleTable = {
         '{ ...outcome }',
       ],
       test: [
-        'unit/headless/program/outcome.test.ts',
+        'unit/features/programs/cli/outcome.test.ts',
         'the demands for service and recovery fail a linearizable run that has stopped serving',
       ],
     },
@@ -249,7 +255,7 @@ export const verdicts: RuleTable = {
       rule: '--require-recovery fails a run without writes',
       edit: ['return why === null ||', 'return true ||'],
       test: [
-        'unit/headless/program/outcome.test.ts',
+        'unit/features/programs/cli/outcome.test.ts',
         'the demands for service and recovery fail a linearizable run that has stopped serving',
       ],
     },
@@ -257,7 +263,7 @@ export const verdicts: RuleTable = {
       rule: 'a process that ends is a failure of a run',
       edit: ["if (event.type === 'crash' &&", 'if (false &&'],
       test: [
-        'unit/headless/program/outcome.test.ts',
+        'unit/features/programs/cli/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',
       ],
     },
@@ -265,35 +271,41 @@ export const verdicts: RuleTable = {
       rule: 'a crash by command is no failure',
       edit: ["event.error !== '' &&", ''],
       test: [
-        'unit/headless/program/outcome.test.ts',
+        'unit/features/programs/cli/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',
       ],
     },
   ],
-  'src/teaching/challenge/grade.ts': [
+  'src/features/teaching/challenge/grade.ts': [
     {
       rule: 'the grader checks the set-up',
       edit: ['if (difference !== null)', 'if (false)'],
       test: [
-        'unit/teaching/challenge/grade.test.ts',
+        'unit/features/teaching/challenge/grade.test.ts',
         'the grader does not trust a submitted file to state the set-up: %j',
       ],
     },
     {
       rule: "the grader applies the challenge's rules",
       edit: ['??= new BranchGrader(new Judge(challenge,', '??= new BranchGrader(new Judge(open.run.header,'],
-      test: ['unit/teaching/challenge/grade.test.ts', 'the grader does not trust a submitted file to state the rules'],
+      test: [
+        'unit/features/teaching/challenge/grade.test.ts',
+        'the grader does not trust a submitted file to state the rules',
+      ],
     },
     {
       rule: 'the grader checks the final digest',
       edit: ['differsOnTheWay || (isWhole &&', 'differsOnTheWay || (false &&'],
-      test: ['unit/teaching/challenge/grade.test.ts', 'the grader does not trust a submitted file to state its digest'],
+      test: [
+        'unit/features/teaching/challenge/grade.test.ts',
+        'the grader does not trust a submitted file to state its digest',
+      ],
     },
     {
       rule: 'the grader checks the digests on the way',
       edit: ['if (differsOnTheWay || (isWhole', 'if ((isWhole'],
       test: [
-        'unit/teaching/challenge/grade.test.ts',
+        'unit/features/teaching/challenge/grade.test.ts',
         'the grader does not trust a submitted file to state the digests after the goal is reached',
       ],
     },
@@ -304,128 +316,137 @@ export const verdicts: RuleTable = {
         '(known.grade.moves ?? Infinity) < Infinity',
       ],
       test: [
-        'unit/teaching/challenge/grade.test.ts',
+        'unit/features/teaching/challenge/grade.test.ts',
         'the shortest solution among the branches counts, whatever happened in the others',
       ],
     },
   ],
-  'src/headless/run/conclude.ts': [
+  'src/session/terminal/run/conclude.ts': [
     {
       rule: 'a violation gives a run exit code 6',
       edit: ['report.violated || verdict', 'verdict'],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'a wrong reply gives a run exit code 6',
       edit: ["|| verdict === 'violation'", ''],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'an expected violation does not fail a run',
       edit: ['&& !report.violationExpected', ''],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'a failed process gives a run exit code 8',
       edit: ['if (failures.length > 0)', 'if (false)'],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'different answers give a run exit code 4',
       edit: ["if (exactness?.state === 'differs')", 'if (false)'],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'a broken expectation gives a run exit code 5',
       edit: ['if (report.broken)', 'if (false)'],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'an unevaluated expectation gives a run exit code 7',
       edit: ['report.unevaluated ||', ''],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'no success gives a run exit code 7',
       edit: ["verdict === 'unanswered' ||", ''],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'an undecided history gives a run exit code 7',
       edit: ["|| verdict === 'unknown'", ''],
-      test: ['unit/headless/run/conclude.test.ts', 'a run with %s exits with %i'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: '--strict fails a run with a warning',
       edit: ['return strict ?', 'return false ?'],
-      test: ['unit/headless/run/conclude.test.ts', 'a warning fails a run only under --strict'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a warning fails a run only under --strict'],
     },
     {
       rule: '--require-service applies to a run',
       edit: ['required.requireService ?', 'false ?'],
-      test: ['unit/headless/run/conclude.test.ts', '%s replaces the verdict of a run'],
+      test: ['unit/session/terminal/run/conclude.test.ts', '%s replaces the verdict of a run'],
     },
     {
       rule: '--require-recovery applies to a run',
       edit: ['required.requireRecovery ?', 'false ?'],
-      test: ['unit/headless/run/conclude.test.ts', '%s replaces the verdict of a run'],
+      test: ['unit/session/terminal/run/conclude.test.ts', '%s replaces the verdict of a run'],
     },
   ],
-  'src/headless/test/stages.ts': [
+  'src/features/fuzz/cli/test/stages.ts': [
     {
       rule: 'a violation gives a test exit code 6',
       edit: ['violation: EXIT_VIOLATION', 'violation: EXIT_OK'],
-      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'a lack of service gives a test exit code 7',
       edit: ["'no-service': EXIT_UNKNOWN", "'no-service': EXIT_OK"],
-      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'an incomplete test has exit code 7',
       edit: ['incomplete: EXIT_UNKNOWN', 'incomplete: EXIT_OK'],
-      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'a failed process gives a test exit code 8',
       edit: ["'program-failed': EXIT_PROGRAM", "'program-failed': EXIT_OK"],
-      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'different answers give a test exit code 4',
       edit: ["'not-deterministic': EXIT_DIVERGED", "'not-deterministic': EXIT_OK"],
-      test: ['unit/headless/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'a program that does not start fails a test',
       edit: ['return EXIT_PROGRAM;', 'return EXIT_OK;'],
-      test: ['unit/headless/test/stages.test.ts', 'a program that does not start fails the test'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a program that does not start fails the test'],
     },
     {
       rule: '--strict fails a test with a warning',
       edit: ['options.strict ?', 'false ?'],
-      test: ['unit/headless/test/stages.test.ts', 'a warning fails a test only under --strict'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a warning fails a test only under --strict'],
     },
     {
       rule: '--strict counts the warnings of the stages',
       edit: ['warned.push(...report.warnings);', ''],
-      test: ['unit/headless/test/stages.test.ts', 'a warning fails a test only under --strict'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a warning fails a test only under --strict'],
     },
     {
       rule: 'a test that is interrupted at its start has exit code 130',
       edit: ['if (signal.aborted && error instanceof Refusal)', 'if (false)'],
-      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
+      test: [
+        'unit/features/fuzz/cli/test/stages.test.ts',
+        'an interrupted test exits with 130, unless it has a finding',
+      ],
     },
     {
       rule: 'an interrupted test has exit code 130',
       edit: ['signal.aborted && !outcome.complete', 'false'],
-      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
+      test: [
+        'unit/features/fuzz/cli/test/stages.test.ts',
+        'an interrupted test exits with 130, unless it has a finding',
+      ],
     },
     {
       rule: 'an interrupted test keeps the exit code of its finding',
       edit: ['signal.aborted && !outcome.complete', 'signal.aborted'],
-      test: ['unit/headless/test/stages.test.ts', 'an interrupted test exits with 130, unless it has a finding'],
+      test: [
+        'unit/features/fuzz/cli/test/stages.test.ts',
+        'an interrupted test exits with 130, unless it has a finding',
+      ],
     },
   ],
 };

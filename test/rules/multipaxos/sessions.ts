@@ -2,7 +2,7 @@
 import type { RuleTable } from '../table.ts';
 
 export const sessions: RuleTable = {
-  'src/service/database/database.ts': [
+  'src/protocols/log-service/database/database.ts': [
     {
       rule: 'a repeated operation takes effect once',
       edit: ['sequence <= last.sequence', 'sequence < last.sequence'],

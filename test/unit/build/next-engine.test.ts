@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ENGINE_FILE, withNextEngine } from '#build/next-engine.mjs';
 import { root } from '#build/setup/paths.mjs';
-import { ENGINE_PINNED } from '#kit/engine.ts';
+import { ENGINE_PINNED } from '#protocols/kit/engine.ts';
 
 const NEXT = ENGINE_PINNED + 1;
 const sourceWith = (engine: number) =>

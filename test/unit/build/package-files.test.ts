@@ -61,9 +61,9 @@ describe.each([
       'out/renderer/index.html',
     ];
     const [matcher] = getMainFileMatchers(root, distDir, String, {}, { info }, distDir, false);
-    expect(kept(matcher, [...wanted, 'out/main/main.cjs.map', 'out/app/app.cjs', 'src/simulator/inline.ts'])).toEqual(
-      wanted,
-    );
+    expect(
+      kept(matcher, [...wanted, 'out/main/main.cjs.map', 'out/app/app.cjs', 'src/cluster/inline/inline.ts']),
+    ).toEqual(wanted);
     expect(kept(unpacked, wanted)).toEqual(outside);
   });
 });

@@ -18,7 +18,7 @@ it('tsc -b checks src and electron from the root', () => {
     '--listFiles',
   );
   expect([status, output.match(/.*error TS.*/g)]).toEqual([0, null]);
-  for (const file of ['src/cli/index.ts', 'electron/preload/index.ts']) expect(output).toContain(file);
+  for (const file of ['src/entry/cli/index.ts', 'electron/preload/index.ts']) expect(output).toContain(file);
 });
 
 it.each([

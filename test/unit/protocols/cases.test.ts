@@ -1,9 +1,9 @@
 /** Schedules that exposed a fault in a protocol or a false alarm in a check, or that guard against a known bug. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { executing } from '#explore/fuzz/execute.ts';
-import { sampleFuzzRun } from '#explore/fuzz/fuzz-run.ts';
-import { finish } from '#simulator/replay.ts';
+import { executing } from '#features/fuzz/execute.ts';
+import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { finish } from '#cluster/inline/replay.ts';
 import { correctionOf } from '#protocols/kits.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 import released from './cases-engine-4.json';

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { replay } from '#simulator/replay.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { createHeader } from '#cluster/run.ts';
+import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { replay } from '#cluster/inline/replay.ts';
 import { mutantNamed, mutants, mutantsOf, protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NO_RANK, compareRanks, formatRank, isRank, sameRank } from '#kit/votes/rank.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { NO_RANK, compareRanks, formatRank, isRank, sameRank } from '#protocols/kit/votes/rank.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { createRandom, mix, nextFloat, nextInteger, nextItem, nextUint32 } from '#util/random.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
 

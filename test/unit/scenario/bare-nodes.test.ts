@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { handText, readHandText } from '#scenario/hand/text.ts';
+import { handText, readHandText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/to-scenario.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { EventBody, RunEvent } from '#engine/cluster/events/events.ts';
+import type { EventBody, RunEvent } from '#cluster/events/events.ts';
 import { ExpectationJudge } from '#scenario/expect.ts';
 import { readExpectation } from '#scenario/expectations.ts';
-import { createHeader } from '#engine/cluster/run.ts';
+import { createHeader } from '#cluster/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { slotRecord } from '#protocols/paxos/machine/state.ts';
 

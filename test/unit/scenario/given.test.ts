@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { parseRunFile, runFileText } from '#engine/cluster/run-file/run-file.ts';
-import { RunMoment } from '#explore/moment.ts';
-import { replay } from '#simulator/replay.ts';
+import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
+import { RunMoment } from '#features/search/futures/moment.ts';
+import { replay } from '#cluster/inline/replay.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { stateOnDisks } from '../../support/given.ts';
 import { libraryRun, played, runOf } from '../../support/scenarios.ts';
-import { jobOf } from '#explore/plan.ts';
+import { jobOf } from '#features/fuzz/plan.ts';
 import { runJobInline } from '../../support/jobs.ts';
 import { SLOW } from '../../support/tiers.ts';
 

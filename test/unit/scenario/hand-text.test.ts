@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { Document, type YAMLSeq } from 'yaml';
-import { commandSchema } from '#engine/cluster/commands/commands.ts';
-import { stepForLinks } from '#engine/cluster/hand/link-step.ts';
-import { stepForPartition } from '#engine/cluster/hand/partition-step.ts';
-import { stepText } from '#engine/cluster/hand/step-text.ts';
-import { writeComments } from '#scenario/hand/comments.ts';
-import { savedLines } from '#scenario/hand/saved.ts';
-import { handText, lineText, readHandText } from '#scenario/hand/text.ts';
+import { commandSchema } from '#cluster/commands/commands.ts';
+import { stepForLinks } from '#cluster/by-hand/link-step.ts';
+import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
+import { stepText } from '#cluster/by-hand/step-text.ts';
+import { writeComments } from '#scenario/trace/comments.ts';
+import { savedLines } from '#scenario/trace/saved.ts';
+import { handText, lineText, readHandText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { alignLines } from '#util/align.ts';
 import { isScenarioText, rebasedDraft } from '#view/model/step-draft.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RunEvent } from '#engine/cluster/events/events.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import { HistoryJudge, SUMMARY_CALLS_MAX } from '#scenario/judge/history-verdict.ts';
 
 /** Judges reads of a key that nobody wrote. A read without a value is never answered. */

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { commandText } from '#contract/command-text.ts';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { parseRunFile } from '#engine/cluster/run-file/run-file.ts';
-import { resized } from '#experiments/sweep/resize.ts';
-import { idOf } from '#kit/protocol.ts';
+import { commandText } from '#view/text/command-text.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { parseRunFile } from '#cluster/run-file/run-file.ts';
+import { resized } from '#features/experiments/sweep/resize.ts';
+import { idOf } from '#protocols/kit/protocol.ts';
 import { parseComparison } from '#scenario/comparison.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
-import type { InlineCluster } from '#simulator/inline.ts';
-import { MoveCount } from '#teaching/challenge/move-count.ts';
+import type { InlineCluster } from '#cluster/inline/inline.ts';
+import { MoveCount } from '#features/teaching/challenge/move-count.ts';
 import { Player } from '#test/support/challenges.ts';
-import { Learner, stepsOf } from '../teaching/lesson/learner.ts';
+import { Learner, stepsOf } from '../features/teaching/lesson/learner.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { InlineCluster } from '#simulator/inline.ts';
-import { presets } from '#engine/network/settings.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { presets } from '#cluster/network/settings.ts';
 import { parseScenario, ScenarioError, SCENARIO_LENGTH_MAX } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { SLOW } from '../../support/tiers.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { patternText } from '#engine/cluster/script/pattern-text.ts';
+import { patternText } from '#cluster/script/pattern-text.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { readCondition } from '#scenario/conditions.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';

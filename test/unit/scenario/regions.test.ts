@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { timerNames } from '#engine/cluster/timer-presets.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { regionPresets } from '#engine/network/region-presets.ts';
+import { timerNames } from '#cluster/timer-presets.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { regionPresets } from '#cluster/network/region-presets.ts';
 import { protocols } from '#protocols/kits.ts';
 import { parseComparison } from '#scenario/comparison.ts';
 import { toScenario } from '#scenario/to-scenario.ts';

@@ -1,13 +1,13 @@
 import Ajv from 'ajv';
 import { describe, expect, test } from 'vitest';
 import { parse, parseDocument } from 'yaml';
-import { sweepIn } from '#experiments/sweep/read.ts';
-import { readTimeRange } from '#experiments/sweep/values.ts';
+import { sweepIn } from '#features/experiments/sweep/read.ts';
+import { readTimeRange } from '#features/experiments/sweep/values.ts';
 import { expandShorthands } from '#scenario/expand.ts';
 import { scenarioJsonSchema } from '#scenario/json-schema.ts';
 import { alternatives, rootShape } from '#scenario/shapes.ts';
 import type { SchemaShape } from '#scenario/shorthands.ts';
-import { clustersIn } from '#experiments/compare/clusters.ts';
+import { clustersIn } from '#features/experiments/compare/clusters.ts';
 
 const ajv = new Ajv({ allErrors: true, verbose: true, inlineRefs: false, code: { optimize: false } });
 const accepts = ajv.compile(scenarioJsonSchema());

@@ -1,14 +1,14 @@
 /** Questions from textbooks and exams, staged as scenarios. What Synod prints must agree with the run. */
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../../src/index.ts';
-import { RunReport } from '#headless/run/report.ts';
-import { givenReach } from '#engine/cluster/given.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#kit/engine.ts';
+import { RunReport } from '#session/terminal/run/report.ts';
+import { givenReach } from '#cluster/given.ts';
+import { createHeader } from '#cluster/run.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { expectedOf } from '#scenario/expect.ts';
 import { libraryText } from '#scenario/library.ts';
-import { readChallenge } from '#teaching/challenge/library.ts';
+import { readChallenge } from '#features/teaching/challenge/library.ts';
 import { gradeText, Player } from '../../support/challenges.ts';
 import { LOG_START } from '../../support/events.ts';
 import { multisets, paxosDisks, possiblePaxosDisks } from '../../support/reachable-states.ts';

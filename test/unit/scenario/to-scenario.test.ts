@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { commandSchema, type Command } from '#engine/cluster/commands/commands.ts';
-import { createHeader, type Run } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { presets } from '#engine/network/settings.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { commandSchema, type Command } from '#cluster/commands/commands.ts';
+import { createHeader, type Run } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { presets } from '#cluster/network/settings.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { stepText } from '#engine/cluster/hand/step-text.ts';
+import { stepText } from '#cluster/by-hand/step-text.ts';
 import { nodesNamedIn } from '#scenario/expectations.ts';
-import { handText } from '#scenario/hand/text.ts';
+import { handText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { headerWith, Played } from '#test/support/trace.ts';

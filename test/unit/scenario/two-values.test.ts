@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Observer } from '#engine/cluster/script/conditions.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { applyEvent, createWorld } from '#engine/cluster/world/world.ts';
+import { Observer } from '#cluster/script/conditions.ts';
+import { createHeader } from '#cluster/run.ts';
+import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from '../../support/events.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runFileText } from '#engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { replayTo } from '#simulator/replay.ts';
+import { runFileText } from '#cluster/run-file/run-file.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { readCondition } from '#scenario/conditions.ts';
 import { parseScenario } from '#scenario/parse.ts';

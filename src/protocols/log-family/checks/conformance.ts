@@ -1,5 +1,5 @@
-import type { Violation } from '#kit/proofs/checker.ts';
-import { violationOf } from '#kit/proofs/violation.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { violationOf } from '#protocols/kit/proofs/violation.ts';
 
 export function notStep(action: string, done: string, why: string, events: readonly number[]): Violation {
   const article = /^[AEIOU]/.test(action) ? 'an' : 'a';

@@ -2,11 +2,11 @@
  * The history that the invariants of Raft and ZAB keep about a run: plain data, bounded, copied on write. A `seq` is
  * the number of the event that established a fact. `Id` identifies an entry at an index: its term or its zxid.
  */
-import type { NodeId } from '#kit/actors.ts';
-import { createLogVotes, forkLogVotes, type LogVotes } from '#kit/votes/log-votes.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
-import { forkClientFacts, createClientFacts, type ClientFacts } from '#service/client/checks.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/actors.ts';
+import { createLogVotes, forkLogVotes, type LogVotes } from '#protocols/kit/votes/log-votes.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
+import { forkClientFacts, createClientFacts, type ClientFacts } from '#protocols/log-service/client/checks.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { clearPaged, createPaged, forkPaged, type Paged } from '#util/paged.ts';
 
 export type SavedEntry<Id> = Id & { readonly text: string; readonly seq: number };

@@ -1,7 +1,7 @@
-import { isClient, type NodeId } from '#kit/actors.ts';
-import type { Fact, Violation } from '#kit/proofs/checker.ts';
-import type { Effect, Saved } from '#kit/protocol.ts';
-import { onInvoke, onReturn, type ClientFacts } from '#service/client/checks.ts';
+import { isClient, type NodeId } from '#protocols/kit/actors.ts';
+import type { Fact, Violation } from '#protocols/kit/proofs/checker.ts';
+import type { Effect, Saved } from '#protocols/kit/protocol.ts';
+import { onInvoke, onReturn, type ClientFacts } from '#protocols/log-service/client/checks.ts';
 
 export type EffectOf<Type> = Extract<Effect<never>, { type: Type }>;
 

@@ -1,10 +1,10 @@
 /** Applies committed entries to the state machine, in log order. */
-import type { NodeId } from '#kit/actors.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { textOf, type Member } from '#service/command.ts';
-import { applyOperation } from '#service/database/database.ts';
-import type { OperationResult } from '#service/operation.ts';
-import { sessionKey } from '#service/database/sessions.ts';
+import type { NodeId } from '#protocols/kit/actors.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import { textOf, type Member } from '#protocols/log-service/command.ts';
+import { applyOperation } from '#protocols/log-service/database/database.ts';
+import type { OperationResult } from '#protocols/log-service/operation.ts';
+import { sessionKey } from '#protocols/log-service/database/sessions.ts';
 import { entryAt } from './log.ts';
 import type { OperationId } from './requests.ts';
 import type { LogConfig } from './settings.ts';

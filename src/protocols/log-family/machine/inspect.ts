@@ -1,6 +1,6 @@
 /** Formats a log and a database as trees for the inspector. */
-import { viewDatabase } from '#service/database/database.ts';
-import type { Database } from '#service/database/tables.ts';
+import { viewDatabase } from '#protocols/log-service/database/database.ts';
+import type { Database } from '#protocols/log-service/database/tables.ts';
 import type { Json } from '#util/json.ts';
 import { getPaged, latestPaged, type Paged } from '#util/paged.ts';
 

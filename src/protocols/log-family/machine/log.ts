@@ -1,5 +1,5 @@
 /** Log storage: reading, truncating, compacting and recovering entries. */
-import type { Saved } from '#kit/protocol.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 import { deletePaged, getPaged } from '#util/paged.ts';
 import { deletionRecord, indexOf } from './records.ts';
 import type { LogEntry, LogState } from './state.ts';

@@ -1,15 +1,15 @@
 /** Member lists, and the handling of membership requests that does not depend on the protocol. */
-import { nameOf, type NodeId } from '#kit/actors.ts';
-import type { MemberStatus } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nameOf, type NodeId } from '#protocols/kit/actors.ts';
+import type { MemberStatus } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import {
   retryReply,
   sendChangeReply,
   type ChangeRequester,
   type ChangeReply,
-} from '#service/members/change-replies.ts';
-import type { Member } from '#service/command.ts';
-import type { ChangeRequest } from '#service/members/messages.ts';
+} from '#protocols/log-service/members/change-replies.ts';
+import type { Member } from '#protocols/log-service/command.ts';
+import type { ChangeRequest } from '#protocols/log-service/members/messages.ts';
 import { HOPS_MAX } from './requests.ts';
 import { send, type Effects, type LogState } from './state.ts';
 

@@ -1,7 +1,7 @@
 /** The disk records that Raft and ZAB have in common. */
-import type { Saved, VoteReader } from '#kit/protocol.ts';
-import { readCommand } from '#service/command-json.ts';
-import { textOf, type LogCommand } from '#service/command.ts';
+import type { Saved, VoteReader } from '#protocols/kit/protocol.ts';
+import { readCommand } from '#protocols/log-service/command-json.ts';
+import { textOf, type LogCommand } from '#protocols/log-service/command.ts';
 import type { Json } from '#util/json.ts';
 
 /** Key of the record that a server writes first on an empty disk, to identify the disk. */

@@ -1,8 +1,8 @@
 /** Forwarding, queueing and answering the requests of clients and of the operator. */
-import type { NodeId } from '#kit/actors.ts';
-import { replyWith, type ReplyOutcome } from '#kit/reply.ts';
-import type { ClientRequest, Redirect } from '#service/messages/client-messages.ts';
-import { sessionKey } from '#service/database/sessions.ts';
+import type { NodeId } from '#protocols/kit/actors.ts';
+import { replyWith, type ReplyOutcome } from '#protocols/kit/reply.ts';
+import type { ClientRequest, Redirect } from '#protocols/log-service/messages/client-messages.ts';
+import { sessionKey } from '#protocols/log-service/database/sessions.ts';
 import type { LogConfig } from './settings.ts';
 import { send, type Effects, type LogState } from './state.ts';
 

@@ -1,7 +1,7 @@
 /** The settings that Raft and ZAB share. */
-import { oneOf } from '#kit/config/sample.ts';
-import type { ClientConfig } from '#service/client/config.ts';
-import { reads, snapshotEvery, snapshotKeep } from '#service/settings.ts';
+import { oneOf } from '#protocols/kit/config/sample.ts';
+import type { ClientConfig } from '#protocols/log-service/client/config.ts';
+import { reads, snapshotEvery, snapshotKeep } from '#protocols/log-service/settings.ts';
 
 /** The part of Raft's and ZAB's configuration that their shared code reads. */
 export interface LogConfig extends ClientConfig {

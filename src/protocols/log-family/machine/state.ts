@@ -1,9 +1,9 @@
 /** The server state that Raft and ZAB have in common: identity, log and state machine. */
-import type { ServerByHand } from '#service/hand/machine.ts';
-import type { NodeId } from '#kit/actors.ts';
-import type { Effect, NodeSetup } from '#kit/protocol.ts';
-import type { LogCommand } from '#service/command.ts';
-import { createDatabase, forkDatabase, type Database } from '#service/database/tables.ts';
+import type { ServerByHand } from '#protocols/log-service/hand/machine.ts';
+import type { NodeId } from '#protocols/kit/actors.ts';
+import type { Effect, NodeSetup } from '#protocols/kit/protocol.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
+import { createDatabase, forkDatabase, type Database } from '#protocols/log-service/database/tables.ts';
 import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
 import { createRandom, type Random } from '#util/random.ts';
 

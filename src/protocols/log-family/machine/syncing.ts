@@ -1,6 +1,6 @@
 /** What Raft and ZAB have in common when saves share a sync. See kit/syncing.ts. */
-import type { NodeView, Saved } from '#kit/protocol.ts';
-import type { SyncSettings } from '#kit/syncing.ts';
+import type { NodeView, Saved } from '#protocols/kit/protocol.ts';
+import type { SyncSettings } from '#protocols/kit/syncing.ts';
 import { indexOf } from './records.ts';
 import type { LogState } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** Selects the part of a server's log that the UI shows. */
-import type { NodeId } from '#kit/actors.ts';
+import type { NodeId } from '#protocols/kit/actors.ts';
 import { entryAt } from './log.ts';
 import type { LogState } from './state.ts';
 

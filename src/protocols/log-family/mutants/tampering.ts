@@ -1,8 +1,8 @@
-import { isClient, type NodeId } from '#kit/actors.ts';
-import type { Mutant } from '#kit/mutants/mutant.ts';
-import type { Effect, Input, Protocol, Saved } from '#kit/protocol.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import type { SyncMode, SyncRules } from '#kit/syncing.ts';
+import { isClient, type NodeId } from '#protocols/kit/actors.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
+import type { Effect, Input, Protocol, Saved } from '#protocols/kit/protocol.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import type { SyncMode, SyncRules } from '#protocols/kit/syncing.ts';
 
 /** A faulty server's step. It may call `step` to run the correct implementation on any input. */
 export type WrappedStep<State, Message, Request> = (

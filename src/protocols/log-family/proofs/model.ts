@@ -1,8 +1,8 @@
-import { CLIENT_FIRST } from '#kit/actors.ts';
-import type { SearchRequest, SearchModel } from '#kit/proofs/model.ts';
-import { NEVER_US, type SearchScope } from '#kit/proofs/proofs.ts';
-import type { FieldClasses } from '#kit/proofs/renaming.ts';
-import { requestOf } from '#service/client/first-request.ts';
+import { CLIENT_FIRST } from '#protocols/kit/actors.ts';
+import type { SearchRequest, SearchModel } from '#protocols/kit/proofs/model.ts';
+import { NEVER_US, type SearchScope } from '#protocols/kit/proofs/proofs.ts';
+import type { FieldClasses } from '#protocols/kit/proofs/renaming.ts';
+import { requestOf } from '#protocols/log-service/client/first-request.ts';
 import { createRandom } from '#util/random.ts';
 import type { LogState } from '../machine/state.ts';
 

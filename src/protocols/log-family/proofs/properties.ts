@@ -1,5 +1,5 @@
-import { nameOf, type NodeId } from '#kit/actors.ts';
-import type { PropertyViolation, CheckFilter } from '#kit/proofs/model.ts';
+import { nameOf, type NodeId } from '#protocols/kit/actors.ts';
+import type { PropertyViolation, CheckFilter } from '#protocols/kit/proofs/model.ts';
 
 export function firstBroken<Args extends unknown[]>(
   checks: Readonly<Record<string, (...args: Args) => string | null>>,

@@ -1,5 +1,5 @@
-import { read, type BitField } from '#kit/spec/layout.ts';
-import type { PackedState } from '#kit/spec/specification.ts';
+import { read, type BitField } from '#protocols/kit/spec/layout.ts';
+import type { PackedState } from '#protocols/kit/spec/specification.ts';
 
 /** One field per log index: 0 if there is no entry, otherwise a number that encodes its term or epoch and its value. */
 export type LogFields = readonly BitField[];

@@ -1,11 +1,11 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { readOnce } from '#util/packed.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import { allOf, both, violationOf } from '#kit/proofs/violation.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { allOf, both, violationOf } from '#protocols/kit/proofs/violation.ts';
 import {
   isSame,
   nameVote,

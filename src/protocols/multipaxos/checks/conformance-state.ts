@@ -1,10 +1,10 @@
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
-import { isSameOperation } from '#service/client/checks.ts';
-import { textOf, type LogCommand, type Member } from '#service/command.ts';
+import { isSameOperation } from '#protocols/log-service/client/checks.ts';
+import { textOf, type LogCommand, type Member } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { phase2a, type Electorate, type ValueFormat } from '../../paxos-family/conformance/actions.ts';
 import {
   acceptorOf,

@@ -5,11 +5,11 @@
  * As in Paxos, an acceptor acts when it saves. A candidate's own promise and a leader's own votes are never sent, so
  * their saves also count as sending the 1a and 2a.
  */
-import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
+import type { Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from '../machine/config.ts';
 import type { Accept, Accepted, MultiPaxosMessage, Promised, SlotItem } from '../machine/messages.ts';
-import { isClient } from '#kit/protocol.ts';
-import type { Input, NodeId } from '#kit/protocol.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import type { Input, NodeId } from '#protocols/kit/protocol.ts';
 import {
   checks,
   falseReport,

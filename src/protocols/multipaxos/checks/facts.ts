@@ -6,17 +6,17 @@ import { NO_BALLOT, formatBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { createBounded, forkBounded } from '#util/bounded.ts';
 import type { Bounded } from '#util/bounded.ts';
-import { forkClientFacts, createClientFacts, type ClientFacts } from '#service/client/checks.ts';
-import { applyOperation, createDatabase } from '#service/database/database.ts';
-import type { Database } from '#service/database/database.ts';
+import { forkClientFacts, createClientFacts, type ClientFacts } from '#protocols/log-service/client/checks.ts';
+import { applyOperation, createDatabase } from '#protocols/log-service/database/database.ts';
+import type { Database } from '#protocols/log-service/database/database.ts';
 import { createPaged, deletePaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
-import { ENGINE_VOTES } from '#kit/engine.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
-import type { LogCommand, Member } from '#service/command.ts';
+import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
+import type { LogCommand, Member } from '#protocols/log-service/command.ts';
 import { EMPTY_SORTED, getSorted, sortedValues, withSorted, type SortedMap } from '#util/sorted-map.ts';
-import { rankKey } from '#kit/votes/rank.ts';
+import { rankKey } from '#protocols/kit/votes/rank.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 
 /** Number of applied slots that are remembered. */

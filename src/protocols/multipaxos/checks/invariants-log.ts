@@ -1,13 +1,13 @@
 import { compareBallots } from '../../paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_VOTES } from '#kit/engine.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_VOTES } from '#protocols/kit/engine.ts';
 import { getPaged } from '#util/paged.ts';
-import { nameOf } from '#kit/protocol.ts';
-import type { Effect, NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { both, violationOf } from '#kit/proofs/violation.ts';
-import { sortOf, textOf } from '#service/command.ts';
-import { wasRequested } from '#service/client/checks.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import type { Effect, NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
+import { sortOf, textOf } from '#protocols/log-service/command.ts';
+import { wasRequested } from '#protocols/log-service/client/checks.ts';
 import {
   advance,
   configAt,

@@ -3,15 +3,15 @@
  * Paxos. It sees only inputs and effects, never a server's memory. A message counts once sent, even if it is lost. Each
  * fact costs time linear in the number of servers, or of slots that it mentions.
  */
-import type { Check, Checker, Fact, Violation } from '#kit/proofs/checker.ts';
-import { both } from '#kit/proofs/violation.ts';
-import { isClient } from '#kit/protocol.ts';
-import type { Input, NodeId } from '#kit/protocol.ts';
+import type { Check, Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
+import { both } from '#protocols/kit/proofs/violation.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import type { Input, NodeId } from '#protocols/kit/protocol.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from '../machine/config.ts';
 import { forkFacts, createFacts, serverOf } from './facts.ts';
 import type { MultiPaxosFacts } from './facts.ts';
 import { onAccepted, onAlive, onGiven, onPromise, onSave, onStart } from './invariants-acceptor.ts';
-import { clientChecks, onInvoke, onReturn } from '#service/client/checks.ts';
+import { clientChecks, onInvoke, onReturn } from '#protocols/log-service/client/checks.ts';
 import { onApply, onChosen, onLearned, onMembers, onUpTo } from './invariants-log.ts';
 import { onPrepare, onPromised, onProposal } from './invariants-proposer.ts';
 import type { MultiPaxosMessage } from '../machine/messages.ts';

@@ -1,8 +1,8 @@
 /** Converts between given servers and disk records. */
-import { listText } from '#kit/face/listing.ts';
-import { commandName, GIVEN_ROUND_MAX } from '#kit/given.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import { NO_OP, textOf } from '#service/command.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { commandName, GIVEN_ROUND_MAX } from '#protocols/kit/given.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { NO_OP, textOf } from '#protocols/log-service/command.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
 import { ballotRecord, bornRecord, logRecord, readRecord, roundRecord, type StoredFact } from '../machine/records.ts';
 import type { GivenPaxosServer } from './rules.ts';

@@ -1,4 +1,4 @@
-import { isNone, type GivenForm } from '#kit/given.ts';
+import { isNone, type GivenForm } from '#protocols/kit/given.ts';
 import { ballotTyped } from '../../paxos-family/given/ballots.ts';
 
 const votesIn = (text: string): string[] =>

@@ -1,6 +1,6 @@
-import { pathOf, serversIn, stateOf } from '#kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart, GivenState } from '#kit/given.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import { pathOf, serversIn, stateOf } from '#protocols/kit/given.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '#protocols/kit/given.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import { lastRoundOf, promiseSchema, promiseText, readPromise } from '../../paxos-family/given/ballots.ts';
 import { lowestPromises, withPromises } from '../../paxos-family/given/promises.ts';

@@ -1,6 +1,6 @@
 /** Decides whether any run of Multi-Paxos reaches a state that obeys the rules. */
-import type { Reachability } from '#kit/reachability.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import type { Reachability } from '#protocols/kit/reachability.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import { instancesOf, isPlainlyReachable, reachOf } from '../../paxos-family/given/reachability.ts';
 import type { Instance } from '../../paxos-family/given/rules.ts';

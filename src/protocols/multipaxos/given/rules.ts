@@ -1,7 +1,7 @@
 /** The rules that the disks of a Multi-Paxos cluster always obey: those of Paxos in each slot, and the window. */
-import { nodeList } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
 import type { InstanceVotes } from '../../paxos-family/given/promises.ts';
 import { brokenBy, rules as slotRules, type Instance } from '../../paxos-family/given/rules.ts';

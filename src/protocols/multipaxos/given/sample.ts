@@ -1,7 +1,7 @@
 /** Draws a reachable state, by playing a few ballots over the first slots while messages get lost. */
-import { commandName, type GivenState } from '#kit/given.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { commandName, type GivenState } from '#protocols/kit/given.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { compareBallots, NO_BALLOT } from '../../paxos-family/ballot.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';

@@ -1,6 +1,6 @@
 /** Reads and writes a server's given votes: `[A@1.1, none, no-op@2.2]`. */
-import { fieldsIn, isNone, mustBe } from '#kit/given.ts';
-import { ProtocolError, type NodeId } from '#kit/protocol.ts';
+import { fieldsIn, isNone, mustBe } from '#protocols/kit/given.ts';
+import { ProtocolError, type NodeId } from '#protocols/kit/protocol.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { readBallot } from '../../paxos-family/given/ballots.ts';
 

@@ -1,6 +1,6 @@
-import type { HandKit } from '#kit/trace.ts';
-import { logObstacles } from '#service/hand/obstacles.ts';
-import { leaseEndText } from '#service/hand/words.ts';
+import type { HandKit } from '#protocols/kit/trace.ts';
+import { logObstacles } from '#protocols/log-service/hand/obstacles.ts';
+import { leaseEndText } from '#protocols/log-service/hand/words.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { ELECTION, HEARTBEAT, RETRY, LEASE } from '../machine/timers.ts';
 import { passes, plan } from './plan.ts';

@@ -1,10 +1,10 @@
 /** Which messages of Multi-Paxos pass in an election or a replication By hand. */
-import type { HandView, Selection, WaitingMessage } from '#kit/trace.ts';
-import { campaignPlanner } from '#service/hand/campaign.ts';
-import { prompt } from '#service/hand/moves.ts';
-import { logPlanner } from '#service/hand/plan.ts';
-import type { Repair } from '#service/hand/replicate.ts';
-import { serverIn } from '#service/hand/standing.ts';
+import type { HandView, Selection, WaitingMessage } from '#protocols/kit/trace.ts';
+import { campaignPlanner } from '#protocols/log-service/hand/campaign.ts';
+import { prompt } from '#protocols/log-service/hand/moves.ts';
+import { logPlanner } from '#protocols/log-service/hand/plan.ts';
+import type { Repair } from '#protocols/log-service/hand/replicate.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
 import { sameBallot } from '../../paxos-family/ballot.ts';
 import type { MultiPaxosStanding } from '../machine/by-hand.ts';
 import { ITEMS_MAX, type MultiPaxosMessage } from '../machine/messages.ts';

@@ -1,8 +1,8 @@
 /** Says what the messages of Multi-Paxos carry, and by which rule a server refuses one. */
-import type { VoteCast } from '#kit/log-steps.ts';
-import type { Reaction, StepRecord } from '#kit/trace.ts';
-import { serverIn } from '#service/hand/standing.ts';
-import { clientGist, logCommandText, slotsText } from '#service/hand/words.ts';
+import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import type { Reaction, StepRecord } from '#protocols/kit/trace.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
+import { clientGist, logCommandText, slotsText } from '#protocols/log-service/hand/words.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import type { MultiPaxosMessage, SlotItem } from '../machine/messages.ts';
 import { GRANT } from '../machine/timers.ts';

@@ -6,7 +6,7 @@
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, pagedEntries, setPaged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { compareLogs, sendChosen } from './catchup.ts';
 import { followLeader, preempt, rearmElection } from './election.ts';
 import { learnUpTo } from './learner.ts';

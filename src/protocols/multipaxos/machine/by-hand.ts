@@ -1,10 +1,10 @@
-/** A server By hand (src/service/hand): what it reports, and what it does when a step prompts it. */
-import type { NodeId } from '#kit/protocol.ts';
-import { acknowledge } from '#service/hand/machine.ts';
-import type { Prompt, ServerStanding } from '#service/hand/standing.ts';
+/** A server By hand (src/protocols/log-service/hand): what it reports, and what it does when a step prompts it. */
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { acknowledge } from '#protocols/log-service/hand/machine.ts';
+import type { Prompt, ServerStanding } from '#protocols/log-service/hand/standing.ts';
 import { getPaged, pagedEntries } from '#util/paged.ts';
-import type { Belief } from '#kit/mutants/belief.ts';
-import { textOf } from '#service/command.ts';
+import type { Belief } from '#protocols/kit/mutants/belief.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { sameBallot } from '../../paxos-family/ballot.ts';
 import { sendChosen, sendQuery } from './catchup.ts';
 import { campaign, nextBallot, stepDown } from './election.ts';

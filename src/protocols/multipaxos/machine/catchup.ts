@@ -1,6 +1,6 @@
 /** Catch-up: requesting and sending missed chosen commands (*Paxos Made Live*, sections 4.2 and 5.5). */
 import { getPaged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { nextItem } from '#util/random.ts';
 import { legacy } from './legacy.ts';
 import { otherMembers, memberStatusOf } from './members.ts';

@@ -1,12 +1,12 @@
 /** The settings and operator requests of Multi-Paxos. */
-import { DURATION } from '#kit/config/declaration.ts';
-import { between, chance, oneOf } from '#kit/config/sample.ts';
-import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import { checkQuorum } from '#kit/votes/quorum.ts';
-import { sampleLoad, loadSettings } from '#service/client/config.ts';
-import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
-import * as shared from '#service/settings.ts';
+import { DURATION } from '#protocols/kit/config/declaration.ts';
+import { between, chance, oneOf } from '#protocols/kit/config/sample.ts';
+import { defineSettings, type ConfigOf } from '#protocols/kit/config/table.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { checkQuorum } from '#protocols/kit/votes/quorum.ts';
+import { sampleLoad, loadSettings } from '#protocols/log-service/client/config.ts';
+import { checkLogRequest, type LogRequest } from '#protocols/log-service/log-request.ts';
+import * as shared from '#protocols/log-service/settings.ts';
 import { sampleQuorum } from '../../paxos-family/sample-quorum.ts';
 
 export const multipaxosSettings = defineSettings(

@@ -1,8 +1,8 @@
 /** Describes messages and requests for the event log. */
 import { formatBallot } from '../../paxos-family/ballot.ts';
-import { describeServiceMessage } from '#service/messages/describe.ts';
-import { describeLogRequest } from '#service/log-request.ts';
-import { describeCommand } from '#service/command.ts';
+import { describeServiceMessage } from '#protocols/log-service/messages/describe.ts';
+import { describeLogRequest } from '#protocols/log-service/log-request.ts';
+import { describeCommand } from '#protocols/log-service/command.ts';
 import type { MultiPaxosRequest } from './config.ts';
 import type { MultiPaxosMessage, Promised, SlotItem } from './messages.ts';
 

@@ -1,11 +1,11 @@
 /** Presents a server's memory and disk as trees for the inspector, and describes its disk records. */
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
-import { loadDatabase, viewDatabase } from '#service/database/database.ts';
-import type { Database } from '#service/database/database.ts';
+import { loadDatabase, viewDatabase } from '#protocols/log-service/database/database.ts';
+import type { Database } from '#protocols/log-service/database/database.ts';
 import { getPaged, latestPaged } from '#util/paged.ts';
-import { nameOrNumber, type Json, type Saved } from '#kit/protocol.ts';
-import { describeNewDisk, describeCommand, textOfMember } from '#service/command.ts';
+import { nameOrNumber, type Json, type Saved } from '#protocols/kit/protocol.ts';
+import { describeNewDisk, describeCommand, textOfMember } from '#protocols/log-service/command.ts';
 import { memberStatusOf } from './members.ts';
 import type { MemberConfig } from './messages.ts';
 import { readRecord, slotOfRecord } from './records.ts';

@@ -7,11 +7,11 @@
  * identity remains a member that never responds. In later slots, only the new identity counts. No quorum depends on the
  * lost data, so this is as safe as replacing the server.
  */
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { considerJoin } from './reconfiguration.ts';
 import { rearmElection } from './election.ts';
 import { memberStatusOf } from './members.ts';
-import type { Join } from '#service/members/messages.ts';
+import type { Join } from '#protocols/log-service/members/messages.ts';
 import { bornRecord } from './records.ts';
 import { HOPS_MAX } from './queue.ts';
 import { sentencesOf } from './sentences.ts';

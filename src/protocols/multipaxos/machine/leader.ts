@@ -9,10 +9,10 @@
  */
 import { assert } from '#util/assert.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { takeNext } from './queue.ts';
-import { NO_OP } from '#service/command.ts';
-import type { LogCommand } from '#service/command.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { askForPromises, isPhase1Complete, stepDown, sendDecide } from './election.ts';
 import { applyChosen, markChosen } from './learner.ts';
 import { otherLearners, configAt, hasMember, isQuorumOf, latestConfig } from './members.ts';

@@ -7,15 +7,15 @@
  * learning of a higher ballot. For any other slot, the follower must send a query.
  */
 import { assert } from '#util/assert.ts';
-import { admit } from '#service/database/admissions.ts';
+import { admit } from '#protocols/log-service/database/admissions.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { applyOperation } from '#service/database/database.ts';
+import { applyOperation } from '#protocols/log-service/database/database.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { sendQuery, catchUpTo } from './catchup.ts';
 import { onChangeApplied } from './reconfiguration.ts';
-import { textOf } from '#service/command.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { onMembersChanged, preempt } from './election.ts';
 import { legacy } from './legacy.ts';
 import { isAcceptor, nodesOf } from './members.ts';

@@ -2,8 +2,8 @@
  * The faulty rules of engines 3 and 4, kept so that their runs replay exactly. They are not part of Multi-Paxos: when you
  * read the other files, take `legacy(…)` to be null.
  */
-import { ENGINE_LOG_RULES } from '#kit/engine.ts';
-import type { Correction } from '#kit/proofs/checker.ts';
+import { ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
+import type { Correction } from '#protocols/kit/proofs/checker.ts';
 
 const RULES = {
   /** Old bug: with PreVote, only heartbeats reset the election timer. */

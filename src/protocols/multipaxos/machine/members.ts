@@ -4,14 +4,14 @@
  * Moderately Complex*, invariant R5: a window of slots whose configuration is known). Slot s is proposed only after
  * slot s − α is applied, so the leader always knows the slot's acceptors.
  */
-import type { NodeId, MemberStatus } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId, MemberStatus } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import type { MemberConfig } from './messages.ts';
 import type { ServerState } from './state.ts';
-import { isNonVoting } from '#service/members/non-voting.ts';
+import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 
 /** Returns the membership of an unapplied slot. The result is certain only for slots within the window. */
 export function configAt(state: ServerState, slot: number): MemberConfig {

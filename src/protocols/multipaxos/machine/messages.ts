@@ -3,11 +3,11 @@
  * for all slots (section 3); the other messages serve catch-up, clients and membership changes. wire.ts encodes them.
  */
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import type { ClientMessage } from '#service/messages/client-messages.ts';
-import { serviceMessageKinds } from '#service/messages/kinds.ts';
-import type { MemberMessage } from '#service/members/messages.ts';
-import type { MessageKind } from '#kit/protocol.ts';
-import type { LogCommand, Member } from '#service/command.ts';
+import type { ClientMessage } from '#protocols/log-service/messages/client-messages.ts';
+import { serviceMessageKinds } from '#protocols/log-service/messages/kinds.ts';
+import type { MemberMessage } from '#protocols/log-service/members/messages.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
+import type { LogCommand, Member } from '#protocols/log-service/command.ts';
 
 /** Phase 1a, for every slot from `from` on. */
 export interface Prepare {

@@ -1,15 +1,15 @@
 /**
  * Multi-Paxos: a log of commands, chosen slot by slot by one ballot's leader, and a database that applies them.
  * (Lamport, *Paxos Made Simple*, section 3; van Renesse & Altinbuken, *Paxos Made Moderately Complex*; Chandra,
- * Griesemer, Redstone, *Paxos Made Live*.) Servers are in server.ts, clients in src/service/client/client.ts.
+ * Griesemer, Redstone, *Paxos Made Live*.) Servers are in server.ts, clients in src/protocols/log-service/client/client.ts.
  */
-import { configuredBy } from '#kit/config/describe.ts';
-import type { Protocol } from '#kit/protocol.ts';
-import type { LogClientState } from '#service/client/client.ts';
-import { heartbeatCaution } from '#service/settings.ts';
-import { logHand } from '#service/hand/machine.ts';
+import { configuredBy } from '#protocols/kit/config/describe.ts';
+import type { Protocol } from '#protocols/kit/protocol.ts';
+import type { LogClientState } from '#protocols/log-service/client/client.ts';
+import { heartbeatCaution } from '#protocols/log-service/settings.ts';
+import { logHand } from '#protocols/log-service/hand/machine.ts';
 import { beliefs, standing } from './by-hand.ts';
-import { serveLog } from '#service/log-service.ts';
+import { serveLog } from '#protocols/log-service/log-service.ts';
 import { multipaxosSettings, checkRequest, whyFixed } from './config.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';

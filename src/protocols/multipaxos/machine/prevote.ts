@@ -8,7 +8,7 @@
  * PreVote is neither durable nor binding. Safety depends on ballots alone.
  */
 import { sameBallot } from '../../paxos-family/ballot.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { nextInteger } from '#util/random.ts';
 import { catchUpTo, compareLogs } from './catchup.ts';
 import { campaign, nextBallot, rearmElection, stepDown } from './election.ts';

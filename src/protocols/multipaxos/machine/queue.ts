@@ -1,10 +1,10 @@
 /** A server's queue of client requests, and the replies that it owes. */
-import { resultOf } from '#service/database/database.ts';
-import type { OperationResult } from '#service/operation.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { resultOf } from '#protocols/log-service/database/database.ts';
+import type { OperationResult } from '#protocols/log-service/operation.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latestConfig, mayLead } from './members.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import { sessionKey, takeSettled } from '#service/database/sessions.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import { sessionKey, takeSettled } from '#protocols/log-service/database/sessions.ts';
 import { sentencesOf } from './sentences.ts';
 import { send } from './state.ts';
 import type { Out, ServerState } from './state.ts';

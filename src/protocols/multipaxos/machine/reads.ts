@@ -10,13 +10,13 @@
  * while, during which the leader reads locally. The leader times the lease from when it sent the heartbeat, and
  * shortens it by the assumed clock drift. If clocks drift further, reads can be stale.
  */
-import { readKey } from '#service/database/database.ts';
+import { readKey } from '#protocols/log-service/database/database.ts';
 import { compareBallots } from '../../paxos-family/ballot.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { grantLease } from './acceptor.ts';
 import { isPhase1Complete } from './election.ts';
 import { otherLearners, hasMember, isQuorumOf } from './members.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
 import type { Alive } from './messages.ts';
 import { answer } from './queue.ts';
 import { send } from './state.ts';

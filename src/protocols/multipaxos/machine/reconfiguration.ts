@@ -2,25 +2,25 @@
  * Membership changes. Any server forwards the operator's request to the leader, which makes one change at a time so
  * that each is validated against the membership it replaces. members.ts explains when a change takes effect.
  */
-import { nameOf } from '#kit/protocol.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { describeQuorums, holdsFor } from '#kit/votes/quorum.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import { textOf } from '#service/command.ts';
-import type { Member } from '#service/command.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { describeQuorums, holdsFor } from '#protocols/kit/votes/quorum.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import { textOf } from '#protocols/log-service/command.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { latestConfig, nodesOf } from './members.ts';
 import {
   retryReply,
   sendChangeReply,
   type ChangeRequester,
   type ChangeReply,
-} from '#service/members/change-replies.ts';
-import type { ChangeRequest, Join } from '#service/members/messages.ts';
+} from '#protocols/log-service/members/change-replies.ts';
+import type { ChangeRequest, Join } from '#protocols/log-service/members/messages.ts';
 import { HOPS_MAX } from './queue.ts';
 import { sentencesOf } from './sentences.ts';
 import { note, send } from './state.ts';
 import type { Out, ServerState, Term } from './state.ts';
-import { promotionRefusal } from '#service/members/non-voting.ts';
+import { promotionRefusal } from '#protocols/log-service/members/non-voting.ts';
 
 /** Handles the operator's request to add or remove members. */
 export function onChangeRequest(

@@ -1,8 +1,16 @@
 /** A server's disk records: its promise, highest round, votes, snapshot and disk ID. */
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { damagedRecord } from '#kit/protocol.ts';
-import type { Json, Saved } from '#kit/protocol.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '#service/command-json.ts';
+import { damagedRecord } from '#protocols/kit/protocol.ts';
+import type { Json, Saved } from '#protocols/kit/protocol.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '#protocols/log-service/command-json.ts';
 import type { MemberConfig } from './messages.ts';
 import type { SavedSnapshot, Vote } from './state.ts';
 

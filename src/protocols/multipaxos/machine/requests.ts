@@ -3,8 +3,8 @@
  * retries with the same sequence number, so an operation may be chosen in two slots, but the session table ensures that
  * it is applied only once.
  */
-import { readKey, resultOf } from '#service/database/database.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
+import { readKey, resultOf } from '#protocols/log-service/database/database.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
 import { answer, enqueue, forwardOrRedirect } from './queue.ts';
 import { readAtLeader } from './reads.ts';
 import type { Out, ServerState } from './state.ts';

@@ -1,9 +1,9 @@
 /**
  * Notes, replies and messages whose wording differs between engine versions. They are part of events, so a run must
- * keep its original wording to replay exactly (src/kit/engine.ts).
+ * keep its original wording to replay exactly (src/protocols/kit/engine.ts).
  */
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 
 interface Sentences {
   /** Reasons for rejecting a membership change temporarily. */

@@ -1,12 +1,12 @@
 /** Dispatches a server's inputs to their handlers, and restores its state at start-up. */
 import { compareBallots } from '../../paxos-family/ballot.ts';
 import { deletePaged, setPaged } from '#util/paged.ts';
-import { nameOf } from '#kit/protocol.ts';
-import type { Input, NodeId, Saved } from '#kit/protocol.ts';
-import { replyWith, type ReplyOutcome } from '#kit/reply.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import type { Input, NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { replyWith, type ReplyOutcome } from '#protocols/kit/reply.ts';
 import { onAccept, onGrantExpired, onHeartbeat, onPrepare } from './acceptor.ts';
 import { onLearnTimer, sendChosen } from './catchup.ts';
-import { onAnswer } from '#service/members/change-replies.ts';
+import { onAnswer } from '#protocols/log-service/members/change-replies.ts';
 import { onChange, onChangeRequest } from './reconfiguration.ts';
 import { whyFixed } from './config.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from './config.ts';

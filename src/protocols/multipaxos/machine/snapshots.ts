@@ -6,10 +6,10 @@
  * slots are chosen, so a restarted server might otherwise know only members that have long been removed.
  */
 import { assert } from '#util/assert.ts';
-import { loadDatabase, saveDatabase } from '#service/database/database.ts';
+import { loadDatabase, saveDatabase } from '#protocols/log-service/database/database.ts';
 import { compareBallots } from '../../paxos-family/ballot.ts';
 import { deletePaged, getPaged, pagedEntries } from '#util/paged.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { catchUpTo } from './catchup.ts';
 import { onMembersChanged, preempt } from './election.ts';
 import { becomeMember } from './joining.ts';

@@ -2,20 +2,20 @@
  * The state of one server: plain data, changed in place. A server is proposer, acceptor and learner in one. Per-slot
  * records are immutable, because forks share them (util/paged.ts).
  */
-import type { ServerByHand } from '#service/hand/machine.ts';
+import type { ServerByHand } from '#protocols/log-service/hand/machine.ts';
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { createDatabase, forkDatabase } from '#service/database/database.ts';
-import type { Database } from '#service/database/database.ts';
+import { createDatabase, forkDatabase } from '#protocols/log-service/database/database.ts';
+import type { Database } from '#protocols/log-service/database/database.ts';
 import { createPaged, forkPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
-import type { Effect, Json, NodeId, NodeSetup } from '#kit/protocol.ts';
+import type { Effect, Json, NodeId, NodeSetup } from '#protocols/kit/protocol.ts';
 import { createRandom } from '#util/random.ts';
 import type { Random } from '#util/random.ts';
-import type { LogCommand, Member } from '#service/command.ts';
+import type { LogCommand, Member } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from './config.ts';
-import type { ChangeRequester } from '#service/members/change-replies.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
+import type { ChangeRequester } from '#protocols/log-service/members/change-replies.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
 import type { MemberConfig, MultiPaxosMessage, SlotItem } from './messages.ts';
 
 export type Out = Effect<MultiPaxosMessage>[];
@@ -118,7 +118,7 @@ export interface PendingAnswer {
 }
 
 export interface ServerState extends ServerByHand {
-  /** The run's engine version (src/kit/engine.ts). */
+  /** The run's engine version (src/protocols/kit/engine.ts). */
   readonly engine: number;
   readonly node: NodeId;
   /** The servers that the cluster was founded with. */

@@ -1,8 +1,8 @@
 /** Reads votes from a server's disk records, one record per slot. */
-import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
-import { textOf, type LogCommand } from '#service/command.ts';
+import type { Json, Saved, StoredVote, VoteReader } from '#protocols/kit/protocol.ts';
+import { textOf, type LogCommand } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from './config.ts';
-import { readCommand } from '#service/command-json.ts';
+import { readCommand } from '#protocols/log-service/command-json.ts';
 import { promiseOf, slotOfRecord } from './records.ts';
 
 export const votes: VoteReader<MultiPaxosConfig> = {

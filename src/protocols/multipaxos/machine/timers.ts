@@ -1,5 +1,5 @@
 /** Names of the timers of a server, and what each is for. */
-import { describeClientTimer } from '#service/client/client.ts';
+import { describeClientTimer } from '#protocols/log-service/client/client.ts';
 
 /** Fires when the leader has been silent for the election timeout. */
 export const ELECTION = 'election';

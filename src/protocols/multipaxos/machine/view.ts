@@ -1,11 +1,11 @@
 /** Builds the displayed state of a server. */
 import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
-import { viewDatabase } from '#service/database/database.ts';
+import { viewDatabase } from '#protocols/log-service/database/database.ts';
 import { getPaged } from '#util/paged.ts';
-import { nameOf, type NodeView } from '#kit/protocol.ts';
-import { missingFor } from '#kit/votes/quorum.ts';
+import { nameOf, type NodeView } from '#protocols/kit/protocol.ts';
+import { missingFor } from '#protocols/kit/votes/quorum.ts';
 import type { PaxosReplica, PaxosSlot, PaxosRole } from '../../paxos-family/view.ts';
-import { textOf } from '#service/command.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { configAt, hasMember, mayLead, nodesOf, memberStatusOf } from './members.ts';
 import { waitingCount } from './queue.ts';
 import type { ServerState, Term } from './state.ts';

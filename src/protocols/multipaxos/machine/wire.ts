@@ -11,7 +11,7 @@ import {
   readMembers,
   writeCommand,
   writeMembers,
-} from '#service/messages/log-wire.ts';
+} from '#protocols/log-service/messages/log-wire.ts';
 import { ITEMS_MAX, KIND, messageKinds } from './messages.ts';
 import type { MemberConfig, MultiPaxosMessage, SlotItem } from './messages.ts';
 

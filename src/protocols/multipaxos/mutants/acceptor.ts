@@ -3,8 +3,8 @@ import type { MultiPaxosMessage } from '../machine/messages.ts';
 import { bornRecord, slotOfRecord } from '../machine/records.ts';
 import type { ServerState } from '../machine/state.ts';
 import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
-import type { Effect, Saved } from '#kit/protocol.ts';
-import { savingLast, type Mutant } from '#kit/mutants/mutant.ts';
+import type { Effect, Saved } from '#protocols/kit/protocol.ts';
+import { savingLast, type Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { logMutant, messageOf, alterOutgoing, type ServerTampering } from './log.ts';
 
 const isPromise = ({ key }: Saved): boolean => key === 'ballot';

@@ -1,13 +1,13 @@
 import { compareBallots } from '../../paxos-family/ballot.ts';
-import { createSessions } from '#service/database/sessions.ts';
-import { NO_OP } from '#service/command.ts';
+import { createSessions } from '#protocols/log-service/database/sessions.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import type { Accept, MultiPaxosMessage, Promised } from '../machine/messages.ts';
 import { multipaxos, type MultiPaxosRequest, type MultiPaxosState } from '../machine/multipaxos.ts';
 import type { ServerState } from '../machine/state.ts';
 import { getPaged, pagedEntries, setPaged } from '#util/paged.ts';
-import { isClient } from '#kit/protocol.ts';
-import type { Effect, Input, NodeId } from '#kit/protocol.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import type { Effect, Input, NodeId } from '#protocols/kit/protocol.ts';
 import {
   byMajority,
   counted,
@@ -16,7 +16,7 @@ import {
   tampered,
   type Mutant,
   type Tampering,
-} from '#kit/mutants/mutant.ts';
+} from '#protocols/kit/mutants/mutant.ts';
 
 type LogInput = Input<MultiPaxosMessage, MultiPaxosRequest>;
 type LogEffects = Effect<MultiPaxosMessage>[];

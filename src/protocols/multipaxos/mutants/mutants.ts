@@ -1,5 +1,5 @@
-import { withRules, type Mutant } from '#kit/mutants/mutant.ts';
-import { serviceRules } from '#service/broken-rules.ts';
+import { withRules, type Mutant } from '#protocols/kit/mutants/mutant.ts';
+import { serviceRules } from '#protocols/log-service/broken-rules.ts';
 import { ballotRules } from '../../paxos-family/broken-rules.ts';
 import { logAcceptorMutants } from './acceptor.ts';
 import { logMutants } from './log.ts';

@@ -1,7 +1,7 @@
-import { nodeList } from '#kit/face/listing.ts';
-import { stateOf } from '#kit/given.ts';
-import type { Dice, PracticeCommand, PracticeKit } from '#kit/practice.ts';
-import { CLIENT_FIRST, nameOf, type NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { stateOf } from '#protocols/kit/given.ts';
+import type { Dice, PracticeCommand, PracticeKit } from '#protocols/kit/practice.ts';
+import { CLIENT_FIRST, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
 import { sampleVotes, inSlot } from '../../paxos-family/practice/sample.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';

@@ -1,6 +1,6 @@
 /** Takes a Multi-Paxos ballot through one slot, packet by packet. */
-import { deliverAll, type Driver } from '#kit/proofs/exact.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { deliverAll, type Driver } from '#protocols/kit/proofs/exact.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { BallotSteps } from '../../paxos-family/exact/outcomes.ts';
 import { quorumPrefix, type SlotState } from '../../paxos-family/exact/proposals.ts';

@@ -1,8 +1,8 @@
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
-import { textOf } from '#service/command.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import type { MultiPaxosMessage, Promised } from '../machine/messages.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { ObservedOutput } from '#kit/proofs/model.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import { BitNumbering } from '../../paxos-family/numbered.ts';
 
 export interface SlotVote {

@@ -1,6 +1,6 @@
 /** Reads one slot of Multi-Paxos from a cluster state (paxos-family/exact). */
-import { MEMBERS_CHANGE, type ExactKit, type ClusterState } from '#kit/proofs/exact.ts';
-import { textOf } from '#service/command.ts';
+import { MEMBERS_CHANGE, type ExactKit, type ClusterState } from '#protocols/kit/proofs/exact.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { getPaged, pagedEntries } from '#util/paged.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import { analyseSlot } from '../../paxos-family/exact/outcomes.ts';

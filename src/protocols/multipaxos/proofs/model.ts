@@ -3,19 +3,19 @@
  * finite, a leader sends heartbeats only on taking office, and nothing is retransmitted. No behaviour is lost, because
  * the search can already delay and duplicate messages.
  */
-import { textOf } from '#service/command.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import { invariants } from '../checks/invariants.ts';
 import type { MultiPaxosMessage } from '../machine/messages.ts';
 import { readRecord } from '../machine/records.ts';
 import type { ServerState } from '../machine/state.ts';
 import { ELECTION, LEARN } from '../machine/timers.ts';
-import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { createRandom } from '#util/random.ts';
-import type { SearchRequest, SearchModel, Properties, ObservedOutput } from '#kit/proofs/model.ts';
-import type { SearchScope } from '#kit/proofs/proofs.ts';
-import type { FieldClasses } from '#kit/proofs/renaming.ts';
-import { requestOf } from '#service/client/first-request.ts';
+import type { SearchRequest, SearchModel, Properties, ObservedOutput } from '#protocols/kit/proofs/model.ts';
+import type { SearchScope } from '#protocols/kit/proofs/proofs.ts';
+import type { FieldClasses } from '#protocols/kit/proofs/renaming.ts';
+import { requestOf } from '#protocols/log-service/client/first-request.ts';
 import { LogStateChecker, logSometimes } from './properties.ts';
 import { LogStepChecker } from './step.ts';
 import { logEvidenceOf, numberSlotVotes, type LogEvidence } from './evidence.ts';

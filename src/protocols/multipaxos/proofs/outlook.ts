@@ -2,8 +2,8 @@
  * Searches the possible outcomes of a Multi-Paxos slot. A command that no client has requested yet can still take the
  * slot while a leader finds it empty.
  */
-import type { Outlook } from '#kit/proofs/outlook.ts';
-import { textOf } from '#service/command.ts';
+import type { Outlook } from '#protocols/kit/proofs/outlook.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import type { MultiPaxosMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
 import { ELECTION, GRANT, LEARN, RETRY } from '../machine/timers.ts';

@@ -1,4 +1,4 @@
-import { NEVER_US, type Proofs, type Searchable } from '#kit/proofs/proofs.ts';
+import { NEVER_US, type Proofs, type Searchable } from '#protocols/kit/proofs/proofs.ts';
 import { multipaxosConformance } from '../checks/conformance.ts';
 import { invariants, multipaxosInvariants } from '../checks/invariants.ts';
 import { multipaxosModel } from './model.ts';

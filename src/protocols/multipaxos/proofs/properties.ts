@@ -3,13 +3,13 @@
  * saved so far.
  */
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
-import { sortOf, textOf } from '#service/command.ts';
+import { sortOf, textOf } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import type { Promised } from '../machine/messages.ts';
 import { formatVote } from '../../paxos/machine/messages.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum, type Phase } from '#kit/votes/quorum.ts';
-import type { PropertyViolation, Sometimes, CheckFilter } from '#kit/proofs/model.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum, type Phase } from '#protocols/kit/votes/quorum.ts';
+import type { PropertyViolation, Sometimes, CheckFilter } from '#protocols/kit/proofs/model.ts';
 import type { LogEvidence, SlotVote, NumberedSlotVotes } from './evidence.ts';
 
 type StateCheck = (evidence: readonly LogEvidence[]) => PropertyViolation | null;

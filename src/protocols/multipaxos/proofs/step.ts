@@ -7,12 +7,12 @@ import {
   sameBallot,
   type Ballot,
 } from '../../paxos-family/ballot.ts';
-import { textOf } from '#service/command.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { formatVote } from '../../paxos/machine/messages.ts';
 import type { Accepted, MultiPaxosMessage, Prepare, Promised } from '../machine/messages.ts';
 import { readRecord } from '../machine/records.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import type { PropertyViolation, StepAction, CheckFilter } from '#kit/proofs/model.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import type { PropertyViolation, StepAction, CheckFilter } from '#protocols/kit/proofs/model.ts';
 import { statedBallotOf, type LogEvidence, type SlotVote } from './evidence.ts';
 
 export class LogStepChecker {

@@ -1,5 +1,5 @@
 import { plural } from '#util/plural.ts';
-import type { SizeOption, SpecKit } from '#kit/spec/kit.ts';
+import type { SizeOption, SpecKit } from '#protocols/kit/spec/kit.ts';
 import { describeScope, scopeOf, withBallots } from '../../paxos-family/spec/kits.ts';
 import { multipaxosMutants } from '../../paxos-family/spec/mutants.ts';
 import type { MultiPaxosRules } from '../../paxos-family/spec/rules.ts';

@@ -14,12 +14,12 @@
  * In each slot that is Paxos (see `slotOf`), and that is checked of every step.
  */
 import { afterPromise, answersFrom, votesFrom } from '../../paxos-family/spec/actions.ts';
-import { add, copy, BitLayout, read, times, write, type BitField } from '#kit/spec/layout.ts';
+import { add, copy, BitLayout, read, times, write, type BitField } from '#protocols/kit/spec/layout.ts';
 import { paxosLayout, type PaxosLayout } from '../../paxos-family/spec/paxos-layout.ts';
 import { LAMPORTS_RULES, LOG_RULES, type MultiPaxosRules } from '../../paxos-family/spec/rules.ts';
 import { paxosSpec } from '../../paxos-family/spec/paxos.ts';
-import { ScopeError } from '#kit/spec/specification.ts';
-import type { Inspected, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
+import { ScopeError } from '#protocols/kit/spec/specification.ts';
+import type { Inspected, Sink, Specification, PackedState, StepProperty } from '#protocols/kit/spec/specification.ts';
 import { checkScope, countVotes, listVotes, nameVote, type PaxosScope } from '../../paxos-family/spec/scope.ts';
 import { chosenValues } from '../../paxos-family/spec/voting.ts';
 import { createProposalCounter } from '../../paxos-family/spec/ways.ts';

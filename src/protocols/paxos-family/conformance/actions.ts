@@ -2,10 +2,10 @@
  * The specification's actions, applied to a running cluster. Each function checks that its action is enabled
  * (../spec/actions.ts), and applies it either way. A repeated action is a stutter. Evicted ballots are not checked.
  */
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorumMask, type QuorumSystem } from '#kit/votes/quorum.ts';
-import { both, checksOn, NO_EVENT, violationOf } from '#kit/proofs/violation.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorumMask, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
+import { both, checksOn, NO_EVENT, violationOf } from '#protocols/kit/proofs/violation.ts';
 import { afterPromise, answersFrom, proposesAny, proposesFrom, votesFrom } from '../spec/actions.ts';
 import { LAMPORTS_RULES } from '../spec/rules.ts';
 import {

@@ -7,9 +7,9 @@
  */
 import { isBallot } from '../ballot.ts';
 import type { Ballot } from '../ballot.ts';
-import { nameOf, NODES_MAX } from '#kit/protocol.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
+import { nameOf, NODES_MAX } from '#protocols/kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 
 /** The radix for packing a node ID with a round or a disk ID. */
 const NODES = NODES_MAX + 1;
@@ -30,7 +30,7 @@ export function proposerOf(ballot: number): NodeId {
   return ballot % NODES;
 }
 
-/** Packs a server and its disk ID (src/service/command.ts) into an acceptor number. */
+/** Packs a server and its disk ID (src/protocols/log-service/command.ts) into an acceptor number. */
 export function acceptorOf(node: NodeId, diskId: number): number {
   return diskId * NODES + node;
 }

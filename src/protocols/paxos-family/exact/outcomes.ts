@@ -4,9 +4,15 @@
  * proposal or can still accept it. A value that its own ballot can still choose is such a value too, because every
  * quorum reports it afterwards.
  */
-import { nodeList } from '#kit/face/listing.ts';
-import type { Driver, PaperDifference, PaperOutcome, PossibleOutcome, SlotAnalysis } from '#kit/proofs/exact.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type {
+  Driver,
+  PaperDifference,
+  PaperOutcome,
+  PossibleOutcome,
+  SlotAnalysis,
+} from '#protocols/kit/proofs/exact.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { formatBallot, NO_BALLOT, type Ballot } from '../ballot.ts';
 import {
   GAP_FILLER,

@@ -3,8 +3,8 @@
  * what a proposer in phase 1 may go on to propose. A new ballot only repeats one of these, unless its quorum reports no
  * vote at all (*Paxos Made Simple*, P2c).
  */
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum, type QuorumSystem } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../ballot.ts';
 
 export const GAP_FILLER = 'no-op';

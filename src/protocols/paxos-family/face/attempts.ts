@@ -1,9 +1,9 @@
-import type { SlotAttempt, FaceCluster, ReplyTally } from '#kit/face/face.ts';
-import type { Bid } from '#kit/face/chance.ts';
-import { say } from '#kit/face/claim.ts';
-import { tallied } from '#kit/face/phrases.ts';
-import type { NodeId, SlotView } from '#kit/protocol.ts';
-import { missingFor, quorumsIn, smallestQuorum, type Phase } from '#kit/votes/quorum.ts';
+import type { SlotAttempt, FaceCluster, ReplyTally } from '#protocols/kit/face/face.ts';
+import type { Bid } from '#protocols/kit/face/chance.ts';
+import { say } from '#protocols/kit/face/claim.ts';
+import { tallied } from '#protocols/kit/face/phrases.ts';
+import type { NodeId, SlotView } from '#protocols/kit/protocol.ts';
+import { missingFor, quorumsIn, smallestQuorum, type Phase } from '#protocols/kit/votes/quorum.ts';
 import { sameBallot } from '../ballot.ts';
 import type { PaxosSlot, Proposing } from '../view.ts';
 import { rankOf } from './ranks.ts';

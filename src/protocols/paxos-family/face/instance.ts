@@ -1,6 +1,6 @@
 /** How a node's promise and vote in one instance are shown, for the built-in Paxos and for a user's own. */
-import type { Face, FaceServer, LabelledValue } from '#kit/face/face.ts';
-import type { SlotView } from '#kit/protocol.ts';
+import type { Face, FaceServer, LabelledValue } from '#protocols/kit/face/face.ts';
+import type { SlotView } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot } from '../view.ts';
 import { ACCEPTED, cellOf, fact } from './words.ts';
 

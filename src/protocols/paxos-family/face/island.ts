@@ -1,8 +1,15 @@
 import { compareBallots } from '../ballot.ts';
-import { headCount } from '#kit/face/phrases.ts';
-import type { FaceCluster, IslandStatus, FaceServer } from '#kit/face/face.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { isQuorum, majorityOf, quorumsIn, smallestQuorum, type Phase, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { headCount } from '#protocols/kit/face/phrases.ts';
+import type { FaceCluster, IslandStatus, FaceServer } from '#protocols/kit/face/face.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import {
+  isQuorum,
+  majorityOf,
+  quorumsIn,
+  smallestQuorum,
+  type Phase,
+  type QuorumSystem,
+} from '#protocols/kit/votes/quorum.ts';
 import type { PaxosReplica, PaxosSlot } from '../view.ts';
 
 /** Proposers are duelling once each has been preempted this many times in one slot. */

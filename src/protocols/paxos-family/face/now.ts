@@ -1,9 +1,15 @@
 import { compareBallots, formatBallot, type Ballot } from '../ballot.ts';
-import type { FaceCluster, FaceHeadline, FaceServer, PendingProposal, PhaseInProgress } from '#kit/face/face.ts';
-import type { Chance } from '#kit/face/chance.ts';
-import { phrase, say } from '#kit/face/claim.ts';
-import { barredBy, nodesWithStatus, numberText, shortList, wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
+import type {
+  FaceCluster,
+  FaceHeadline,
+  FaceServer,
+  PendingProposal,
+  PhaseInProgress,
+} from '#protocols/kit/face/face.ts';
+import type { Chance } from '#protocols/kit/face/chance.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { barredBy, nodesWithStatus, numberText, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import type { PaxosReplica, PaxosSlot, Proposing } from '../view.ts';
 import { bidOf, tallyOf, votesCast } from './attempts.ts';
 import { words } from './words.ts';

@@ -1,4 +1,4 @@
-import type { ElectionWords, VoteRefusal } from '#kit/face/election.ts';
+import type { ElectionWords, VoteRefusal } from '#protocols/kit/face/election.ts';
 import { formatBallot, type Ballot } from '../ballot.ts';
 
 export function phaseOneWords(ballot: Ballot): ElectionWords {

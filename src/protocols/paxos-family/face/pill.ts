@@ -1,4 +1,4 @@
-import { formatRank, type Rank } from '#kit/votes/rank.ts';
+import { formatRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { shortened } from '#util/graphemes.ts';
 
 const VALUE_MAX = 8;

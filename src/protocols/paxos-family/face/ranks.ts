@@ -1,6 +1,6 @@
 import { formatBallot, type Ballot } from '../ballot.ts';
-import { explainMatches, type ExplainedSpan, type ShownRank } from '#kit/face/face.ts';
-import { ACTORS_MAX, nameOf, nameOrNumber, nodeCalled, type NodeId } from '#kit/protocol.ts';
+import { explainMatches, type ExplainedSpan, type ShownRank } from '#protocols/kit/face/face.ts';
+import { ACTORS_MAX, nameOf, nameOrNumber, nodeCalled, type NodeId } from '#protocols/kit/protocol.ts';
 
 export function rankOf(ballot: Ballot): ShownRank {
   const text = formatBallot(ballot);

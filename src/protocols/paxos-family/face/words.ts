@@ -1,6 +1,6 @@
 import type { Ballot } from '../ballot.ts';
-import type { Face, LabelledValue, RoleWords, Words } from '#kit/face/face.ts';
-import type { SlotView } from '#kit/protocol.ts';
+import type { Face, LabelledValue, RoleWords, Words } from '#protocols/kit/face/face.ts';
+import type { SlotView } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot, PaxosRole } from '../view.ts';
 import { rankOf } from './ranks.ts';
 

@@ -1,7 +1,7 @@
 /** Reads and writes the ballots of a given state. */
-import { nodeList } from '#kit/face/listing.ts';
-import { GIVEN_ROUND_MAX, isNone, mustBe, pathOf } from '#kit/given.ts';
-import { nameOf, ProtocolError, type Json, type NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { GIVEN_ROUND_MAX, isNone, mustBe, pathOf } from '#protocols/kit/given.ts';
+import { nameOf, ProtocolError, type Json, type NodeId } from '#protocols/kit/protocol.ts';
 import { formatBallot, isBallot, NO_BALLOT, type Ballot } from '../ballot.ts';
 
 export const promiseSchema: Json = {

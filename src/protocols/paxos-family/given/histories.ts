@@ -5,9 +5,9 @@
  * every ballot up to its given promise. A disk shows only the last vote, so the search also tries earlier votes that
  * were overwritten since. Only those for a value that a later ballot proposes can help.
  */
-import type { NodeId } from '#kit/protocol.ts';
-import { combinations, type Spend } from '#kit/reachability.ts';
-import { isQuorumMask } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { combinations, type Spend } from '#protocols/kit/reachability.ts';
+import { isQuorumMask } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, isBallot, sameBallot, type Ballot } from '../ballot.ts';
 import { distinctBallots } from './promises.ts';
 import type { PastProposal } from './replay.ts';

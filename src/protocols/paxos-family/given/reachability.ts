@@ -1,5 +1,5 @@
 /** Decides whether any run reaches promises and votes that obey the rules. */
-import { TOO_LARGE, withinLimit, type Reachability, type Spend } from '#kit/reachability.ts';
+import { TOO_LARGE, withinLimit, type Reachability, type Spend } from '#protocols/kit/reachability.ts';
 import { formatBallot, isBallot, sameBallot, type Ballot } from '../ballot.ts';
 import { findHistory, type SearchResult } from './histories.ts';
 import { highestPromises, withPromises, type InstanceVotes, type StatedPromises } from './promises.ts';

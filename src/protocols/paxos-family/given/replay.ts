@@ -2,10 +2,10 @@
  * Replays a history by the rules of *Paxos Made Simple*, section 2.2, and words each ballot. It takes nothing on trust
  * from the search.
  */
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { StateHistory } from '#kit/reachability.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { StateHistory } from '#protocols/kit/reachability.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { assert } from '#util/assert.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../ballot.ts';
 import { distinctBallots } from './promises.ts';

@@ -1,8 +1,8 @@
 /** The rules that the acceptors of one instance always obey (*Paxos Made Simple*, section 2.2). */
-import { BrokenRule } from '#kit/given.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { isQuorum, type QuorumSystem } from '#kit/votes/quorum.ts';
+import { BrokenRule } from '#protocols/kit/given.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../ballot.ts';
 
 export const rules = [

@@ -1,4 +1,4 @@
-import type { Misconception } from '#kit/practice.ts';
+import type { Misconception } from '#protocols/kit/practice.ts';
 
 export const misconceptions = {
   'most-votes-win': {

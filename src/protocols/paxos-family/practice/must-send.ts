@@ -1,8 +1,8 @@
 /** Which value must this proposer send? The run answers it (*Paxos Made Simple*, P2c). */
-import { nodeList } from '#kit/face/listing.ts';
-import { rolledOrder, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { rolledOrder, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#protocols/kit/practice.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { capital } from '#util/format.ts';
 import { compareBallots, formatBallot } from '../ballot.ts';
 import { QUESTION_ROW } from './sample.ts';

@@ -1,7 +1,7 @@
 /** Plays a few ballots by the rules of *Paxos Made Simple*, in which each proposal reaches only some acceptors. */
-import { rolledOrder, type Dice } from '#kit/practice.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { rolledOrder, type Dice } from '#protocols/kit/practice.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { NO_BALLOT, type Ballot } from '../ballot.ts';
 import { boundValueOf, type SlotAcceptor, type SlotVote } from './votes.ts';
 

@@ -1,8 +1,8 @@
 /** A slot to ask about, with the words and commands in which its protocol differs from the rest of the family. */
-import { nodeList } from '#kit/face/listing.ts';
-import type { GivenState } from '#kit/given.ts';
-import type { Dice, PracticeCommand } from '#kit/practice.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { GivenState } from '#protocols/kit/given.ts';
+import type { Dice, PracticeCommand } from '#protocols/kit/practice.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { formatBallot } from '../ballot.ts';
 import { boundValueOf, GAP_FILLER, nodesOf, votesOf, type SlotAcceptor } from './votes.ts';
 

@@ -1,8 +1,13 @@
 /** Which values can still be chosen? Those that some majority makes a proposer send. */
-import { listText, nodeList } from '#kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
-import { combinations } from '#kit/reachability.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { listText, nodeList } from '#protocols/kit/face/listing.ts';
+import {
+  distinctFrom,
+  type PracticeOption,
+  type PracticeQuestion,
+  type QuestionKind,
+} from '#protocols/kit/practice.ts';
+import { combinations } from '#protocols/kit/reachability.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { shuffled, type Random } from '#util/random.ts';
 import { compareBallots, formatBallot, sameBallot } from '../ballot.ts';
 import type { Beliefs } from './misconceptions.ts';

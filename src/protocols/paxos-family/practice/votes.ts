@@ -1,7 +1,7 @@
 /** The promises and votes of one slot in a practice state, and what a quorum of them reports. */
-import { placesOf } from '#kit/practice.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { placesOf } from '#protocols/kit/practice.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { shuffled, type Random } from '#util/random.ts';
 import { compareBallots, sameBallot, type Ballot } from '../ballot.ts';
 

@@ -9,7 +9,7 @@ import {
   type Sink,
   type Specification,
   type PackedState,
-} from '#kit/spec/specification.ts';
+} from '#protocols/kit/spec/specification.ts';
 
 const VALUES_MAX = 30;
 

@@ -1,6 +1,6 @@
 import { plural } from '#util/plural.ts';
-import { describeQuorums, isSafe, type QuorumSystem } from '#kit/votes/quorum.ts';
-import type { SpecKit, SpecScope } from '#kit/spec/kit.ts';
+import { describeQuorums, isSafe, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
+import type { SpecKit, SpecScope } from '#protocols/kit/spec/kit.ts';
 import { consensusSpec } from './consensus.ts';
 import { paxosMutants } from './mutants.ts';
 import { paxosSpec } from './paxos.ts';

@@ -1,5 +1,5 @@
 import type { MultiPaxosRules, PaxosRules } from './rules.ts';
-import type { SpecMutant, SpecScope } from '#kit/spec/kit.ts';
+import type { SpecMutant, SpecScope } from '#protocols/kit/spec/kit.ts';
 
 const singles = ({ voters }: SpecScope): number[] => Array.from({ length: voters }, (_, acceptor) => 1 << acceptor);
 

@@ -1,7 +1,7 @@
 /** The invariants of Paxos that imply Agreement: those about its messages, and those of its mapping to Voting. */
-import { read } from '#kit/spec/layout.ts';
+import { read } from '#protocols/kit/spec/layout.ts';
 import { votingOf, type PaxosLayout } from './paxos-layout.ts';
-import type { Invariant, PackedState } from '#kit/spec/specification.ts';
+import type { Invariant, PackedState } from '#protocols/kit/spec/specification.ts';
 import type { PaxosScope } from './scope.ts';
 import { countShowing, createVotingState, isOneValuePerBallot, votingInvariants } from './voting.ts';
 

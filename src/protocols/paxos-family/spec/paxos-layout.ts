@@ -1,5 +1,5 @@
-import { BitLayout, read, times, type BitField } from '#kit/spec/layout.ts';
-import { type PackedState } from '#kit/spec/specification.ts';
+import { BitLayout, read, times, type BitField } from '#protocols/kit/spec/layout.ts';
+import { type PackedState } from '#protocols/kit/spec/specification.ts';
 import { checkScope, countVotes, type PaxosScope } from './scope.ts';
 import type { VotingState } from './voting.ts';
 

@@ -11,12 +11,12 @@
  */
 import { afterPromise, answersFrom, votesFrom } from './actions.ts';
 import { agreement } from './consensus.ts';
-import { add, copy, read, write } from '#kit/spec/layout.ts';
+import { add, copy, read, write } from '#protocols/kit/spec/layout.ts';
 import { paxosInvariants } from './paxos-facts.ts';
 import { paxosLayout, votingOf, type PaxosLayout } from './paxos-layout.ts';
 import { LAMPORTS_RULES, type PaxosRules } from './rules.ts';
-import { bitsOf } from '#kit/spec/specification.ts';
-import type { Inspected, Sink, Specification, PackedState } from '#kit/spec/specification.ts';
+import { bitsOf } from '#protocols/kit/spec/specification.ts';
+import type { Inspected, Sink, Specification, PackedState } from '#protocols/kit/spec/specification.ts';
 import { listVotes, nameVote, type PaxosScope } from './scope.ts';
 import { chosenValues, createVotingState, refinesVoting } from './voting.ts';
 import { createProposalCounter } from './ways.ts';

@@ -1,4 +1,4 @@
-import { bitsOf, ScopeError, type Quorums } from '#kit/spec/specification.ts';
+import { bitsOf, ScopeError, type Quorums } from '#protocols/kit/spec/specification.ts';
 
 /** Acceptors are a1, a2, …; values v1, v2, …; ballots 0, 1, …. */
 export interface PaxosScope {

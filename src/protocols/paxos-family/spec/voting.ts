@@ -7,9 +7,9 @@
  * show that a value is safe, and phase-2 quorums choose.
  */
 import { agreement, isConsensusStep } from './consensus.ts';
-import { copy, BitLayout, read, times, write } from '#kit/spec/layout.ts';
-import { bitsOf } from '#kit/spec/specification.ts';
-import type { Invariant, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
+import { copy, BitLayout, read, times, write } from '#protocols/kit/spec/layout.ts';
+import { bitsOf } from '#protocols/kit/spec/specification.ts';
+import type { Invariant, Sink, Specification, PackedState, StepProperty } from '#protocols/kit/spec/specification.ts';
 import { checkScope, countVotes, listVotes, type PaxosScope } from './scope.ts';
 
 export interface VotingState {

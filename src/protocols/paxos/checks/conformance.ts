@@ -6,16 +6,16 @@
  * before it is sent. A crash in between counts as a lost message.
  */
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
-import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
-import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
+import type { Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
 import { readOnce } from '#util/packed.ts';
 import { createPaged, forkPaged, getPaged, pagedEntries, setPaged, type Paged } from '#util/paged.ts';
 import type { PaxosConfig, PaxosRequest } from '../machine/config.ts';
 import { quote, type PaxosMessage, type Promised } from '../machine/messages.ts';
 import { readRecord, type AcceptorSlot } from '../machine/state.ts';
-import type { Input, NodeId, Saved } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
-import { both, violationOf } from '#kit/proofs/violation.ts';
+import type { Input, NodeId, Saved } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
+import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
 import {
   checks,
   falseReport,

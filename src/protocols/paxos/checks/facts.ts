@@ -8,10 +8,10 @@ import { createBounded, forkBounded, getBounded, setBounded } from '#util/bounde
 import type { Bounded } from '#util/bounded.ts';
 import { createPaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { EMPTY_SORTED, getSorted, sortedValues, withSorted, type SortedMap } from '#util/sorted-map.ts';
-import { rankKey } from '#kit/votes/rank.ts';
+import { rankKey } from '#protocols/kit/votes/rank.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 
 /** Number of instances remembered. The oldest is evicted first, and no longer checked. */

@@ -1,11 +1,11 @@
 import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_VOTES } from '#kit/engine.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_VOTES } from '#protocols/kit/engine.ts';
 import { pagedEntries } from '#util/paged.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { allOf, both, violationOf } from '#kit/proofs/violation.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { allOf, both, violationOf } from '#protocols/kit/proofs/violation.ts';
 import { acceptorOf, ballotOf, instanceOf, setVote, tallyFor, voteAt, voteFor, votesBetween } from './facts.ts';
 import type { AcceptorFacts, InstanceFacts, PaxosFacts, PromiseFact } from './facts.ts';
 import { checkAgreement } from './invariants-learner.ts';

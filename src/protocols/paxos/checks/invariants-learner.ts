@@ -1,8 +1,8 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { Effect, NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { allOf, violationOf } from '#kit/proofs/violation.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { Effect, NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { allOf, violationOf } from '#protocols/kit/proofs/violation.ts';
 import { instanceOf, tallyFor } from './facts.ts';
 import type { InstanceFacts, PaxosFacts } from './facts.ts';
 import { formatVote, quote } from '../machine/messages.ts';

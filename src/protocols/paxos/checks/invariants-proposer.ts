@@ -1,9 +1,9 @@
 import { NO_BALLOT, compareBallots, formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { both, violationOf } from '#kit/proofs/violation.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
 import { ballotOf, instanceOf } from './facts.ts';
 import type { ConfigFact, InstanceFacts, PaxosFacts, PromiseFact } from './facts.ts';
 import { formatVote } from '../machine/messages.ts';

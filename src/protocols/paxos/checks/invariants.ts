@@ -2,8 +2,8 @@
  * The live checker for the Paxos invariants (*Paxos Made Simple*, section 2; named as in the TLA+ module `Paxos`). It
  * sees only inputs and effects, never a node's memory. A message counts once sent, even if it is lost.
  */
-import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
-import type { Input, NodeId } from '#kit/protocol.ts';
+import type { Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
+import type { Input, NodeId } from '#protocols/kit/protocol.ts';
 import type { PaxosConfig, PaxosRequest } from '../machine/config.ts';
 import { configFact, forkFacts, instanceOf, createFacts } from './facts.ts';
 import type { PaxosFacts } from './facts.ts';

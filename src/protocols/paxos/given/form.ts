@@ -1,4 +1,4 @@
-import { isNone, type GivenForm, type GivenServer } from '#kit/given.ts';
+import { isNone, type GivenForm, type GivenServer } from '#protocols/kit/given.ts';
 import { ballotTyped } from '../../paxos-family/given/ballots.ts';
 
 export const form: GivenForm = {

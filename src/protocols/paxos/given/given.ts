@@ -1,8 +1,8 @@
-import { fieldsIn, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serversIn, stateOf } from '#kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart, GivenState } from '#kit/given.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { idOf, ProtocolError, TEXT_LENGTH_MAX, type NodeId, type Saved } from '#kit/protocol.ts';
-import type { Reachability } from '#kit/reachability.ts';
+import { fieldsIn, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serversIn, stateOf } from '#protocols/kit/given.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '#protocols/kit/given.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { idOf, ProtocolError, TEXT_LENGTH_MAX, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import type { Reachability } from '#protocols/kit/reachability.ts';
 import { formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
 import { lastRoundOf, promiseSchema, promiseText, readBallot, readPromise } from '../../paxos-family/given/ballots.ts';
 import { lowestPromises } from '../../paxos-family/given/promises.ts';

@@ -1,7 +1,7 @@
 /** Draws a reachable state of one instance, by playing a few ballots in which messages get lost. */
-import type { GivenState } from '#kit/given.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import type { GivenState } from '#protocols/kit/given.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';

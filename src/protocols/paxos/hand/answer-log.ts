@@ -1,7 +1,7 @@
 /** Records how each acceptor has answered its requests By hand, and finds answers again. */
-import type { NodeId } from '#kit/protocol.ts';
-import type { VoterAnswer, AnswerLog, Answers, WaitingMessage } from '#kit/trace.ts';
-import { rankKey } from '#kit/votes/rank.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { VoterAnswer, AnswerLog, Answers, WaitingMessage } from '#protocols/kit/trace.ts';
+import { rankKey } from '#protocols/kit/votes/rank.ts';
 import { EMPTY_SORTED, findLastSorted, getSorted, sortedValues, withSorted } from '#util/sorted-map.ts';
 import { compareBallots, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage } from '../machine/messages.ts';

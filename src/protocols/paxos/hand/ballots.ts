@@ -1,10 +1,10 @@
 /** Reads what proposers and learners have reported By hand (machine/standing.ts). */
-import type { Bid } from '#kit/face/chance.ts';
-import { listText } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { stepValueText, type HandView, type WaitingMessage } from '#kit/trace.ts';
-import { describePhase, isQuorum, majorityOf, type Phase } from '#kit/votes/quorum.ts';
-import { entryIn, rangeBelow, rangeBetween, type Standing } from '#kit/standing.ts';
+import type { Bid } from '#protocols/kit/face/chance.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { stepValueText, type HandView, type WaitingMessage } from '#protocols/kit/trace.ts';
+import { describePhase, isQuorum, majorityOf, type Phase } from '#protocols/kit/votes/quorum.ts';
+import { entryIn, rangeBelow, rangeBetween, type Standing } from '#protocols/kit/standing.ts';
 import { findLastSorted, sortedSelector, sortedValues, type SortedMap } from '#util/sorted-map.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import {

@@ -1,7 +1,7 @@
 /** Tells what a step does beyond carrying a ballot's messages, so that a challenge can forbid it. */
-import { isObstacle } from '#kit/obstacle.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { stepValueText, type AcceptStep, type PrepareStep, type StepExtra } from '#kit/trace.ts';
+import { isObstacle } from '#protocols/kit/obstacle.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { stepValueText, type AcceptStep, type PrepareStep, type StepExtra } from '#protocols/kit/trace.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import { ballotIn, latestBallot, type PaxosView } from './ballots.ts';

@@ -1,4 +1,4 @@
-import { stepValueText, type HandKit } from '#kit/trace.ts';
+import { stepValueText, type HandKit } from '#protocols/kit/trace.ts';
 import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';

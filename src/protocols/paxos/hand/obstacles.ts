@@ -1,8 +1,8 @@
 /** Words why a step of Paxos is impossible. Runs of engine 8 store these sentences; test/released pins the ones it had. */
-import { listText } from '#kit/face/listing.ts';
-import { obstaclesOf, type ObstacleWords } from '#kit/obstacle.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { stepValueText, type VoterAnswer, type RepliedStep } from '#kit/trace.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { obstaclesOf, type ObstacleWords } from '#protocols/kit/obstacle.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { stepValueText, type VoterAnswer, type RepliedStep } from '#protocols/kit/trace.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import { countWithNoun, neededText, shareText, voteText, type PhaseQuorums } from './ballots.ts';

@@ -1,9 +1,9 @@
 /** Says in a line what the nodes made of a step. */
-import { refusalReasonsText, type Chance } from '#kit/face/chance.ts';
-import { listText } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { stepValueText, type OutcomeView, type Reaction, type TraceStep } from '#kit/trace.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
+import { refusalReasonsText, type Chance } from '#protocols/kit/face/chance.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { stepValueText, type OutcomeView, type Reaction, type TraceStep } from '#protocols/kit/trace.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { words } from '../../paxos-family/face/words.ts';
 import type { PaxosConfig } from '../machine/config.ts';

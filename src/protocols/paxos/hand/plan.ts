@@ -1,9 +1,17 @@
 /** Turns a step into moves, or refuses it by the rules of *Paxos Made Simple*, sections 2.2, 2.3 and 2.5. */
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
-import type { Obstacle } from '#kit/obstacle.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, type MessageFilter, type WaitingMessage } from '#kit/trace.ts';
-import type { AcceptStep, HandAction, LearnStep, MessageStep, PhaseStep, PrepareStep, StepPlan } from '#kit/trace.ts';
+import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
+import type { Obstacle } from '#protocols/kit/obstacle.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { STEP_SLOT_DEFAULT, type MessageFilter, type WaitingMessage } from '#protocols/kit/trace.ts';
+import type {
+  AcceptStep,
+  HandAction,
+  LearnStep,
+  MessageStep,
+  PhaseStep,
+  PrepareStep,
+  StepPlan,
+} from '#protocols/kit/trace.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import type { HeldBallot } from '../machine/standing.ts';

@@ -1,6 +1,6 @@
 /** Turns a run that decided by itself into steps. */
-import { STEP_SLOT_DEFAULT, type RunOccurrence, type MessageStep, type TraceStep } from '#kit/trace.ts';
-import type { WaitingMessage } from '#kit/trace.ts';
+import { STEP_SLOT_DEFAULT, type RunOccurrence, type MessageStep, type TraceStep } from '#protocols/kit/trace.ts';
+import type { WaitingMessage } from '#protocols/kit/trace.ts';
 import { sameBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';

@@ -1,7 +1,7 @@
 /** Checks the outcomes that a trace states, such as `A accepts red`, against what the acceptors have answered. */
-import type { NodeId } from '#kit/protocol.ts';
-import { namesRank } from '#kit/trace.ts';
-import type { VoterAnswer, ChosenStep, HandAction, RepliedStep, StepPlan } from '#kit/trace.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { namesRank } from '#protocols/kit/trace.ts';
+import type { VoterAnswer, ChosenStep, HandAction, RepliedStep, StepPlan } from '#protocols/kit/trace.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { answersOf, isReplyOf } from './answer-log.ts';

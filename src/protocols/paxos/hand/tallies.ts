@@ -1,8 +1,8 @@
 /** Counts the acceptors' saved votes, for the step `VALUE is chosen`. */
-import type { NodeId } from '#kit/protocol.ts';
-import type { StepRank } from '#kit/trace.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { tallyRange, type SavedTally } from '#kit/votes/saved-votes.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { StepRank } from '#protocols/kit/trace.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { tallyRange, type SavedTally } from '#protocols/kit/votes/saved-votes.ts';
 import { sortedSelector, sortedValues } from '#util/sorted-map.ts';
 import { acceptorsOf, phaseQuorumsOf, type PaxosView, type PhaseQuorums } from './ballots.ts';
 

@@ -2,7 +2,7 @@
 import { NO_BALLOT, compareBallots } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Accept, Prepare } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
 import { slotRecord } from './state.ts';

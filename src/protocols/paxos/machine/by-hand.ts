@@ -1,11 +1,11 @@
 /**
- * The proposer, By hand (src/kit/trace.ts): it begins each phase when it is told to. The rules stay in proposer.ts,
+ * The proposer, By hand (src/protocols/kit/trace.ts): it begins each phase when it is told to. The rules stay in proposer.ts,
  * and this file holds every exception to them.
  */
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
-import type { Input } from '#kit/protocol.ts';
-import { replyWith } from '#kit/reply.ts';
-import type { HandMachine } from '#kit/trace.ts';
+import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
+import type { Input } from '#protocols/kit/protocol.ts';
+import { replyWith } from '#protocols/kit/reply.ts';
+import type { HandMachine } from '#protocols/kit/trace.ts';
 import { getPaged } from '#util/paged.ts';
 import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from './config.ts';

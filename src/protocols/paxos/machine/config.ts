@@ -1,11 +1,11 @@
 /** The settings and requests of Paxos. */
-import { DURATION } from '#kit/config/declaration.ts';
-import { between, chance } from '#kit/config/sample.ts';
-import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
-import { integerField, objectField, show } from '#kit/fields.ts';
-import { actorNamed, NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
-import { STEP_ROUND_MAX } from '#kit/trace.ts';
-import { checkQuorum } from '#kit/votes/quorum.ts';
+import { DURATION } from '#protocols/kit/config/declaration.ts';
+import { between, chance } from '#protocols/kit/config/sample.ts';
+import { defineSettings, type ConfigOf } from '#protocols/kit/config/table.ts';
+import { integerField, objectField, show } from '#protocols/kit/fields.ts';
+import { actorNamed, NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#protocols/kit/protocol.ts';
+import { STEP_ROUND_MAX } from '#protocols/kit/trace.ts';
+import { checkQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextFloat, nextInteger, type Random } from '#util/random.ts';
 import { sampleQuorum } from '../../paxos-family/sample-quorum.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';

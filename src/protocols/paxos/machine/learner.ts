@@ -6,8 +6,8 @@
 import { NO_BALLOT, compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { clearPaged, deletePaged, getPaged, pagedEntries, setPaged } from '#util/paged.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextInteger, nextItem } from '#util/random.ts';
 import { proposerFor } from './by-hand.ts';
 import { LEARNED_ITEMS_MAX, QUERY_RANGES_MAX } from './messages.ts';

@@ -7,7 +7,7 @@ import type { Ballot } from '../../paxos-family/ballot.ts';
 import { CodecError } from '#util/codec.ts';
 import type { Reader, Writer } from '#util/codec.ts';
 import { oneLine } from '#util/one-line.ts';
-import type { MessageKind } from '#kit/protocol.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
 
 /** Phase 1a: a proposer asks for the promise of a ballot. */
 export interface Prepare {

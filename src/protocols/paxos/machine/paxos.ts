@@ -2,11 +2,11 @@
  * Single-decree Paxos (Lamport, *The Part-Time Parliament* and *Paxos Made Simple*), many instances side by side, each
  * choosing one value. This file only dispatches inputs; the rules are in acceptor.ts, proposer.ts and learner.ts.
  */
-import { configuredBy } from '#kit/config/describe.ts';
+import { configuredBy } from '#protocols/kit/config/describe.ts';
 import { setPaged } from '#util/paged.ts';
-import type { Input, NodeId, Protocol, Saved } from '#kit/protocol.ts';
-import { describeQuorums } from '#kit/votes/quorum.ts';
-import { replyWith } from '#kit/reply.ts';
+import type { Input, NodeId, Protocol, Saved } from '#protocols/kit/protocol.ts';
+import { describeQuorums } from '#protocols/kit/votes/quorum.ts';
+import { replyWith } from '#protocols/kit/reply.ts';
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { acceptIn, byHand, prepareIn, proposeIn, proposerFor, resume, touch } from './by-hand.ts';

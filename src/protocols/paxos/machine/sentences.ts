@@ -1,11 +1,11 @@
 /**
  * Notes and replies whose wording differs between engine versions. They are part of events, so a run must keep its
- * original wording to replay exactly (src/kit/engine.ts).
+ * original wording to replay exactly (src/protocols/kit/engine.ts).
  */
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { ENGINE_IGNORED_NOTES } from '#kit/engine.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { ENGINE_IGNORED_NOTES } from '#protocols/kit/engine.ts';
 import { formatVote, quote } from './messages.ts';
 
 interface Vote {

@@ -1,9 +1,9 @@
 /** What a proposer and a learner report By hand. */
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
-import type { Input, NodeId } from '#kit/protocol.ts';
-import type { StandingReader } from '#kit/trace.ts';
+import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
+import type { Input, NodeId } from '#protocols/kit/protocol.ts';
+import type { StandingReader } from '#protocols/kit/trace.ts';
 import { getPaged, pagedEntries } from '#util/paged.ts';
-import type { Belief } from '#kit/mutants/belief.ts';
+import type { Belief } from '#protocols/kit/mutants/belief.ts';
 import { isBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosRequest } from './config.ts';
 import { proposalAt } from './earlier-ballots.ts';

@@ -4,8 +4,8 @@
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
-import { damagedRecord } from '#kit/protocol.ts';
-import type { Effect, Json, NodeId, NodeSetup, Saved } from '#kit/protocol.ts';
+import { damagedRecord } from '#protocols/kit/protocol.ts';
+import type { Effect, Json, NodeId, NodeSetup, Saved } from '#protocols/kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
 import { createPaged, forkPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
@@ -72,7 +72,7 @@ export interface Chosen {
 }
 
 export interface PaxosState {
-  /** The run's engine version (src/kit/engine.ts). */
+  /** The run's engine version (src/protocols/kit/engine.ts). */
   readonly engine: number;
   readonly node: NodeId;
   readonly nodes: readonly NodeId[];

@@ -1,5 +1,5 @@
 /** Reads votes from the acceptor's disk records, each of which holds the promise and vote of one instance. */
-import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
+import type { Json, Saved, StoredVote, VoteReader } from '#protocols/kit/protocol.ts';
 import type { PaxosConfig } from './config.ts';
 import { SLOT_KEY } from './state.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';

@@ -2,7 +2,7 @@
 import { formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, latestPaged } from '#util/paged.ts';
-import { nameOrNumber, type Json, type NodeId, type NodeView, type Saved } from '#kit/protocol.ts';
+import { nameOrNumber, type Json, type NodeId, type NodeView, type Saved } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import { formatVote } from './messages.ts';
 import { LEARN } from './learner.ts';

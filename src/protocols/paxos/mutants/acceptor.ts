@@ -3,8 +3,8 @@ import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import type { PaxosState } from '../machine/paxos.ts';
 import { readRecord, slotRecord, type AcceptorSlot } from '../machine/state.ts';
-import type { Effect, Saved } from '#kit/protocol.ts';
-import { savingLast, sending, type Mutant } from '#kit/mutants/mutant.ts';
+import type { Effect, Saved } from '#protocols/kit/protocol.ts';
+import { savingLast, sending, type Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { paxosMutant, type PaxosTampering } from './proposer.ts';
 
 const NO_SLOT: AcceptorSlot = { promised: NO_BALLOT, acceptedBallot: NO_BALLOT, acceptedValue: '' };

@@ -1,4 +1,4 @@
-import { withRules, type Mutant } from '#kit/mutants/mutant.ts';
+import { withRules, type Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { ballotRules } from '../../paxos-family/broken-rules.ts';
 import { paxosAcceptorMutants } from './acceptor.ts';
 import { paxosProposerMutants } from './proposer.ts';

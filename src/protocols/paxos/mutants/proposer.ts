@@ -3,8 +3,8 @@ import { createPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accepted, PaxosMessage } from '../machine/messages.ts';
 import { paxos, type PaxosRequest, type PaxosState } from '../machine/paxos.ts';
-import type { Effect, NodeId } from '#kit/protocol.ts';
-import type { QuorumSystem } from '#kit/votes/quorum.ts';
+import type { Effect, NodeId } from '#protocols/kit/protocol.ts';
+import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
 import {
   byMajority,
   counted,
@@ -13,7 +13,7 @@ import {
   tampered,
   type Mutant,
   type Tampering,
-} from '#kit/mutants/mutant.ts';
+} from '#protocols/kit/mutants/mutant.ts';
 
 export type PaxosTampering = Tampering<PaxosState, PaxosMessage, PaxosConfig, PaxosRequest>;
 

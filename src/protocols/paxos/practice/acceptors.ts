@@ -1,6 +1,6 @@
-import { stateOf, type GivenState } from '#kit/given.ts';
-import type { Dice } from '#kit/practice.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { stateOf, type GivenState } from '#protocols/kit/given.ts';
+import type { Dice } from '#protocols/kit/practice.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import { promiseText } from '../../paxos-family/given/ballots.ts';
 import { sampleVotes, inSlot } from '../../paxos-family/practice/sample.ts';

@@ -1,8 +1,8 @@
 /** Can these promises and votes arise? */
-import { ariseForm, ariseQuestion } from '#kit/arise-question.ts';
-import { rolled, type QuestionKind } from '#kit/practice.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { ariseForm, ariseQuestion } from '#protocols/kit/arise-question.ts';
+import { rolled, type QuestionKind } from '#protocols/kit/practice.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import { brokenRule } from '../../paxos-family/given/rules.ts';
 import { QUESTION_ROW } from '../../paxos-family/practice/sample.ts';

@@ -1,6 +1,6 @@
-import { nodeList } from '#kit/face/listing.ts';
-import { rolled, type Dice, type PracticeKit } from '#kit/practice.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { rolled, type Dice, type PracticeKit } from '#protocols/kit/practice.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { QUESTION_ROW } from '../../paxos-family/practice/sample.ts';
 import { misconceptions } from '../../paxos-family/practice/misconceptions.ts';
 import { whatMustBeSent } from '../../paxos-family/practice/must-send.ts';

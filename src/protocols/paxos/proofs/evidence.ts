@@ -1,8 +1,8 @@
 import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage, Promised } from '../machine/messages.ts';
 import { readRecord, type AcceptorSlot } from '../machine/state.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import type { ObservedOutput } from '#kit/proofs/model.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import type { ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import { BitNumbering } from '../../paxos-family/numbered.ts';
 
 export interface ValueVote {

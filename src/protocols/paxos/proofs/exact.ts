@@ -1,6 +1,6 @@
 /** Reads one Paxos instance from a cluster state, and takes the steps of its ballots (paxos-family/exact). */
-import type { Driver, ExactKit, ClusterState } from '#kit/proofs/exact.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { Driver, ExactKit, ClusterState } from '#protocols/kit/proofs/exact.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { getPaged } from '#util/paged.ts';
 import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { analyseSlot, type BallotSteps } from '../../paxos-family/exact/outcomes.ts';

@@ -1,8 +1,8 @@
-import { releasedSamplers } from '#kit/config/sample.ts';
-import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { releasedSamplers } from '#protocols/kit/config/sample.ts';
+import type { FuzzProfile } from '#protocols/kit/proofs/fuzz.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { PaxosRole } from '../../paxos-family/view.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextFloat } from '#util/random.ts';
 import { SAMPLED_RETRY_MAX_US, sampleRetry, paxosSettings, type PaxosConfig } from '../machine/config.ts';
 

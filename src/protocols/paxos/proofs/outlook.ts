@@ -1,6 +1,6 @@
 /** Searches the possible outcomes of a Paxos instance. Only prepares, promises and accepts affect the outcome. */
 import { getPaged } from '#util/paged.ts';
-import type { Outlook } from '#kit/proofs/outlook.ts';
+import type { Outlook } from '#protocols/kit/proofs/outlook.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import { RETRY } from '../machine/proposer.ts';
 import type { PaxosState } from '../machine/state.ts';

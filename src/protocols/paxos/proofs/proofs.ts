@@ -1,5 +1,5 @@
-import { NEVER_US, type Proofs, type Searchable } from '#kit/proofs/proofs.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { NEVER_US, type Proofs, type Searchable } from '#protocols/kit/proofs/proofs.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { paxosConformance } from '../checks/conformance.ts';
 import { invariants, paxosInvariants } from '../checks/invariants.ts';
 import type { PaxosRequest, PaxosState } from '../machine/paxos.ts';

@@ -5,9 +5,9 @@
 import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { formatVote } from '../machine/messages.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum, type Phase } from '#kit/votes/quorum.ts';
-import type { PropertyViolation, Sometimes, CheckFilter } from '#kit/proofs/model.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum, type Phase } from '#protocols/kit/votes/quorum.ts';
+import type { PropertyViolation, Sometimes, CheckFilter } from '#protocols/kit/proofs/model.ts';
 import { type PaxosEvidence, type ValueVote, type NumberedVotes } from './evidence.ts';
 
 export class PaxosStateChecker {

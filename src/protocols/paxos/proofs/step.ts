@@ -3,8 +3,8 @@ import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from 
 import { formatVote, type PaxosMessage, type Prepare, type Promised, type Accepted } from '../machine/messages.ts';
 import type { AcceptorSlot } from '../machine/state.ts';
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import type { PropertyViolation, StepAction, CheckFilter } from '#kit/proofs/model.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import type { PropertyViolation, StepAction, CheckFilter } from '#protocols/kit/proofs/model.ts';
 import { roundOf, slotOf, type PaxosEvidence, type ValueVote } from './evidence.ts';
 
 const NO_SLOT: AcceptorSlot = { promised: NO_BALLOT, acceptedBallot: NO_BALLOT, acceptedValue: '' };

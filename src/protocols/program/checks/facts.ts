@@ -1,5 +1,5 @@
 /** What the checks remember of all servers' reports. Each `seq` is the event of the step that made the report. */
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
 import type { ReportCheck } from './unchecked.ts';
 

@@ -2,9 +2,9 @@
  * Checks a server's reported state against all earlier reports. It runs between steps, because a program may spread one
  * change over several reports. Agreement needs only events, so the monitor checks it (proofs.ts).
  */
-import { ENGINE_REPORT_CHECKS } from '#kit/engine.ts';
-import { violationOf } from '#kit/proofs/violation.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { ENGINE_REPORT_CHECKS } from '#protocols/kit/engine.ts';
+import { violationOf } from '#protocols/kit/proofs/violation.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
 import type { PuppetTurn } from '../turn.ts';
 import { dropThrough, stateOf, type ProgramReport } from '../report.ts';

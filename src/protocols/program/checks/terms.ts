@@ -1,7 +1,7 @@
 /** TermNeverFalls, for a program that reports `raft`. */
-import { ENGINE_REPORTED_TERMS } from '#kit/engine.ts';
-import { violationOf } from '#kit/proofs/violation.ts';
-import { isClient, nameOf } from '#kit/protocol.ts';
+import { ENGINE_REPORTED_TERMS } from '#protocols/kit/engine.ts';
+import { violationOf } from '#protocols/kit/proofs/violation.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import type { PuppetTurn } from '../turn.ts';
 import { noteChecked } from './invariants.ts';
 

@@ -1,6 +1,6 @@
 /** By hand, for a user's program. A step can name a message by its type, or by its label. */
-import { isClient } from '#kit/protocol.ts';
-import { namesRank, STEP_ROUND_MAX, type HandKit, type LabelRules } from '#kit/trace.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import { namesRank, STEP_ROUND_MAX, type HandKit, type LabelRules } from '#protocols/kit/trace.ts';
 import { matchName } from '#util/spelling.ts';
 import { messageAliases } from '../../paxos-family/message-aliases.ts';
 import type { ProgramConfig } from '../config.ts';

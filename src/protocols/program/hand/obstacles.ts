@@ -1,7 +1,7 @@
 /** Words why a program has not done what a step says. */
-import { listText } from '#kit/face/listing.ts';
-import { obstaclesOf, type ObstacleWords } from '#kit/obstacle.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { obstaclesOf, type ObstacleWords } from '#protocols/kit/obstacle.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { plural } from '#util/plural.ts';
 import { ballotText } from '../labels/ballot.ts';
 import { labelText, type BallotLabel, type LabelKind } from '../labels/label.ts';

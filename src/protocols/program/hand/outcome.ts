@@ -1,7 +1,7 @@
 /** Says what a step has led to in a program, in the words of Paxos. Every sentence rests on a label. */
-import { listText } from '#kit/face/listing.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { Reaction, Said, TraceStep } from '#kit/trace.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Reaction, Said, TraceStep } from '#protocols/kit/trace.ts';
 import { ballotText } from '../labels/ballot.ts';
 import { instanceText, type Label } from '../labels/label.ts';
 import { allSaid, labelsOn, type ProgramView } from './said.ts';

@@ -1,7 +1,15 @@
 /** The steps of built-in Paxos, for a program. They move its labelled messages, and never decide for it. */
-import { namesRank, STEP_SLOT_DEFAULT } from '#kit/trace.ts';
-import type { AcceptStep, ChosenStep, HandAction, LearnStep, PhaseStep, RepliedStep, StepPlan } from '#kit/trace.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { namesRank, STEP_SLOT_DEFAULT } from '#protocols/kit/trace.ts';
+import type {
+  AcceptStep,
+  ChosenStep,
+  HandAction,
+  LearnStep,
+  PhaseStep,
+  RepliedStep,
+  StepPlan,
+} from '#protocols/kit/trace.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import type { BallotLabel } from '../labels/label.ts';
 import { impossible } from './obstacles.ts';
 import { isOnlyProposer, planPrepare, timersFor, type Preparing } from './prepare.ts';

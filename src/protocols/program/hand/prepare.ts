@@ -1,7 +1,7 @@
 /** `prepares`, for a program. It cannot be told a round, so it is asked to propose, and times out until it is high enough. */
-import type { Obstacle } from '#kit/obstacle.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { namesRank, type HandAction, type PrepareStep, type Said, type StepPlan } from '#kit/trace.ts';
+import type { Obstacle } from '#protocols/kit/obstacle.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { namesRank, type HandAction, type PrepareStep, type Said, type StepPlan } from '#protocols/kit/trace.ts';
 import { ballotKey } from '../labels/ballot.ts';
 import type { BallotLabel } from '../labels/label.ts';
 import { impossible } from './obstacles.ts';

@@ -1,6 +1,6 @@
 /** `is asked to`, for a program that is a store. */
-import { isClient } from '#kit/protocol.ts';
-import type { RequestRules } from '#kit/trace.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import type { RequestRules } from '#protocols/kit/trace.ts';
 import { checkKvOperation } from '../lin-kv.ts';
 import { companionsOf } from '../names.ts';
 import { PROGRAM } from '../config.ts';

@@ -1,5 +1,5 @@
 /** Looks up what a program's labels have said since the run entered By hand. */
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import {
   namesRank,
   type HandView,
@@ -7,8 +7,8 @@ import {
   type StepRank,
   type VoterState,
   type WaitingMessage,
-} from '#kit/trace.ts';
-import { compareRanks, sameRank } from '#kit/votes/rank.ts';
+} from '#protocols/kit/trace.ts';
+import { compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import type { ProgramConfig } from '../config.ts';
 import type { ProgramMessage } from '../messages.ts';
 import type { BallotLabel, Label, LabelKind } from '../labels/label.ts';

@@ -1,4 +1,4 @@
-import { stepValueText } from '#kit/trace.ts';
+import { stepValueText } from '#protocols/kit/trace.ts';
 import { excerpt } from '../json-text.ts';
 import { ballotText, type OwnBallot } from '../labels/ballot.ts';
 import { readableEntry } from '../lin-kv.ts';

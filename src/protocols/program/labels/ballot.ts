@@ -1,5 +1,5 @@
 /** A program's own ballots, kept as JSON text: a number, or a list that is compared element by element. */
-import { formatRank, type Rank } from '#kit/votes/rank.ts';
+import { formatRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { excerpt, partsOf } from '../json-text.ts';
 
 /** The highest round for which `rankKey` stays exact. */

@@ -1,8 +1,8 @@
 /** Keeps the history of each instance from a program's labels, and applies rules.ts to each new one. */
-import type { Checker, Violation } from '#kit/proofs/checker.ts';
-import { allOf, violationOf } from '#kit/proofs/violation.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import type { Checker, Violation } from '#protocols/kit/proofs/checker.ts';
+import { allOf, violationOf } from '#protocols/kit/proofs/violation.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { EMPTY_SORTED, findLastSorted, getSorted, withSorted, type SortedMap } from '#util/sorted-map.ts';
 import type { ProgramConfig } from '../config.ts';
 import { ballotKey } from './ballot.ts';

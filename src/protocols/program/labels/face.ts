@@ -1,7 +1,7 @@
 /** The face of a program that decides values: that of Paxos, less all that would predict the program's next step. */
-import { phrase, say } from '#kit/face/claim.ts';
-import { withoutRanks, type Face, type FaceCluster, type FaceHeadline } from '#kit/face/face.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { withoutRanks, type Face, type FaceCluster, type FaceHeadline } from '#protocols/kit/face/face.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { attemptOf } from '../../paxos-family/face/attempts.ts';
 import { breaches } from '../../paxos-family/face/breaches.ts';
 import { instanceFace } from '../../paxos-family/face/instance.ts';

@@ -1,5 +1,5 @@
 /** A label says what a program's message means in Paxos (docs/reference/lock-step.md#labels). */
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { ballotText, type OwnBallot } from './ballot.ts';
 
 export const labelKinds = ['prepare', 'promise', 'accept', 'accepted', 'nack'] as const;

@@ -1,8 +1,8 @@
 /** A program that decides values. It has no clients: its servers are asked to propose, as in the built-in Paxos. */
-import { configuredBy } from '#kit/config/describe.ts';
-import { integerField, objectField, oneOfField } from '#kit/fields.ts';
-import { TEXT_LENGTH_MAX } from '#kit/protocol.ts';
-import { checkText } from '#service/check.ts';
+import { configuredBy } from '#protocols/kit/config/describe.ts';
+import { integerField, objectField, oneOfField } from '#protocols/kit/fields.ts';
+import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
+import { checkText } from '#protocols/log-service/check.ts';
 import { decidingSettings, INSTANCES_MAX, DECIDING_PROGRAM, type ProgramConfig } from '../config.ts';
 import { program, type ProgramProtocol } from '../machine.ts';
 import { decidingKinds } from '../messages.ts';

@@ -1,6 +1,6 @@
 /** The clauses of a node's log that a program's labels allow, in the words of the built-in Paxos. */
-import { alike, effectsOf, has, type NodeStep, type Wording } from '#kit/face/narrator.ts';
-import { formatRank } from '#kit/votes/rank.ts';
+import { alike, effectsOf, has, type NodeStep, type Wording } from '#protocols/kit/face/narrator.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
 import { excerpt } from '../json-text.ts';
 import type { ProgramMessage } from '../messages.ts';
 import type { OwnBallot } from './ballot.ts';

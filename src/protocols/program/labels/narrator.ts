@@ -1,7 +1,7 @@
 /** The log of a program that decides values, by role and instance. */
-import { messageIn, type Narrator, type NodeStep } from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import { formatRank } from '#kit/votes/rank.ts';
+import { messageIn, type Narrator, type NodeStep } from '#protocols/kit/face/narrator.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
 import type { PaxosRole, PaxosSlot } from '../../paxos-family/view.ts';
 import type { ProgramMessage } from '../messages.ts';
 import { programClauses, programNarrator } from '../narrator.ts';

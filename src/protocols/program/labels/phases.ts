@@ -1,7 +1,7 @@
 /** Reads a program's labels as the two phases of Paxos, for the *Ballots* table and *Why?*. */
-import type { ElectionReader } from '#kit/face/election.ts';
-import type { LabelledPhase, PhaseReader } from '#kit/face/phases.ts';
-import { formatRank, sameRank } from '#kit/votes/rank.ts';
+import type { ElectionReader } from '#protocols/kit/face/election.ts';
+import type { LabelledPhase, PhaseReader } from '#protocols/kit/face/phases.ts';
+import { formatRank, sameRank } from '#protocols/kit/votes/rank.ts';
 import { phaseOneWords } from '../../paxos-family/face/phase-one.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import type { ProgramMessage } from '../messages.ts';

@@ -1,4 +1,4 @@
-import { formatRank } from '#kit/votes/rank.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
 import { shortened } from '#util/graphemes.ts';
 import { excerpt, membersOf } from '../json-text.ts';
 import type { ProgramMessage } from '../messages.ts';

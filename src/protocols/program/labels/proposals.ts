@@ -1,6 +1,6 @@
 /** Requests to a program that decides values, and its answers. */
-import { nameOf } from '#kit/protocol.ts';
-import { replyWith } from '#kit/reply.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { replyWith } from '#protocols/kit/reply.ts';
 import { excerpt, membersOf, type JsonFields } from '../json-text.ts';
 import { INIT_CLIENT, serverName } from '../names.ts';
 import type { PuppetTurn } from '../turn.ts';

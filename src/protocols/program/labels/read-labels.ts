@@ -1,6 +1,6 @@
 /** Validates the labels and learned values that a program prints, and completes them. */
-import { ENGINE_LABELS } from '#kit/engine.ts';
-import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#kit/protocol.ts';
+import { ENGINE_LABELS } from '#protocols/kit/engine.ts';
+import { isClient, TEXT_LENGTH_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import { getSorted, withSorted } from '#util/sorted-map.ts';
 import { INSTANCES_MAX } from '../config.ts';
 import { canonical, excerpt, membersOf, partsOf, valueText } from '../json-text.ts';

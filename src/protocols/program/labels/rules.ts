@@ -2,8 +2,8 @@
  * The rules that make Paxos safe, stated over the messages sent. Each takes an instance's history before a label, and
  * returns how the label breaks the rule, or `null`.
  */
-import { listText } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { EMPTY_SORTED, findLastSorted, getSorted, sortedValues, type SortedMap } from '#util/sorted-map.ts';
 import { ballotKey, ballotText } from './ballot.ts';
 import { quotedValue, voteText, type Label, type LabelAt, type LearnedLabel } from './label.ts';

@@ -1,4 +1,4 @@
-import type { Rank } from '#kit/votes/rank.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { excerpt } from '../json-text.ts';
 import { elementsOf, isPair, type OwnBallot } from './ballot.ts';
 

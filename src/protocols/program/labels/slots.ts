@@ -1,7 +1,7 @@
 /** A deciding program's promise, vote and proposal in each instance, as its labels show them. */
-import type { NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import { compareRanks, NO_RANK, sameRank, type Rank } from '#kit/votes/rank.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
+import { compareRanks, NO_RANK, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { getSorted, sortedValues, withoutSorted, withSorted } from '#util/sorted-map.ts';
 import type { PaxosSlot, Proposing } from '../../paxos-family/view.ts';
 import type { PuppetTurn } from '../turn.ts';

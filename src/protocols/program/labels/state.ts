@@ -1,6 +1,6 @@
 /** What the puppets remember of a program's labels. Every field is immutable, so a shallow copy forks the state. */
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { EMPTY_SORTED, type SortedMap } from '#util/sorted-map.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import type { BallotLabel, Label } from './label.ts';

@@ -2,7 +2,7 @@
  * Places the labels of a step among its effects. A crash at a save drops the effects after it, so a label counts only
  * if the others could have heard of it.
  */
-import type { Saved } from '#kit/protocol.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 import { EMPTY_SORTED, getSorted, withSorted } from '#util/sorted-map.ts';
 import type { ProgramEffects } from '../messages.ts';
 import type { PuppetTurn } from '../turn.ts';

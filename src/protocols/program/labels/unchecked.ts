@@ -1,5 +1,5 @@
 /** The checks of a program's labels. Each needs certain labels, and must not look passed without them. */
-import type { Face } from '#kit/face/face.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
 import type { ProgramConfig } from '../config.ts';
 import type { SharedLabels } from './state.ts';
 

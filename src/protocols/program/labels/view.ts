@@ -1,5 +1,5 @@
-import type { NodeView } from '#kit/protocol.ts';
-import { formatRank } from '#kit/votes/rank.ts';
+import type { NodeView } from '#protocols/kit/protocol.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
 import { findLastSorted } from '#util/sorted-map.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import type { PaxosPuppet } from './state.ts';

@@ -1,6 +1,6 @@
 /** Presents the labels `promise` and `accepted` as records, so that they count like a built-in acceptor's saves. */
-import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
-import { compareRanks, NO_RANK, type Rank } from '#kit/votes/rank.ts';
+import type { Json, Saved, StoredVote, VoteReader } from '#protocols/kit/protocol.ts';
+import { compareRanks, NO_RANK, type Rank } from '#protocols/kit/votes/rank.ts';
 import { withSorted } from '#util/sorted-map.ts';
 import type { ProgramConfig } from '../config.ts';
 import type { ProgramMessage } from '../messages.ts';

@@ -1,5 +1,5 @@
-import { ENGINE_FIRST_KEPT } from '#kit/engine.ts';
-import type { VoteReader } from '#kit/protocol.ts';
+import { ENGINE_FIRST_KEPT } from '#protocols/kit/engine.ts';
+import type { VoteReader } from '#protocols/kit/protocol.ts';
 import { getBounded, setBounded } from '#util/bounded.ts';
 import { commitChecks } from '../../log-family/checks/commits.ts';
 import { votes } from '../machine/stored-votes.ts';

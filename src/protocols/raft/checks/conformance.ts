@@ -3,10 +3,10 @@
  * gives the mapping). A server's action takes place when it is saved, not when memory changes. The exception is the
  * leader, whose entries count once sent, so that a follower may accept them at any later time.
  */
-import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
-import { isClient, nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
-import { both, checksOn, NO_EVENT } from '#kit/proofs/violation.ts';
-import { textOfMember, type Member } from '#service/command.ts';
+import type { Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
+import { isClient, nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import { both, checksOn, NO_EVENT } from '#protocols/kit/proofs/violation.ts';
+import { textOfMember, type Member } from '#protocols/log-service/command.ts';
 import { clearPaged, deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import { notStep } from '../../log-family/checks/conformance.ts';
 import type { RaftConfig, RaftRequest } from '../machine/config.ts';

@@ -1,9 +1,9 @@
 /** Invariants about disks: a server keeps the state it has acknowledged, and logs never contradict each other. */
-import type { Violation } from '#kit/proofs/checker.ts';
-import { nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
-import { allOf, both, checksOn, NO_EVENT, violationOf } from '#kit/proofs/violation.ts';
-import { checkSnapshot } from '#service/client/checks.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import { allOf, both, checksOn, NO_EVENT, violationOf } from '#protocols/kit/proofs/violation.ts';
+import { checkSnapshot } from '#protocols/log-service/client/checks.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { getBounded, setBounded } from '#util/bounded.ts';
 import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import { resetServer } from '../../log-family/checks/facts.ts';

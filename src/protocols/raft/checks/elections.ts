@@ -1,7 +1,7 @@
-import type { Violation } from '#kit/proofs/checker.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { both, violationOf } from '#kit/proofs/violation.ts';
-import { textOfMember } from '#service/command.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
+import { textOfMember } from '#protocols/log-service/command.ts';
 import { getBounded, setBounded } from '#util/bounded.ts';
 import type { EffectOf } from '../../log-family/checks/observer.ts';
 import { commits } from './commits.ts';

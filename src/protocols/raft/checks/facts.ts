@@ -1,5 +1,5 @@
-import { keyWithActor, type NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
+import { keyWithActor, type NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { createBounded, forkBounded, type Bounded } from '#util/bounded.ts';
 import {
   forkLogFacts,

@@ -2,10 +2,10 @@
  * Raft's invariants, checked event by event: the five properties in figure 3 of the paper, plus the guarantees of the
  * disk and the client service. The checker sees only inputs and effects, never a server's memory.
  */
-import type { Check, Checker, Violation } from '#kit/proofs/checker.ts';
-import { both, checksOn } from '#kit/proofs/violation.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { clientChecks } from '#service/client/checks.ts';
+import type { Check, Checker, Violation } from '#protocols/kit/proofs/checker.ts';
+import { both, checksOn } from '#protocols/kit/proofs/violation.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { clientChecks } from '#protocols/log-service/client/checks.ts';
 import { logObserver } from '../../log-family/checks/observer.ts';
 import type { RaftConfig, RaftRequest } from '../machine/config.ts';
 import type { RaftMessage } from '../machine/messages.ts';

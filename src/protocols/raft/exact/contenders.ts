@@ -3,9 +3,9 @@
  * sender's term, so its log only becomes more up to date; repairs.ts covers partial ones. The only new logs are those
  * that an append in flight, or an election in progress, is about to make.
  */
-import type { Driver, ClusterState, PacketInFlight } from '#kit/proofs/exact.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_OP } from '#service/command.ts';
+import type { Driver, ClusterState, PacketInFlight } from '#protocols/kit/proofs/exact.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
 import { sameJson } from '#util/json.ts';
 import { appendCommand } from '../machine/log.ts';
 import type { RaftMessage } from '../machine/messages.ts';

@@ -2,10 +2,10 @@
  * Decides which entries can still be committed at an index. A committed entry is in the log of every later leader
  * (paper, section 5.4.3), so the possible entries are those of the contenders that can win an election.
  */
-import { nodeList } from '#kit/face/listing.ts';
-import { MEMBERS_CHANGE, type ExactKit, type PaperOutcome, type PossibleOutcome } from '#kit/proofs/exact.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { textOf } from '#service/command.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { MEMBERS_CHANGE, type ExactKit, type PaperOutcome, type PossibleOutcome } from '#protocols/kit/proofs/exact.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { termAt } from '../machine/log.ts';
 import { ENTRIES_MAX, type RaftMessage } from '../machine/messages.ts';

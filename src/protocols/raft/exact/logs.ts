@@ -1,6 +1,6 @@
 /** Compares logs as voters do. (Paper, section 5.4.1.) */
-import type { NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { termAt } from '../machine/log.ts';
 import type { ServerState } from '../machine/state.ts';
 

@@ -3,9 +3,9 @@
  * follower that gets only the first conflicting one drops its own tail, so its log can become less up to date, and it
  * then votes for candidates that it refused before. Those can repair logs in turn.
  */
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { assert } from '#util/assert.ts';
 import { isAtLeastAsUpToDate, type LogEnd } from './logs.ts';
 

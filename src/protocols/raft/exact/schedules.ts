@@ -1,6 +1,6 @@
 /** Elects a given Raft server, and has it commit an index, packet by packet. */
-import { deliverAll, type Driver } from '#kit/proofs/exact.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { deliverAll, type Driver } from '#protocols/kit/proofs/exact.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
 import { CONTACT, ELECTION, HEARTBEAT, RETRY } from '../machine/timers.ts';

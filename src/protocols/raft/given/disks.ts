@@ -1,5 +1,5 @@
-import { commandName } from '#kit/given.ts';
-import { nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
+import { commandName } from '#protocols/kit/given.ts';
+import { nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { diskRecord, entryRecord, readRecord, termRecord } from '../machine/records.ts';
 import {
   copiedIn,

@@ -1,4 +1,4 @@
-import type { GivenForm } from '#kit/given.ts';
+import type { GivenForm } from '#protocols/kit/given.ts';
 
 /** Text that is not a number stays text, so that the error can quote it. */
 const numberIn = (text: string): number | string => (/^\d{1,9}$/.test(text) ? Number(text) : text);

@@ -1,7 +1,16 @@
-import { BrokenRule, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serverNamed, serversIn, stateOf } from '#kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart, GivenState } from '#kit/given.ts';
-import { idOf, nameOf, ProtocolError, type NodeId, type Saved } from '#kit/protocol.ts';
-import type { Reachability } from '#kit/reachability.ts';
+import {
+  BrokenRule,
+  GIVEN_ROUND_MAX,
+  isNone,
+  mustBe,
+  pathOf,
+  serverNamed,
+  serversIn,
+  stateOf,
+} from '#protocols/kit/given.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '#protocols/kit/given.ts';
+import { idOf, nameOf, ProtocolError, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import type { Reachability } from '#protocols/kit/reachability.ts';
 import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
 import { sample } from './sample.ts';
 import { form } from './form.ts';

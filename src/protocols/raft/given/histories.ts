@@ -5,8 +5,8 @@
  * are fixed, the servers are independent of each other. So the search branches only on elections, and keeps for each
  * server the set of logs that it can have.
  */
-import { combinations, type Spend } from '#kit/reachability.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { combinations, type Spend } from '#protocols/kit/reachability.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { logsIn, logTree, only, upTo, type Logs, type LogTree } from './log-tree.ts';
 import type { GivenRaftCluster } from './rules.ts';
 

@@ -1,7 +1,7 @@
 /** Decides whether any run of Raft reaches a state that obeys the rules, and finds the term or vote at fault. */
-import { nameOf } from '#kit/protocol.ts';
-import { TOO_LARGE, withinLimit, type Reachability, type StateHistory } from '#kit/reachability.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { TOO_LARGE, withinLimit, type Reachability, type StateHistory } from '#protocols/kit/reachability.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { findHistory, type FoundHistory, type HistoryRules } from './histories.ts';
 import { replayHistory } from './replay.ts';
 import { baseOf, endText, type GivenRaftCluster } from './rules.ts';

@@ -1,8 +1,8 @@
 /** Replays a history by the rules of the paper's figure 2, and words each step. It takes nothing on trust from the search. */
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { StateHistory } from '#kit/reachability.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { StateHistory } from '#protocols/kit/reachability.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { assert } from '#util/assert.ts';
 import { isAhead, startsWith, type GivenRaftCluster, type TermLog } from './rules.ts';
 

@@ -2,10 +2,10 @@
  * The rules that the disks of a Raft cluster always obey (paper, sections 5.2 to 5.4), and the past elections that given
  * logs imply. A leader sends entries before it saves them, so no rule says that it holds all entries of its term.
  */
-import { BrokenRule } from '#kit/given.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { BrokenRule } from '#protocols/kit/given.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 
 export const rules = [
   { name: 'TermsAscend', meaning: 'The terms in a log never decrease.' },

@@ -1,7 +1,7 @@
 /** Draws a reachable state, by playing a few terms by the rules of the paper's figure 2 while messages get lost. */
-import type { GivenState } from '#kit/given.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import type { GivenState } from '#protocols/kit/given.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { isAhead, type TermLog } from './rules.ts';
 

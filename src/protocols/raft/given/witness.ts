@@ -1,5 +1,5 @@
 /** Turns the sets of logs that the search has found into one short series of steps. */
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import type { FoundHistory, FoundTerm } from './histories.ts';
 import { logsIn, only, upTo, type Logs, type LogTree } from './log-tree.ts';
 import type { HistoryStep, HistoryTerm } from './replay.ts';

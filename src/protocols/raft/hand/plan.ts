@@ -1,9 +1,9 @@
 /** Which of Raft's messages pass in an election or a replication By hand. */
-import type { HandView, Selection, WaitingMessage } from '#kit/trace.ts';
-import { campaignPlanner } from '#service/hand/campaign.ts';
-import { prompt } from '#service/hand/moves.ts';
-import { logPlanner } from '#service/hand/plan.ts';
-import { serverIn } from '#service/hand/standing.ts';
+import type { HandView, Selection, WaitingMessage } from '#protocols/kit/trace.ts';
+import { campaignPlanner } from '#protocols/log-service/hand/campaign.ts';
+import { prompt } from '#protocols/log-service/hand/moves.ts';
+import { logPlanner } from '#protocols/log-service/hand/plan.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
 import type { RaftStanding } from '../machine/by-hand.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import { CONTACT } from '../machine/timers.ts';

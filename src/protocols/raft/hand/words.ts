@@ -1,8 +1,8 @@
 /** Says what Raft's messages carry, and by which rule a server refuses one. */
-import type { VoteCast } from '#kit/log-steps.ts';
-import type { Reaction, StepRecord } from '#kit/trace.ts';
-import { serverIn } from '#service/hand/standing.ts';
-import { clientGist, slotsText } from '#service/hand/words.ts';
+import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import type { Reaction, StepRecord } from '#protocols/kit/trace.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
+import { clientGist, slotsText } from '#protocols/log-service/hand/words.ts';
 import type { RaftStanding } from '../machine/by-hand.ts';
 import { reasons } from '../machine/describe.ts';
 import type { PreVote, RaftMessage, Refuse, RequestVote } from '../machine/messages.ts';

@@ -1,8 +1,8 @@
 /** Every server applies committed entries to its state machine in log order. (Paper, section 5.3 and figure 2.) */
-import type { NodeId } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { admit } from '#service/database/admissions.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import { admit } from '#protocols/log-service/database/admissions.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { commitEntries } from '../../log-family/machine/commit.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';
 import { legacy } from './legacy.ts';

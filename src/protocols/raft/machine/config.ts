@@ -1,13 +1,13 @@
 /** Raft's settings and operator requests. */
-import { DURATION } from '#kit/config/declaration.ts';
-import { between, chance, oneOf } from '#kit/config/sample.ts';
-import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import { objectField } from '#kit/fields.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { sampleLoad, loadSettings } from '#service/client/config.ts';
-import { checkLogRequest, serverField, type LogRequest } from '#service/log-request.ts';
-import { checkElectionTimeouts, clientTimeout, clockDrift, followers } from '#service/settings.ts';
+import { DURATION } from '#protocols/kit/config/declaration.ts';
+import { between, chance, oneOf } from '#protocols/kit/config/sample.ts';
+import { defineSettings, type ConfigOf } from '#protocols/kit/config/table.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { objectField } from '#protocols/kit/fields.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { sampleLoad, loadSettings } from '#protocols/log-service/client/config.ts';
+import { checkLogRequest, serverField, type LogRequest } from '#protocols/log-service/log-request.ts';
+import { checkElectionTimeouts, clientTimeout, clockDrift, followers } from '#protocols/log-service/settings.ts';
 import { nextInteger, nextItem } from '#util/random.ts';
 import { LOG_READ, readMode, snapshotSettings } from '../../log-family/machine/settings.ts';
 import { syncMode } from '../../log-family/machine/syncing.ts';

@@ -3,8 +3,8 @@
  * a candidate only if a majority would vote for it. PreVote and CheckQuorum prevent needless elections; safety depends
  * only on terms and votes.
  */
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_OP } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
 import { send } from '../../log-family/machine/state.ts';
 import {
   defendsLeadership,

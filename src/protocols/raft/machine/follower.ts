@@ -1,5 +1,5 @@
 /** The follower's side of log replication. (Paper, section 5.3; figure 2, AppendEntries RPC.) */
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
 import { legacy } from './legacy.ts';

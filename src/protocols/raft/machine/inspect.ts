@@ -1,7 +1,13 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
-import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { describeMember, describeNewDisk, describeCommand, textOfMember, type Member } from '#service/command.ts';
-import { loadDatabase } from '#service/database/database.ts';
+import { nameOf, type Json, type Saved } from '#protocols/kit/protocol.ts';
+import {
+  describeMember,
+  describeNewDisk,
+  describeCommand,
+  textOfMember,
+  type Member,
+} from '#protocols/log-service/command.ts';
+import { loadDatabase } from '#protocols/log-service/database/database.ts';
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';

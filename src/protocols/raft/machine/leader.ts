@@ -1,6 +1,6 @@
 /** The leader replicates its log and commits the entries that a majority stores. (Paper, sections 5.3 and 5.4.2.) */
-import type { NodeId } from '#kit/protocol.ts';
-import { afterHeartbeat } from '#service/members/catch-up.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { afterHeartbeat } from '#protocols/log-service/members/catch-up.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { note } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';

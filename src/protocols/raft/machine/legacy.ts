@@ -2,8 +2,8 @@
  * The faulty rules of engines 3 to 5, kept so that their runs replay exactly. They are not part of Raft: when you
  * read the other files, take `legacy(…)` to be null.
  */
-import { ENGINE_IGNORES_REMOVED, ENGINE_LOG_RULES } from '#kit/engine.ts';
-import type { Correction } from '#kit/proofs/checker.ts';
+import { ENGINE_IGNORES_REMOVED, ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
+import type { Correction } from '#protocols/kit/proofs/checker.ts';
 import { hasMember, isVoter, latestConfig } from './members.ts';
 import type { LeaderState, ServerState } from './state.ts';
 

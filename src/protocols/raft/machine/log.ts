@@ -1,7 +1,7 @@
 /** Appends to the Raft log, truncates it and writes it to disk. (Paper, section 5.3.) */
-import type { Saved } from '#kit/protocol.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { assert } from '#util/assert.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
 import { dropSuffix } from '../../log-family/machine/log.ts';

@@ -5,8 +5,8 @@
  *
  * Servers answer RPCs even if they are not members. The candidate or leader decides whose replies count.
  */
-import type { NodeId, MemberStatus } from '#kit/protocol.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId, MemberStatus } from '#protocols/kit/protocol.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { isMajorityOf, nodesOf, nonVoterStatus } from '../../log-family/machine/members.ts';
 import type { Config } from './messages.ts';
 import type { ServerState } from './state.ts';

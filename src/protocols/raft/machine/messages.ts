@@ -4,11 +4,11 @@
  *
  * A `diskId` field is the ID of the sender's disk: a server that has lost its disk counts as a new member.
  */
-import type { MessageKind, NodeId } from '#kit/protocol.ts';
-import type { ClientMessage } from '#service/messages/client-messages.ts';
-import type { LogCommand, Member } from '#service/command.ts';
-import { serviceMessageKinds } from '#service/messages/kinds.ts';
-import type { MemberMessage } from '#service/members/messages.ts';
+import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
+import type { ClientMessage } from '#protocols/log-service/messages/client-messages.ts';
+import type { LogCommand, Member } from '#protocols/log-service/command.ts';
+import { serviceMessageKinds } from '#protocols/log-service/messages/kinds.ts';
+import type { MemberMessage } from '#protocols/log-service/members/messages.ts';
 
 /** An entry of the log. */
 export interface Entry {

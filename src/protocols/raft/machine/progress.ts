@@ -1,7 +1,7 @@
 /** Tracks each follower's replication progress at the leader. */
-import type { NodeId } from '#kit/protocol.ts';
-import { firstRound } from '#service/members/catch-up.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { firstRound } from '#protocols/log-service/members/catch-up.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import type { Progress, LeaderState, ServerState } from './state.ts';
 
 /** Returns a follower's initial progress: nothing is known to match, and sending starts after index `last`. */

@@ -1,15 +1,15 @@
 /**
  * Raft: a replicated log under one strong leader. (Ongaro and Ousterhout, *In Search of an Understandable Consensus
  * Algorithm*, 2014; Ongaro, *Consensus: Bridging Theory and Practice*, 2014.) Servers are in server.ts, clients in
- * src/service/client/client.ts.
+ * src/protocols/log-service/client/client.ts.
  */
-import { configuredBy } from '#kit/config/describe.ts';
-import type { Protocol } from '#kit/protocol.ts';
-import type { LogClientState } from '#service/client/client.ts';
-import { heartbeatCaution } from '#service/settings.ts';
-import { logHand } from '#service/hand/machine.ts';
+import { configuredBy } from '#protocols/kit/config/describe.ts';
+import type { Protocol } from '#protocols/kit/protocol.ts';
+import type { LogClientState } from '#protocols/log-service/client/client.ts';
+import { heartbeatCaution } from '#protocols/log-service/settings.ts';
+import { logHand } from '#protocols/log-service/hand/machine.ts';
 import { beliefs, standing } from './by-hand.ts';
-import { serveLog } from '#service/log-service.ts';
+import { serveLog } from '#protocols/log-service/log-service.ts';
 import { raftSettings, checkRequest, type RaftConfig, type RaftRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';
 import { kindOf, messageKinds, type RaftMessage } from './messages.ts';

@@ -10,9 +10,9 @@
  * the allowed clock drift; greater drift can cause stale reads. Sending TimeoutNow disables leases for the rest of the
  * term.
  */
-import type { NodeId } from '#kit/protocol.ts';
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import { readKey } from '#service/database/database.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import { readKey } from '#protocols/log-service/database/database.ts';
 import { queueRead } from '../../log-family/machine/requests.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { legacy } from './legacy.ts';

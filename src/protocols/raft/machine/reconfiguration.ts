@@ -7,12 +7,12 @@
  * A new server first catches up as a non-voting learner (section 4.2.1). A server that restarts with an empty disk has
  * forgotten its vote, so its old identity is removed and it joins as a new member.
  */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import { retryReply, sendChangeReply } from '#service/members/change-replies.ts';
-import { keepsUp } from '#service/members/catch-up.ts';
-import { textOf, type Member } from '#service/command.ts';
-import type { ChangeRequest, Join } from '#service/members/messages.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import { retryReply, sendChangeReply } from '#protocols/log-service/members/change-replies.ts';
+import { keepsUp } from '#protocols/log-service/members/catch-up.ts';
+import { textOf, type Member } from '#protocols/log-service/command.ts';
+import type { ChangeRequest, Join } from '#protocols/log-service/members/messages.ts';
 import {
   alreadyMembers,
   CHANGE_IN_PROGRESS,
@@ -36,7 +36,7 @@ import { hasProgress, newProgress, addLearner } from './progress.ts';
 import type { Out, LeaderState, ServerState } from './state.ts';
 import { stepDown } from './terms.ts';
 import { ELECTION, JOIN } from './timers.ts';
-import { promotionRefusal, isNonVoting } from '#service/members/non-voting.ts';
+import { promotionRefusal, isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 
 /** Number of retry intervals that the leader waits for a non-voting server before giving up on it. */
 const CATCH_UP_TICKS = 5;

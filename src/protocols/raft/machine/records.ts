@@ -1,7 +1,15 @@
 /** A Raft server's disk records: term and vote, log entries, snapshot and disk ID. (Paper, figure 2.) */
-import { damagedRecord, type Json, type Saved } from '#kit/protocol.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '#service/command-json.ts';
-import type { Member } from '#service/command.ts';
+import { damagedRecord, type Json, type Saved } from '#protocols/kit/protocol.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '#protocols/log-service/command-json.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { DISK_ID, indexOf, LOG, SNAPSHOT } from '../../log-family/machine/records.ts';
 import type { Config, Entry } from './messages.ts';
 import type { SavedSnapshot } from './state.ts';

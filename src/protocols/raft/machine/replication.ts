@@ -4,9 +4,9 @@
  * known to match, and returns to probing after a mismatch. (Thesis, section 10.2.2; etcd's StateProbe and
  * StateReplicate.)
  */
-import { settingIn } from '#kit/config/engines.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { afterAck } from '#service/members/catch-up.ts';
+import { settingIn } from '#protocols/kit/config/engines.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { afterAck } from '#protocols/log-service/members/catch-up.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { raftSettings } from './config.ts';

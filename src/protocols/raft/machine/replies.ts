@@ -1,6 +1,6 @@
 /** Replies to clients with results or redirects. */
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import type { OperationResult } from '#service/operation.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import type { OperationResult } from '#protocols/log-service/operation.ts';
 import { forwardTo, redirect, type OperationId } from '../../log-family/machine/requests.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { isVoter, latestConfig } from './members.ts';

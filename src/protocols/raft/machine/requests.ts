@@ -3,8 +3,8 @@
  * retries with the same sequence number, so an operation can appear in the log twice, but the session table ensures
  * that it takes effect only once. (Paper, section 8; thesis, section 6.3.)
  */
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import { readKey, resultOf } from '#service/database/database.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import { readKey, resultOf } from '#protocols/log-service/database/database.ts';
 import { addPending, redirect } from '../../log-family/machine/requests.ts';
 import { appendCommand } from './log.ts';
 import { readAtLeader } from './reads.ts';

@@ -1,6 +1,6 @@
 /** A server's entry point: dispatches messages, timers and requests, and recovers from disk on start. */
-import { nameOf, type Input, type NodeId, type Saved } from '#kit/protocol.ts';
-import { onAnswer } from '#service/members/change-replies.ts';
+import { nameOf, type Input, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import { onAnswer } from '#protocols/log-service/members/change-replies.ts';
 import { recoverLog, staleEntryDeletions } from '../../log-family/machine/log.ts';
 import { nodesOf, openChange } from '../../log-family/machine/members.ts';
 import { reply } from '../../log-family/machine/requests.ts';

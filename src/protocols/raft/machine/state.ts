@@ -2,9 +2,9 @@
  * A Raft server's state: plain data, updated in place. A crash loses everything except the saved log, the snapshot and
  * the fields marked durable. (Paper, figure 2.)
  */
-import type { Effect, Json, NodeId, NodeSetup } from '#kit/protocol.ts';
-import type { CatchUp } from '#service/members/catch-up.ts';
-import type { Member } from '#service/command.ts';
+import type { Effect, Json, NodeId, NodeSetup } from '#protocols/kit/protocol.ts';
+import type { CatchUp } from '#protocols/log-service/members/catch-up.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import type { PendingChange } from '../../log-family/machine/members.ts';
 import type { WaitingRead } from '../../log-family/machine/requests.ts';
 import { forkLogState, initLogState, type LogState } from '../../log-family/machine/state.ts';

@@ -2,7 +2,7 @@
  * Group commit, as in etcd's `raftNode.start`: one `Ready` holds all entries that arrived during the last sync. A leader
  * sends them before it syncs, and a follower answers afterwards. No clock ticks during the sync.
  */
-import type { SyncRules } from '#kit/syncing.ts';
+import type { SyncRules } from '#protocols/kit/syncing.ts';
 import { logSyncing } from '../../log-family/machine/syncing.ts';
 import { finishStep } from './leader.ts';
 import type { RaftMessage } from './messages.ts';

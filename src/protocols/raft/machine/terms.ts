@@ -1,6 +1,6 @@
 /** Terms, and how a server becomes a follower in one. (Paper, section 5.1.) */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { ReplyOutcome } from '#kit/reply.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { ReplyOutcome } from '#protocols/kit/reply.ts';
 import { assert } from '#util/assert.ts';
 import { abandonChange } from '../../log-family/machine/members.ts';
 import { reply } from '../../log-family/machine/requests.ts';

@@ -1,5 +1,5 @@
 /** The names and descriptions of a server's timers. */
-import { describeClientTimer } from '#service/client/client.ts';
+import { describeClientTimer } from '#protocols/log-service/client/client.ts';
 
 /** Fires when a server has not heard from a leader for an election timeout. */
 export const ELECTION = 'election';

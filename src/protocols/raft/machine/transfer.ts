@@ -2,7 +2,7 @@
  * Leadership transfer (thesis, section 3.10). The leader stops accepting requests, brings the target up to date and
  * sends it TimeoutNow. If the target has not taken over within an election timeout, the leader resumes.
  */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { reply } from '../../log-family/machine/requests.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { mayCampaign } from './election-timeout.ts';

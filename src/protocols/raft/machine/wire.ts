@@ -8,7 +8,7 @@ import {
   readMembers,
   writeCommand,
   writeMembers,
-} from '#service/messages/log-wire.ts';
+} from '#protocols/log-service/messages/log-wire.ts';
 import { ENTRIES_MAX, messageKinds, refusalReasons, type Config, type Entry, type RaftMessage } from './messages.ts';
 
 /** Writes the body of a message. */

@@ -1,4 +1,4 @@
-import type { BrokenRules } from '#kit/mutants/mutant.ts';
+import type { BrokenRules } from '#protocols/kit/mutants/mutant.ts';
 
 /** The rules that the mutants of Raft break. */
 export const raftRules: BrokenRules = [

@@ -1,6 +1,6 @@
-import { savingLast, type Mutant } from '#kit/mutants/mutant.ts';
-import type { Saved } from '#kit/protocol.ts';
-import { ENGINE_STEP_RULES } from '#kit/engine.ts';
+import { savingLast, type Mutant } from '#protocols/kit/mutants/mutant.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
+import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
 import { saving } from '../../log-family/mutants/tampering.ts';
 import { latestConfig } from '../machine/members.ts';
 import type { PreVote, RequestVote } from '../machine/messages.ts';

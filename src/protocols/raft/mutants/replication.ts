@@ -1,4 +1,4 @@
-import { savingLast, sending, type Mutant } from '#kit/mutants/mutant.ts';
+import { savingLast, sending, type Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { commitTo } from '../machine/commit.ts';
 import { termAt } from '../machine/log.ts';

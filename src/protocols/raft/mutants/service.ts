@@ -1,5 +1,5 @@
-import type { Mutant } from '#kit/mutants/mutant.ts';
-import { createSessions, sessionKey } from '#service/database/sessions.ts';
+import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
+import { createSessions, sessionKey } from '#protocols/log-service/database/sessions.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { withInventedValue } from '../../log-family/mutants/tampering.ts';
 import { latestConfig } from '../machine/members.ts';

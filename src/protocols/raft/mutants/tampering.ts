@@ -1,5 +1,5 @@
-import { sending, type Mutant } from '#kit/mutants/mutant.ts';
-import type { Effect, Input, NodeId } from '#kit/protocol.ts';
+import { sending, type Mutant } from '#protocols/kit/mutants/mutant.ts';
+import type { Effect, Input, NodeId } from '#protocols/kit/protocol.ts';
 import { tampering, type WrappedStep } from '../../log-family/mutants/tampering.ts';
 import type { RaftRequest } from '../machine/config.ts';
 import { inLease } from '../machine/election-timeout.ts';

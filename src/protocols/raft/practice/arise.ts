@@ -1,8 +1,8 @@
 /** Can these logs arise? */
-import { ariseForm, ariseQuestion } from '#kit/arise-question.ts';
-import { BrokenRule } from '#kit/given.ts';
-import { rolled, type QuestionKind } from '#kit/practice.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { ariseForm, ariseQuestion } from '#protocols/kit/arise-question.ts';
+import { BrokenRule } from '#protocols/kit/given.ts';
+import { rolled, type QuestionKind } from '#protocols/kit/practice.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { checkRules } from '../given/rules.ts';
 import { sampleLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, type PracticeLog } from './logs.ts';
 import type { Beliefs } from './misconceptions.ts';

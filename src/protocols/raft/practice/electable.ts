@@ -1,9 +1,9 @@
 /** Who can be elected? */
-import { nodeList } from '#kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion } from '#kit/practice.ts';
-import type { QuestionDraft, QuestionKind } from '#kit/practice.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion } from '#protocols/kit/practice.ts';
+import type { QuestionDraft, QuestionKind } from '#protocols/kit/practice.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { isAhead, startsWith } from '../given/rules.ts';
 import { campaignOf, canWin, sampleLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, mostOf } from './logs.ts';
 import { newestFirst, nodesOf, refusedText, supportersOf, type PracticeLog } from './logs.ts';

@@ -1,8 +1,8 @@
 /** The logs of a practice state, and who would vote for whom (paper, section 5.4.1). */
-import { stateOf, type GivenState } from '#kit/given.ts';
-import { placesOf, rolled, type Dice, type PracticeCommand } from '#kit/practice.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { stateOf, type GivenState } from '#protocols/kit/given.ts';
+import { placesOf, rolled, type Dice, type PracticeCommand } from '#protocols/kit/practice.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { isAhead, startsWith, type TermLog } from '../given/rules.ts';
 
 export interface PracticeLog {

@@ -1,4 +1,4 @@
-import type { PracticeKit } from '#kit/practice.ts';
+import type { PracticeKit } from '#protocols/kit/practice.ts';
 import { canLogsArise } from './arise.ts';
 import { whoCanBeElected } from './electable.ts';
 import { misconceptions } from './misconceptions.ts';

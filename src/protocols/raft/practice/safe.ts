@@ -1,7 +1,12 @@
 /** Which entries are safe? By Log Matching, the safe entries of a log are a prefix of it. */
-import { nodeList } from '#kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#kit/practice.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import {
+  distinctFrom,
+  type PracticeOption,
+  type PracticeQuestion,
+  type QuestionKind,
+} from '#protocols/kit/practice.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { startsWith, type TermLog } from '../given/rules.ts';
 import {
   campaignOf,

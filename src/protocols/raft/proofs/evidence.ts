@@ -1,6 +1,6 @@
-import type { ObservedOutput } from '#kit/proofs/model.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
-import { textOf } from '#service/command.ts';
+import type { ObservedOutput } from '#protocols/kit/proofs/model.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import { readRecord } from '../machine/records.ts';
 import { indexOf } from '../../log-family/machine/records.ts';

@@ -3,8 +3,8 @@
  * no heartbeats (append-entries also carries the commit index) and no retransmissions (the search can already delay and
  * duplicate messages).
  */
-import type { SearchRequest, SearchModel, Properties } from '#kit/proofs/model.ts';
-import type { SearchScope } from '#kit/proofs/proofs.ts';
+import type { SearchRequest, SearchModel, Properties } from '#protocols/kit/proofs/model.ts';
+import type { SearchScope } from '#protocols/kit/proofs/proofs.ts';
 import { baseModel, clientRequests, ignoring } from '../../log-family/proofs/model.ts';
 import { invariants } from '../checks/invariants.ts';
 import type { RaftMessage } from '../machine/messages.ts';

@@ -2,8 +2,8 @@
  * Searches the possible outcomes of a Raft entry. Every new leader appends an entry, so any uncommitted index can be
  * filled.
  */
-import type { Outlook } from '#kit/proofs/outlook.ts';
-import { textOf } from '#service/command.ts';
+import type { Outlook } from '#protocols/kit/proofs/outlook.ts';
+import { textOf } from '#protocols/log-service/command.ts';
 import { termAt } from '../machine/log.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';

@@ -2,8 +2,8 @@
  * The invariants of ../checks/invariants.ts as functions of the global state: everything that each server has sent or
  * saved so far.
  */
-import type { PropertyViolation, CheckFilter, StepAction, Sometimes } from '#kit/proofs/model.ts';
-import { nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
+import type { PropertyViolation, CheckFilter, StepAction, Sometimes } from '#protocols/kit/proofs/model.ts';
+import { nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { findDisagreement, firstBroken } from '../../log-family/proofs/properties.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import { emptyDisk, readInto, type RaftDiskFacts, type RaftEvidence, type SentEntry } from './evidence.ts';

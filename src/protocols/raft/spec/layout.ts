@@ -1,6 +1,6 @@
 /** Packs a state of the Raft specification. Terms count from 1, servers and entries from 0. */
-import { BitLayout, read, times, write, type BitField } from '#kit/spec/layout.ts';
-import { ScopeError, type Quorums, type PackedState } from '#kit/spec/specification.ts';
+import { BitLayout, read, times, write, type BitField } from '#protocols/kit/spec/layout.ts';
+import { ScopeError, type Quorums, type PackedState } from '#protocols/kit/spec/specification.ts';
 import type { LogFields } from '../../log-family/spec/logs.ts';
 
 export interface RaftScope {

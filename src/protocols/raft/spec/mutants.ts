@@ -1,4 +1,4 @@
-import type { SpecMutant } from '#kit/spec/kit.ts';
+import type { SpecMutant } from '#protocols/kit/spec/kit.ts';
 import type { RaftRules } from './rules.ts';
 
 export const raftSpecMutants: readonly SpecMutant<RaftRules>[] = [

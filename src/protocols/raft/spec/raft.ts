@@ -15,8 +15,15 @@
  *
  * An entry of term t, and all before it, are committed once a quorum has acknowledged it to the leader of t.
  */
-import { copy, read, write } from '#kit/spec/layout.ts';
-import type { Inspected, Invariant, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
+import { copy, read, write } from '#protocols/kit/spec/layout.ts';
+import type {
+  Inspected,
+  Invariant,
+  Sink,
+  Specification,
+  PackedState,
+  StepProperty,
+} from '#protocols/kit/spec/specification.ts';
 import {
   action,
   commitsAgree,

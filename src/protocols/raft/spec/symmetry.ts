@@ -1,5 +1,5 @@
-import { read, times, write } from '#kit/spec/layout.ts';
-import type { StatePermutation } from '#kit/spec/specification.ts';
+import { read, times, write } from '#protocols/kit/spec/layout.ts';
+import type { StatePermutation } from '#protocols/kit/spec/specification.ts';
 import type { LogFields } from '../../log-family/spec/logs.ts';
 import type { RaftLayout, RaftScope } from './layout.ts';
 

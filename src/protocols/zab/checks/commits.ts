@@ -1,5 +1,5 @@
-import { ENGINE_ALL_VIOLATIONS } from '#kit/engine.ts';
-import type { VoteReader } from '#kit/protocol.ts';
+import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
+import type { VoteReader } from '#protocols/kit/protocol.ts';
 import { getPaged } from '#util/paged.ts';
 import { commitChecks } from '../../log-family/checks/commits.ts';
 import { legacy } from '../machine/legacy.ts';

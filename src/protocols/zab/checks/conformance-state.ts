@@ -1,5 +1,5 @@
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
 import { createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
 import { forkServers } from '../../log-family/checks/facts.ts';

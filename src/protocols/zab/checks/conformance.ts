@@ -3,9 +3,9 @@
  * the mapping). A server's action takes place when it is saved, not when memory changes. The exception is the leader,
  * whose proposals count once sent.
  */
-import type { Checker, Fact, Violation } from '#kit/proofs/checker.ts';
-import { isClient, nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
-import type { Member } from '#service/command.ts';
+import type { Checker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
+import { isClient, nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { deletePaged, forkPaged, getPaged, pagedEntries, setPaged } from '#util/paged.ts';
 import { notStep } from '../../log-family/checks/conformance.ts';
 import type { ZabConfig, ZabRequest } from '../machine/config.ts';

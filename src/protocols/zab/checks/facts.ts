@@ -1,5 +1,5 @@
-import type { NodeId } from '#kit/protocol.ts';
-import { NO_EVENT } from '#kit/proofs/violation.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { createBounded, forkBounded, type Bounded } from '#util/bounded.ts';
 import {
   forkLogFacts,

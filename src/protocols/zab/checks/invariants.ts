@@ -2,9 +2,9 @@
  * ZAB's invariants, checked event by event: the properties in section 3 of the paper, plus the guarantees of the disk
  * and the client service. The checker sees only inputs and effects, never a server's memory.
  */
-import type { Check, Checker, Violation } from '#kit/proofs/checker.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { clientChecks } from '#service/client/checks.ts';
+import type { Check, Checker, Violation } from '#protocols/kit/proofs/checker.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { clientChecks } from '#protocols/log-service/client/checks.ts';
 import { logObserver } from '../../log-family/checks/observer.ts';
 import type { ZabConfig, ZabRequest } from '../machine/config.ts';
 import type { ZabMessage } from '../machine/messages.ts';

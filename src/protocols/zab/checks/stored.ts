@@ -1,4 +1,4 @@
-import { storedReader } from '#service/stored.ts';
+import { storedReader } from '#protocols/log-service/stored.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
 import { readRecord } from '../machine/records.ts';
 

@@ -1,5 +1,5 @@
-import type { HandKit } from '#kit/trace.ts';
-import { logObstacles } from '#service/hand/obstacles.ts';
+import type { HandKit } from '#protocols/kit/trace.ts';
+import { logObstacles } from '#protocols/log-service/hand/obstacles.ts';
 import { FINALIZE, LEADER_TIMEOUT, PING, VOTE } from '../machine/timers.ts';
 import { isOrderFree, passes, plan } from './plan.ts';
 import { gistOf, rejection, votesCast } from './words.ts';

@@ -1,11 +1,11 @@
 /** ZAB's election and broadcast By hand. Votes pass among all who take part, so the best of them wins. */
-import type { CampaignStep } from '#kit/log-steps.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { HandAction, HandView, Selection, StepPlan, WaitingMessage } from '#kit/trace.ts';
-import { continuesCampaign, exchange, isInReach, next, peersOf, prompt } from '#service/hand/moves.ts';
-import { impossible, ROUNDS_SKIPPED_MAX } from '#service/hand/obstacles.ts';
-import { logPlanner } from '#service/hand/plan.ts';
-import { serverIn } from '#service/hand/standing.ts';
+import type { CampaignStep } from '#protocols/kit/log-steps.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { HandAction, HandView, Selection, StepPlan, WaitingMessage } from '#protocols/kit/trace.ts';
+import { continuesCampaign, exchange, isInReach, next, peersOf, prompt } from '#protocols/log-service/hand/moves.ts';
+import { impossible, ROUNDS_SKIPPED_MAX } from '#protocols/log-service/hand/obstacles.ts';
+import { logPlanner } from '#protocols/log-service/hand/plan.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
 import type { ZabStanding } from '../machine/by-hand.ts';
 import type { ZabMessage } from '../machine/messages.ts';
 import { FINALIZE, VOTE } from '../machine/timers.ts';

@@ -1,9 +1,9 @@
 /** Says what ZAB's messages carry, and why an election has gone as it has. */
-import type { VoteCast } from '#kit/log-steps.ts';
-import type { Namer } from '#kit/obstacle.ts';
-import type { Reaction, StepRecord } from '#kit/trace.ts';
-import { serverIn } from '#service/hand/standing.ts';
-import { clientGist, logCommandText } from '#service/hand/words.ts';
+import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import type { Namer } from '#protocols/kit/obstacle.ts';
+import type { Reaction, StepRecord } from '#protocols/kit/trace.ts';
+import { serverIn } from '#protocols/log-service/hand/standing.ts';
+import { clientGist, logCommandText } from '#protocols/log-service/hand/words.ts';
 import type { ZabStanding } from '../machine/by-hand.ts';
 import type { Choice, ZabMessage } from '../machine/messages.ts';
 import { beats, isAhead, zxidText } from '../machine/zxid.ts';

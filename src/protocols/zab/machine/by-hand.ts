@@ -1,8 +1,8 @@
-/** A server By hand (src/service/hand): what it reports, and what it does when a step prompts it. */
-import type { NodeId } from '#kit/protocol.ts';
-import { acknowledge } from '#service/hand/machine.ts';
-import type { Prompt, ServerStanding } from '#service/hand/standing.ts';
-import type { Belief } from '#kit/mutants/belief.ts';
+/** A server By hand (src/protocols/log-service/hand): what it reports, and what it does when a step prompts it. */
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { acknowledge } from '#protocols/log-service/hand/machine.ts';
+import type { Prompt, ServerStanding } from '#protocols/log-service/hand/standing.ts';
+import type { Belief } from '#protocols/kit/mutants/belief.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';
 import { startElection } from './election.ts';
 import { credentialsOf } from './history.ts';

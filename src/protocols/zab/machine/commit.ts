@@ -1,8 +1,8 @@
 /** Every server delivers committed transactions to its state machine in order. */
-import type { NodeId } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { admit } from '#service/database/admissions.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import { admit } from '#protocols/log-service/database/admissions.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { commitEntries } from '../../log-family/machine/commit.ts';
 import { legacy } from './legacy.ts';
 import { activateConfig } from './members.ts';

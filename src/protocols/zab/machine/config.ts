@@ -1,11 +1,11 @@
 /** ZAB's settings and operator requests. */
-import { DURATION } from '#kit/config/declaration.ts';
-import { between, oneOf } from '#kit/config/sample.ts';
-import { defineSettings, type ConfigOf } from '#kit/config/table.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import { sampleLoad, loadSettings } from '#service/client/config.ts';
-import { checkLogRequest, type LogRequest } from '#service/log-request.ts';
-import { clientTimeout, followers } from '#service/settings.ts';
+import { DURATION } from '#protocols/kit/config/declaration.ts';
+import { between, oneOf } from '#protocols/kit/config/sample.ts';
+import { defineSettings, type ConfigOf } from '#protocols/kit/config/table.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { sampleLoad, loadSettings } from '#protocols/log-service/client/config.ts';
+import { checkLogRequest, type LogRequest } from '#protocols/log-service/log-request.ts';
+import { clientTimeout, followers } from '#protocols/log-service/settings.ts';
 import { nextInteger } from '#util/random.ts';
 import { LOG_READ, readMode, snapshotSettings } from '../../log-family/machine/settings.ts';
 import { syncMode } from '../../log-family/machine/syncing.ts';

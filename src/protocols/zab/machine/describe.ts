@@ -1,8 +1,8 @@
 /** Describes messages and requests in words, for the event log and tooltips. */
-import { nameOf } from '#kit/protocol.ts';
-import { describeServiceMessage } from '#service/messages/describe.ts';
-import { describeLogRequest } from '#service/log-request.ts';
-import { describeCommand } from '#service/command.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { describeServiceMessage } from '#protocols/log-service/messages/describe.ts';
+import { describeLogRequest } from '#protocols/log-service/log-request.ts';
+import { describeCommand } from '#protocols/log-service/command.ts';
 import type { ZabRequest } from './config.ts';
 import type { Choice, Entry, Position, ZabMessage } from './messages.ts';
 import { zxidText } from './zxid.ts';

@@ -6,8 +6,8 @@
  * A non-voting server never nominates itself, but it does support other candidates, because a membership change that it
  * has not seen may have made it a voter. A lasting observer supports nobody: it only asks who leads.
  */
-import type { NodeId } from '#kit/protocol.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { nextInteger } from '#util/random.ts';
 import { note, send } from '../../log-family/machine/state.ts';
 import { credentialsOf } from './history.ts';
@@ -19,7 +19,7 @@ import { forwardOrRedirect } from './replies.ts';
 import { NO_CANDIDATE, type Out, type ServerState } from './state.ts';
 import { setTimer, cancelTimer, LEADER_TIMEOUT, PING, FINALIZE, VOTE } from './timers.ts';
 import { beats, isSameChoice } from './zxid.ts';
-import { isNonVoting } from '#service/members/non-voting.ts';
+import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 
 /**
  * Stops leading or following, and starts a new election round.

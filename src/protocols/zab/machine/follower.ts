@@ -1,5 +1,5 @@
 /** The follower's side of discovery, synchronization and broadcast. (Paper, section 4, phases 1 to 3.) */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { note, send } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
 import { startElection } from './election.ts';
@@ -11,7 +11,7 @@ import { acceptedRecord, currentRecord } from './records.ts';
 import { answerFromSnapshot, restoreSnapshot, reportSnapshot } from './snapshots.ts';
 import type { Out, ServerState } from './state.ts';
 import { setTimer, LEADER_TIMEOUT } from './timers.ts';
-import { isNonVoting } from '#service/members/non-voting.ts';
+import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 
 /** Starts discovery by sending FOLLOWERINFO to the elected leader. */
 export function sendFollowerInfo(state: ServerState, out: Out): void {

@@ -1,6 +1,6 @@
 /** Appends to the history (ZAB's transaction log), truncates it and writes it to disk. */
-import type { Saved } from '#kit/protocol.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
 import { dropSuffix } from '../../log-family/machine/log.ts';
 import { lastPerKey } from '../../log-family/machine/records.ts';

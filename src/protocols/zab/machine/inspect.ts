@@ -1,7 +1,7 @@
 /** Formats a server's memory, disk and saved records for the inspector and the event log. */
-import { nameOf, type Json, type Saved } from '#kit/protocol.ts';
-import { describeMember, describeNewDisk } from '#service/command.ts';
-import { loadDatabase } from '#service/database/database.ts';
+import { nameOf, type Json, type Saved } from '#protocols/kit/protocol.ts';
+import { describeMember, describeNewDisk } from '#protocols/log-service/command.ts';
+import { loadDatabase } from '#protocols/log-service/database/database.ts';
 import { databaseTree, logTree, storedLogTree, type Tree } from '../../log-family/machine/inspect.ts';
 import { indexOf } from '../../log-family/machine/records.ts';
 import { entryText } from './describe.ts';

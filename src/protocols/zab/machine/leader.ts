@@ -4,11 +4,11 @@
  * otherwise it starts a new election.
  */
 import { assert } from '#util/assert.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { afterAck, afterHeartbeat, firstRound } from '#service/members/catch-up.ts';
-import type { Member } from '#service/command.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import { afterAck, afterHeartbeat, firstRound } from '#protocols/log-service/members/catch-up.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
@@ -30,7 +30,7 @@ import { acceptedRecord, currentRecord } from './records.ts';
 import type { Follower, Out, LeaderState, ServerState } from './state.ts';
 import { setTimer, cancelTimer, LEADER_TIMEOUT, PING } from './timers.ts';
 import { compare, isAhead } from './zxid.ts';
-import { isNonVoting } from '#service/members/non-voting.ts';
+import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 import { durableIndex } from '../../log-family/machine/syncing.ts';
 
 /** Creates the leader's state after an election, including any followers that have already sent FOLLOWERINFO. */

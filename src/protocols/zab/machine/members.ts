@@ -5,9 +5,9 @@
  *
  * A server with a new disk counts as a new member, because it has forgotten its promises and acknowledgements.
  */
-import type { NodeId, Saved, MemberStatus } from '#kit/protocol.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import type { Member } from '#service/command.ts';
+import type { NodeId, Saved, MemberStatus } from '#protocols/kit/protocol.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { isMajorityOf, nodesOf, nonVoterStatus } from '../../log-family/machine/members.ts';
 import type { Config } from './messages.ts';
 import { diskRecord, membersRecord } from './records.ts';

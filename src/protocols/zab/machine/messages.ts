@@ -2,11 +2,11 @@
  * ZAB's messages. The phases follow Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup
  * systems* (2011); the message names and the election follow ZooKeeper. The protocol relies on FIFO connections.
  */
-import type { MessageKind, NodeId } from '#kit/protocol.ts';
-import type { ClientMessage } from '#service/messages/client-messages.ts';
-import type { LogCommand, Member } from '#service/command.ts';
-import { serviceMessageKinds } from '#service/messages/kinds.ts';
-import type { ChangeAnswer, ChangeRequest } from '#service/members/messages.ts';
+import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
+import type { ClientMessage } from '#protocols/log-service/messages/client-messages.ts';
+import type { LogCommand, Member } from '#protocols/log-service/command.ts';
+import { serviceMessageKinds } from '#protocols/log-service/messages/kinds.ts';
+import type { ChangeAnswer, ChangeRequest } from '#protocols/log-service/members/messages.ts';
 
 /** A transaction ID: the epoch in which the transaction was proposed, and a counter within that epoch, from 1. */
 export interface Zxid {

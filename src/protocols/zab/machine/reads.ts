@@ -3,8 +3,8 @@
  * rule that out, it pings its followers after the read arrives, and replies once a quorum has responded. (ZooKeeper's
  * own `sync` followed by a read consults no quorum, and can return stale data.)
  */
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import { readKey } from '#service/database/database.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import { readKey } from '#protocols/log-service/database/database.ts';
 import { queueRead, redirect } from '../../log-family/machine/requests.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { legacy } from './legacy.ts';

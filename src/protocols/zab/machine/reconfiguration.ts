@@ -6,12 +6,12 @@
  * A server that restarts with an empty disk joins as a new member. Its old identity is removed first, so that the two
  * are never confused.
  */
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { wasAdmitted } from '#service/database/admissions.ts';
-import { retryReply, sendChangeReply, type ChangeRequester } from '#service/members/change-replies.ts';
-import { keepsUp } from '#service/members/catch-up.ts';
-import { textOf, type Member } from '#service/command.ts';
-import type { ChangeRequest } from '#service/members/messages.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
+import { retryReply, sendChangeReply, type ChangeRequester } from '#protocols/log-service/members/change-replies.ts';
+import { keepsUp } from '#protocols/log-service/members/catch-up.ts';
+import { textOf, type Member } from '#protocols/log-service/command.ts';
+import type { ChangeRequest } from '#protocols/log-service/members/messages.ts';
 import {
   abandonChange,
   alreadyMembers,
@@ -29,7 +29,7 @@ import { appendCommand } from './history.ts';
 import { legacy } from './legacy.ts';
 import { followerOf, isSelf, isMajority, latestConfig } from './members.ts';
 import type { Out, LeaderState, ServerState } from './state.ts';
-import { promotionRefusal } from '#service/members/non-voting.ts';
+import { promotionRefusal } from '#protocols/log-service/members/non-voting.ts';
 
 /** Number of ping intervals that a membership change waits for servers to catch up. */
 const CATCH_UP_TICKS = 8;

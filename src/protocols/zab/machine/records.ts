@@ -1,6 +1,14 @@
 /** A ZAB server's disk records: accepted and current epoch, history, snapshot, configuration and disk ID. */
-import { damagedRecord, type Json, type NodeId, type Saved } from '#kit/protocol.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '#service/command-json.ts';
+import { damagedRecord, type Json, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '#protocols/log-service/command-json.ts';
 import { DISK_ID, indexOf, LOG, SNAPSHOT } from '../../log-family/machine/records.ts';
 import type { Config, Entry } from './messages.ts';
 import type { SavedSnapshot } from './state.ts';

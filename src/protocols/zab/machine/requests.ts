@@ -2,8 +2,8 @@
  * Client requests. An established leader proposes them; a follower forwards them or redirects the client. A client
  * retries with the same sequence number, and the session table ensures that the operation takes effect only once.
  */
-import type { ClientRequest } from '#service/messages/client-messages.ts';
-import { resultOf } from '#service/database/database.ts';
+import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
+import { resultOf } from '#protocols/log-service/database/database.ts';
 import { addPending } from '../../log-family/machine/requests.ts';
 import { appendCommand } from './history.ts';
 import { readAtLeader, readLocally } from './reads.ts';

@@ -1,7 +1,7 @@
 /** Snapshots compact the log, and let followers catch up when the transactions they need are gone. */
-import type { Saved } from '#kit/protocol.ts';
-import { loadDatabase, saveDatabase } from '#service/database/database.ts';
-import { takeSettled } from '#service/database/sessions.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
+import { loadDatabase, saveDatabase } from '#protocols/log-service/database/database.ts';
+import { takeSettled } from '#protocols/log-service/database/sessions.ts';
 import { clearPaged, pagedEntries } from '#util/paged.ts';
 import { dropPrefix } from '../../log-family/machine/log.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';

@@ -2,8 +2,8 @@
  * A ZAB server's state: plain data, updated in place. A crash loses everything except the saved history, the snapshot
  * and the fields marked durable.
  */
-import type { Effect, Json, NodeId, NodeSetup } from '#kit/protocol.ts';
-import type { CatchUp } from '#service/members/catch-up.ts';
+import type { Effect, Json, NodeId, NodeSetup } from '#protocols/kit/protocol.ts';
+import type { CatchUp } from '#protocols/log-service/members/catch-up.ts';
 import type { PendingChange } from '../../log-family/machine/members.ts';
 import type { WaitingRead } from '../../log-family/machine/requests.ts';
 import { forkLogState, initLogState, type LogState } from '../../log-family/machine/state.ts';

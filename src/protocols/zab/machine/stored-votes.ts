@@ -1,7 +1,7 @@
 /** Interprets saved transactions and epochs as votes, so that the simulator can tell what is committed. */
-import type { Json, Saved, StoredVote, VoteReader } from '#kit/protocol.ts';
-import { readMembers } from '#service/command-json.ts';
-import type { Member } from '#service/command.ts';
+import type { Json, Saved, StoredVote, VoteReader } from '#protocols/kit/protocol.ts';
+import { readMembers } from '#protocols/log-service/command-json.ts';
+import type { Member } from '#protocols/log-service/command.ts';
 import { majorityVotes, snapshotEndOf } from '../../log-family/machine/records.ts';
 import type { ZabConfig } from './config.ts';
 import { ACCEPTED, diskIdOf, historyIn } from './records.ts';

@@ -3,7 +3,7 @@
  * acknowledges them. The leader's own acknowledgement is one among others, so a quorum of followers can commit without
  * it. A server finishes its queue before it enters an election.
  */
-import type { SyncRules } from '#kit/syncing.ts';
+import type { SyncRules } from '#protocols/kit/syncing.ts';
 import { logSyncing } from '../../log-family/machine/syncing.ts';
 import { advanceLeader } from './leader.ts';
 import type { ZabMessage } from './messages.ts';

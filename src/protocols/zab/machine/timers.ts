@@ -1,5 +1,5 @@
 /** The names and descriptions of a server's timers. */
-import { describeClientTimer } from '#service/client/client.ts';
+import { describeClientTimer } from '#protocols/log-service/client/client.ts';
 import type { Out } from './state.ts';
 
 /** Fires periodically during an election to resend this server's vote. */

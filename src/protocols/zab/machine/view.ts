@@ -1,10 +1,10 @@
 /** Builds the view of a server that the UI displays. */
-import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import { textOf } from '#service/command.ts';
-import { viewDatabase } from '#service/database/database.ts';
-import { tallyIn } from '#service/members/joint.ts';
+import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import { textOf } from '#protocols/log-service/command.ts';
+import { viewDatabase } from '#protocols/log-service/database/database.ts';
+import { tallyIn } from '#protocols/log-service/members/joint.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';
 import { copiesOf, shownIndexes } from '../../log-family/machine/view.ts';
@@ -12,7 +12,7 @@ import { zxidAt } from './history.ts';
 import { isVoter, latestConfig, memberStatusOf } from './members.ts';
 import type { Entry, Zxid } from './messages.ts';
 import type { ServerState } from './state.ts';
-import { isNonVoting } from '#service/members/non-voting.ts';
+import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
 
 /** A transaction for display, with the epoch and leader that proposed it. */
 export interface EntryView {

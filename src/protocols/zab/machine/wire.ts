@@ -1,6 +1,6 @@
 /** The binary encoding of ZAB's message bodies. The packet carries the message type separately. */
 import { CodecError, type Reader, type Writer } from '#util/codec.ts';
-import type { ClientMessage } from '#service/messages/client-messages.ts';
+import type { ClientMessage } from '#protocols/log-service/messages/client-messages.ts';
 import {
   decodeServiceMessage,
   encodeServiceMessage,
@@ -9,8 +9,8 @@ import {
   readMembers,
   writeCommand,
   writeMembers,
-} from '#service/messages/log-wire.ts';
-import type { ChangeAnswer, ChangeRequest } from '#service/members/messages.ts';
+} from '#protocols/log-service/messages/log-wire.ts';
+import type { ChangeAnswer, ChangeRequest } from '#protocols/log-service/members/messages.ts';
 import {
   ENTRIES_MAX,
   messageKinds,

@@ -1,14 +1,14 @@
 /**
  * ZAB, the atomic broadcast of ZooKeeper. (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for
- * primary-backup systems*, 2011.) Servers are in server.ts, clients in src/service/client/client.ts.
+ * primary-backup systems*, 2011.) Servers are in server.ts, clients in src/protocols/log-service/client/client.ts.
  */
-import { configuredBy } from '#kit/config/describe.ts';
-import type { Protocol } from '#kit/protocol.ts';
-import type { LogClientState } from '#service/client/client.ts';
-import { heartbeatCaution } from '#service/settings.ts';
-import { logHand } from '#service/hand/machine.ts';
+import { configuredBy } from '#protocols/kit/config/describe.ts';
+import type { Protocol } from '#protocols/kit/protocol.ts';
+import type { LogClientState } from '#protocols/log-service/client/client.ts';
+import { heartbeatCaution } from '#protocols/log-service/settings.ts';
+import { logHand } from '#protocols/log-service/hand/machine.ts';
 import { beliefs, standing } from './by-hand.ts';
-import { serveLog } from '#service/log-service.ts';
+import { serveLog } from '#protocols/log-service/log-service.ts';
 import { zabSettings, checkRequest, type ZabConfig, type ZabRequest } from './config.ts';
 import { describe, describeRequest } from './describe.ts';
 import { kindOf, messageKinds, type ZabMessage } from './messages.ts';

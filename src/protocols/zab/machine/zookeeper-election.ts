@@ -5,7 +5,7 @@
  * Votes have their own connection, and can be minutes old. So they never end a leadership; CLOSE does. A server can win
  * on the old vote of one that has moved on, and then waits for it until the init limit.
  */
-import { nameOf, type Input, type NodeId } from '#kit/protocol.ts';
+import { nameOf, type Input, type NodeId } from '#protocols/kit/protocol.ts';
 import { send } from '../../log-family/machine/state.ts';
 import type { ZabRequest } from './config.ts';
 import { broadcastVote, onElectionVote, resumeElection, setVoteTimer, startElection, voteOf } from './election.ts';

@@ -1,8 +1,8 @@
 /** ZAB mutants and harmless controls. `ZK-n` names a ZooKeeper bug: issues.apache.org/jira/browse/ZOOKEEPER-n. */
-import { savingLast, sending, withRules, type Mutant } from '#kit/mutants/mutant.ts';
-import { serviceRules } from '#service/broken-rules.ts';
-import { readKey } from '#service/database/database.ts';
-import { createSessions, sessionKey } from '#service/database/sessions.ts';
+import { savingLast, sending, withRules, type Mutant } from '#protocols/kit/mutants/mutant.ts';
+import { serviceRules } from '#protocols/log-service/broken-rules.ts';
+import { readKey } from '#protocols/log-service/database/database.ts';
+import { createSessions, sessionKey } from '#protocols/log-service/database/sessions.ts';
 import { withInventedValue } from '../../log-family/mutants/tampering.ts';
 import { commitTo } from '../machine/commit.ts';
 import { positionAt } from '../machine/history.ts';

@@ -1,4 +1,4 @@
-import type { Effect, Input } from '#kit/protocol.ts';
+import type { Effect, Input } from '#protocols/kit/protocol.ts';
 import { saving, tampering, type WrappedStep } from '../../log-family/mutants/tampering.ts';
 import type { ZabRequest } from '../machine/config.ts';
 import type { ZabMessage } from '../machine/messages.ts';

@@ -1,6 +1,6 @@
-import { releasedSamplers } from '#kit/config/sample.ts';
-import type { FuzzProfile } from '#kit/proofs/fuzz.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import { releasedSamplers } from '#protocols/kit/config/sample.ts';
+import type { FuzzProfile } from '#protocols/kit/proofs/fuzz.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { zabSettings, type ZabConfig } from '../machine/config.ts';
 import { VOTE_INTERVAL_MAX_US } from '../machine/timers.ts';
 

@@ -2,8 +2,8 @@
  * The search model for ZAB, from an empty history or from the middle of a run. The search ignores time, so it omits
  * pings and repeated votes.
  */
-import type { Negotiation, SearchRequest, SearchModel, Properties } from '#kit/proofs/model.ts';
-import type { SearchScope } from '#kit/proofs/proofs.ts';
+import type { Negotiation, SearchRequest, SearchModel, Properties } from '#protocols/kit/proofs/model.ts';
+import type { SearchScope } from '#protocols/kit/proofs/proofs.ts';
 import { baseModel, clientRequests, ignoring } from '../../log-family/proofs/model.ts';
 import { invariants } from '../checks/invariants.ts';
 import type { ZabMessage } from '../machine/messages.ts';

@@ -2,7 +2,7 @@
  * Searches the possible outcomes of a ZAB transaction: the elections, the adopted history, and new requests if the
  * leader's history ends before the slot.
  */
-import type { Outlook } from '#kit/proofs/outlook.ts';
+import type { Outlook } from '#protocols/kit/proofs/outlook.ts';
 import type { ServerState } from '../machine/state.ts';
 import { FINALIZE, VOTE } from '../machine/timers.ts';
 import { agreement, INERT, words } from './model.ts';

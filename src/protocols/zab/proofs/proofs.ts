@@ -1,4 +1,4 @@
-import { NEVER_US, type Proofs, type Searchable } from '#kit/proofs/proofs.ts';
+import { NEVER_US, type Proofs, type Searchable } from '#protocols/kit/proofs/proofs.ts';
 import { IDLE_SERVICE } from '../../log-family/proofs/model.ts';
 import { zabConformance } from '../checks/conformance.ts';
 import { invariants, zabInvariants } from '../checks/invariants.ts';

@@ -2,9 +2,9 @@
  * The invariants of ../checks/invariants.ts as functions of the global state: every server's disk and delivered
  * transactions.
  */
-import type { PropertyViolation, CheckFilter, StepAction, Sometimes } from '#kit/proofs/model.ts';
-import { nameOf, type NodeId, type Saved } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
+import type { PropertyViolation, CheckFilter, StepAction, Sometimes } from '#protocols/kit/proofs/model.ts';
+import { nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { findDisagreement, firstBroken } from '../../log-family/proofs/properties.ts';
 import type { ZabMessage } from '../machine/messages.ts';
 import { compare, zxidText } from '../machine/zxid.ts';

@@ -1,5 +1,5 @@
-import type { SpecKit } from '#kit/spec/kit.ts';
-import { withLeaders } from '#kit/spec/leaders.ts';
+import type { SpecKit } from '#protocols/kit/spec/kit.ts';
+import { withLeaders } from '#protocols/kit/spec/leaders.ts';
 import { zabSpecMutants } from './mutants.ts';
 import { zabSpec } from './zab.ts';
 import type { ZabRules } from './rules.ts';

@@ -1,4 +1,4 @@
-import type { SpecMutant } from '#kit/spec/kit.ts';
+import type { SpecMutant } from '#protocols/kit/spec/kit.ts';
 import type { ZabRules } from './rules.ts';
 
 export const zabSpecMutants: readonly SpecMutant<ZabRules>[] = [

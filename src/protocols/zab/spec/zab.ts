@@ -12,8 +12,15 @@
  *
  * A transaction is committed once a quorum has acknowledged it to the leader of an epoch.
  */
-import { copy, read, write } from '#kit/spec/layout.ts';
-import type { Inspected, Invariant, Sink, Specification, PackedState, StepProperty } from '#kit/spec/specification.ts';
+import { copy, read, write } from '#protocols/kit/spec/layout.ts';
+import type {
+  Inspected,
+  Invariant,
+  Sink,
+  Specification,
+  PackedState,
+  StepProperty,
+} from '#protocols/kit/spec/specification.ts';
 import {
   action,
   commitsAgree,

@@ -1,14 +1,14 @@
 /** Words the lines of the log, for the window and the terminal alike. */
-import { lossIn, sentence, type LogRow } from '#contract/log.ts';
-import type { Period } from '#check/service/period.ts';
-import { directionText, diskTexts } from '#engine/cluster/events/fault-text.ts';
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import { settingTexts } from '#engine/cluster/events/setting-changes.ts';
-import { tellViolations } from '#engine/cluster/violations/telling.ts';
-import { listText, nodeList } from '#kit/face/listing.ts';
-import { namedText } from '#kit/named-text.ts';
-import { plainText } from '#kit/plain-text.ts';
-import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { lossIn, sentence, type LogRow } from '#view/text/log.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { directionText, diskTexts } from '#cluster/events/fault-text.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import { settingTexts } from '#cluster/events/setting-changes.ts';
+import { tellViolations } from '#cluster/violations/telling.ts';
+import { listText, nodeList } from '#protocols/kit/face/listing.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { plainText } from '#protocols/kit/plain-text.ts';
+import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText, withDurations } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';

@@ -1,7 +1,7 @@
 /** A line of the log, and the events that belong to it. */
-import type { LogRow } from '#contract/log.ts';
-import type { Recall } from '#kit/face/narrator.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { LogRow } from '#view/text/log.ts';
+import type { Recall } from '#protocols/kit/face/narrator.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 
 /**
  * A `count` has replies that have led to nothing yet. `gossip` folds a node's routine steps. An `act` is what the user

@@ -2,12 +2,12 @@
  * Folds the events of a run into the lines of its log: one for each step in which a node did something, and one for each
  * act. It needs no world, so it can begin at any event.
  */
-import type { LogRow } from '#contract/log.ts';
-import { isStep, type EventType } from '#engine/cluster/events/events.ts';
-import { topologyAfter, type Topology } from '#engine/network/bridges.ts';
-import { connected, directionKey } from '#engine/network/topology.ts';
-import { recordedEffects } from '#kit/effects.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { LogRow } from '#view/text/log.ts';
+import { isStep, type EventType } from '#cluster/events/events.ts';
+import { topologyAfter, type Topology } from '#cluster/network/bridges.ts';
+import { connected, directionKey } from '#cluster/network/topology.ts';
+import { recordedEffects } from '#protocols/kit/effects.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { countBelow } from '#util/bisect.ts';
 import type { LineKind, LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';

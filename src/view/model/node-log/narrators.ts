@@ -1,9 +1,9 @@
 /** Chooses who words a node's steps. */
-import { alike, effectsOf, type Narrator, type Recall } from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import { gossipIn, isClient, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
+import { alike, effectsOf, type Narrator, type Recall } from '#protocols/kit/face/narrator.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { gossipIn, isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { clientClauses } from '#service/narration.ts';
+import { clientClauses } from '#protocols/log-service/narration.ts';
 import { withDurations } from '#util/format.ts';
 
 /** A narrator that can say of every message whether it is gossip. */

@@ -1,7 +1,7 @@
 /** Decides which line each step of one node belongs to. */
-import type { LogRow } from '#contract/log.ts';
-import type { Recall } from '#kit/face/narrator.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
+import type { LogRow } from '#view/text/log.ts';
+import type { Recall } from '#protocols/kit/face/narrator.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { LineKind, LogLine } from './line.ts';
 import type { FullNarrator } from './narrators.ts';
 import { readLoggedStep, type ReadStep } from './read-step.ts';

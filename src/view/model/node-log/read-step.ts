@@ -1,8 +1,8 @@
 /** Decodes the events of a step for a narrator. */
-import type { LogRow } from '#contract/log.ts';
-import { recordedEffects, type RecordedEffect } from '#kit/effects.ts';
-import type { Heard, NodeStep, StepInput } from '#kit/face/narrator.ts';
-import type { AnyProtocol, NodeId, Reply, Saved } from '#kit/protocol.ts';
+import type { LogRow } from '#view/text/log.ts';
+import { recordedEffects, type RecordedEffect } from '#protocols/kit/effects.ts';
+import type { Heard, NodeStep, StepInput } from '#protocols/kit/face/narrator.ts';
+import type { AnyProtocol, NodeId, Reply, Saved } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
 
 export interface ReadStep extends NodeStep<unknown> {

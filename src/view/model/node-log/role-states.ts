@@ -1,8 +1,8 @@
-import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { RoleState } from '#kit/face/narrator.ts';
-import { namedText } from '#kit/named-text.ts';
-import { isClient, nameOf, type AnyProtocol, type ClientView, type NodeId } from '#kit/protocol.ts';
+import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { RoleState } from '#protocols/kit/face/narrator.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { isClient, nameOf, type AnyProtocol, type ClientView, type NodeId } from '#protocols/kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { plural } from '#util/plural.ts';
 

@@ -1,10 +1,10 @@
 /** Finds a run's elections in its packets: the candidates, times and outcomes. */
-import type { EventPlace } from '#engine/cluster/events/events.ts';
-import type { Candidacy } from '#kit/face/election.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
-import { sameRank } from '#kit/votes/rank.ts';
-import type { Flight, DiagramStep } from '#picture/diagram/trace.ts';
+import type { EventPlace } from '#cluster/events/events.ts';
+import type { Candidacy } from '#protocols/kit/face/election.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
+import type { Flight, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import { faceIn } from '../cluster.ts';
 import { leaderOf } from '../leader.ts';

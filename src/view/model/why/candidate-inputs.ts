@@ -1,7 +1,7 @@
 /** Lists what happened to a candidate during its campaign, from which a protocol can tell when it gave up. */
-import type { CandidateInput } from '#kit/face/election.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { Flight } from '#picture/diagram/trace.ts';
+import type { CandidateInput } from '#protocols/kit/face/election.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
 import { countBelow } from '#util/bisect.ts';
 import type { WhyContext } from './waiting.ts';
 

@@ -1,12 +1,12 @@
 /** Follows a forced value back from vote to earlier vote, to the proposer that was free to pick it. */
-import { phrase, say } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { promisesIn, type PhasePromise } from '#kit/face/phases.ts';
-import { wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { majorityOf } from '#kit/votes/quorum.ts';
-import { compareRanks, sameRank, type Rank } from '#kit/votes/rank.ts';
-import type { Flight, Sign, DiagramStep } from '#picture/diagram/trace.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { promisesIn, type PhasePromise } from '#protocols/kit/face/phases.ts';
+import { wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { majorityOf } from '#protocols/kit/votes/quorum.ts';
+import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import type { Flight, Sign, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import { pluralOf } from '#util/plural.ts';
 import { faceIn } from '../cluster.ts';

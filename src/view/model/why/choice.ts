@@ -2,14 +2,14 @@
  * Explains why a value is chosen: the last vote, the request for that vote, and any earlier vote that forced the
  * proposer to use the value. For a protocol without votes, it lists the preceding messages.
  */
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say } from '#kit/face/claim.ts';
-import { hidesVotes, inRank, type Face } from '#kit/face/face.ts';
-import { wantedValue } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
-import { coneOf } from '#picture/diagram/causes.ts';
-import type { Flight, Sign, DiagramLog } from '#picture/diagram/trace.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { hidesVotes, inRank, type Face } from '#protocols/kit/face/face.ts';
+import { wantedValue } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
+import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import { coneOf } from '#view/picture/diagram/causes.ts';
+import type { Flight, Sign, DiagramLog } from '#view/picture/diagram/trace.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided, onlyBelieved } from '../chosen.ts';
 import { groundsOf, lastVote, proposerOf, quorumVoted, shareVoted } from '../grounds.ts';

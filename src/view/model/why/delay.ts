@@ -1,9 +1,9 @@
 /** Explains why a packet waits, or waited, on its TCP connection. */
-import type { WaitCause } from '#engine/network/tcp/events.ts';
-import { connected } from '#engine/network/topology.ts';
-import { phrase, say } from '#kit/face/claim.ts';
-import { nameOf, packetLabel } from '#kit/protocol.ts';
-import type { Flight } from '#picture/diagram/trace.ts';
+import type { WaitCause } from '#cluster/network/tcp/events.ts';
+import { connected } from '#cluster/network/topology.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { nameOf, packetLabel } from '#protocols/kit/protocol.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
 import { reasonOf, type Explanation, type Remedy } from './reason.ts';
 import { flightFate, type WhyContext } from './waiting.ts';
 

@@ -1,10 +1,10 @@
 /** Explains an election: which servers voted, which refused and by which rule, and which never got the request. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type VoterOutcome } from '#kit/face/claim.ts';
-import type { ElectionReader } from '#kit/face/election.ts';
-import { isBeaten } from '#kit/face/phrases.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { sameRank } from '#kit/votes/rank.ts';
+import type { World } from '#cluster/world/world.ts';
+import { phrase, say, type VoterOutcome } from '#protocols/kit/face/claim.ts';
+import type { ElectionReader } from '#protocols/kit/face/election.ts';
+import { isBeaten } from '#protocols/kit/face/phrases.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { quorumStatus } from '../islands.ts';
 import { leaderOf } from '../leader.ts';

@@ -2,13 +2,13 @@
  * Explains why a replicated log entry is chosen: which servers got it (or a later entry) from the leader, and which
  * elected the leader.
  */
-import type { ChosenWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say } from '#kit/face/claim.ts';
-import { inRank, type Face } from '#kit/face/face.ts';
-import { isClient, nameOf, type AnyProtocol } from '#kit/protocol.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
-import { causesOf } from '#picture/diagram/causes.ts';
-import type { Flight, Sign, DiagramLog } from '#picture/diagram/trace.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
+import { phrase, say } from '#protocols/kit/face/claim.ts';
+import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { isClient, nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
+import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import { causesOf } from '#view/picture/diagram/causes.ts';
+import type { Flight, Sign, DiagramLog } from '#view/picture/diagram/trace.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { carrierOf } from '../entries.ts';
 import { groundsOf, lastVote, proposerOf, shareVoted } from '../grounds.ts';

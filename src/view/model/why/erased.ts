@@ -1,9 +1,9 @@
 /** Servers whose votes do not count because their disks were erased. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { ENGINE_LOG_RULES } from '#kit/engine.ts';
-import { phrase } from '#kit/face/claim.ts';
-import { idOf, type NodeId } from '#kit/protocol.ts';
-import type { DiagramLog } from '#picture/diagram/trace.ts';
+import type { World } from '#cluster/world/world.ts';
+import { ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
+import { phrase } from '#protocols/kit/face/claim.ts';
+import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { DiagramLog } from '#view/picture/diagram/trace.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { namesOf } from './reason.ts';
 

@@ -1,10 +1,10 @@
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { connected } from '#engine/network/topology.ts';
-import { phrase, say, type Statement } from '#kit/face/claim.ts';
-import { nameOf, packetLabel, type AnyProtocol } from '#kit/protocol.ts';
-import type { Flight, DiagramLog } from '#picture/diagram/trace.ts';
-import { stepAt } from '#engine/cluster/place.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import type { World } from '#cluster/world/world.ts';
+import { connected } from '#cluster/network/topology.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { nameOf, packetLabel, type AnyProtocol } from '#protocols/kit/protocol.ts';
+import type { Flight, DiagramLog } from '#view/picture/diagram/trace.ts';
+import { stepAt } from '#cluster/place.ts';
 import { whyDelayed } from './delay.ts';
 import type { Explanation, Reason, Remedy } from './reason.ts';
 

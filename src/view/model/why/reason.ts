@@ -1,9 +1,9 @@
 /** One sentence of an explanation. Reasons are ordered from the effect back to the root cause. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { Statement } from '#kit/face/claim.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import type { AnyProtocol, NodeId } from '#kit/protocol.ts';
-import type { Flight, DiagramLog, DiagramStep } from '#picture/diagram/trace.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { Statement } from '#protocols/kit/face/claim.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
+import type { Flight, DiagramLog, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { capital } from '#util/format.ts';
 
 export interface WhyContext {

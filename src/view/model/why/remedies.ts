@@ -1,9 +1,9 @@
 /** Finds the faults that keep a node from a quorum. A fault that it can do without is no cause, and needs no remedy. */
-import { isLinkOpen } from '#engine/cluster/world/open-links.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { connected, directionKey } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { isLinkOpen } from '#cluster/world/open-links.ts';
+import type { World } from '#cluster/world/world.ts';
+import { connected, directionKey } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { isFrozen } from '../freeze.ts';
 import { quorumStatus } from '../islands.ts';
 import { leadingOf } from '../leader.ts';

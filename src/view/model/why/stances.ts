@@ -1,8 +1,8 @@
-import { connected } from '#engine/network/topology.ts';
-import type { VoterOutcome } from '#kit/face/claim.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import type { Rank } from '#kit/votes/rank.ts';
-import type { Flight, DiagramStep } from '#picture/diagram/trace.ts';
+import { connected } from '#cluster/network/topology.ts';
+import type { VoterOutcome } from '#protocols/kit/face/claim.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
+import type { Flight, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { faceIn } from '../cluster.ts';
 import { messageOf, type Campaign } from './campaigns.ts';
 import { flightFate, isSent, isStalled, type WhyContext } from './waiting.ts';

@@ -2,11 +2,11 @@
  * Explains a cluster that has no leader, or whose leader has too few followers: each server's unanswered broadcast, and
  * each waiting client. It reads only packets, so it works for every log protocol.
  */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { phrase, say, type ReplyState } from '#kit/face/claim.ts';
-import { leads } from '#kit/face/phrases.ts';
-import { nameOf, type AnyProtocol } from '#kit/protocol.ts';
-import type { Flight, DiagramStep } from '#picture/diagram/trace.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { phrase, say, type ReplyState } from '#protocols/kit/face/claim.ts';
+import { leads } from '#protocols/kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
+import type { Flight, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import { faceIn } from '../cluster.ts';
 import { canStill, finishingOn } from '../finishing.ts';

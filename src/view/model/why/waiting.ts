@@ -2,16 +2,16 @@
  * Explains what a node waits for: which nodes it asked, which answered, what blocks the rest, and possible remedies. It
  * reads the packets of the node's requests, so it works for every protocol.
  */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { connected } from '#engine/network/topology.ts';
-import { joined, phrase, say, type ReplyState, type Statement } from '#kit/face/claim.ts';
-import { hidesVotes, type Face } from '#kit/face/face.ts';
-import { haveStatus, isBeaten } from '#kit/face/phrases.ts';
-import { isClient, nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#kit/protocol.ts';
-import { sameRank } from '#kit/votes/rank.ts';
-import type { Flight } from '#picture/diagram/trace.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { connected } from '#cluster/network/topology.ts';
+import { joined, phrase, say, type ReplyState, type Statement } from '#protocols/kit/face/claim.ts';
+import { hidesVotes, type Face } from '#protocols/kit/face/face.ts';
+import { haveStatus, isBeaten } from '#protocols/kit/face/phrases.ts';
+import { isClient, nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
-import { isArriving } from '#engine/cluster/world/arrivals.ts';
+import { isArriving } from '#cluster/world/arrivals.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { canStill, finishingOn } from '../finishing.ts';
 import { isFrozen } from '../freeze.ts';

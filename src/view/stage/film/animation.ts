@@ -1,5 +1,5 @@
 /** Renders a film as an SVG file that loops without a script, so that it also plays as an image on a web page. */
-import { lightInk } from '#picture/svg.ts';
+import { lightInk } from '#view/picture/svg.ts';
 import { element, resolveColours, svgFile } from '../svg/markup.ts';
 import type { Film, FilmMove, FilmTrack } from './film.ts';
 

@@ -1,5 +1,5 @@
 /** A film's own time. It follows virtual time, and also passes while a step by hand is read, which takes none. */
-import { DiagramAxis } from '#picture/diagram/axis.ts';
+import { DiagramAxis } from '#view/picture/diagram/axis.ts';
 import type { FilmStep } from './film.ts';
 
 /** A step is shown for a multiple of this time, µs. */

@@ -2,7 +2,7 @@
  * A recording of the stage, as plain data that a player can show without knowing any protocol. Times are in µs of
  * the film's clock (clock.ts).
  */
-import type { RunNote } from '#engine/cluster/run-file/notes.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
 
 /** A track is a list of keyframes: a time, and the index in `Film.pieces` to show from then on. Piece 0 is empty. */
 export type FilmTrack = [at: number, piece: number][];

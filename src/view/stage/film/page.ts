@@ -1,4 +1,4 @@
-import { escaped } from '#picture/svg.ts';
+import { escaped } from '#view/picture/svg.ts';
 import type { Reel } from './film.ts';
 import player from './player.js?raw';
 import style from './style.css?raw';

@@ -1,6 +1,6 @@
 /** Arranges two islands that share nodes: one side, the shared nodes and the other side, in a row. Offsets are in px. */
-import { serversAmong, type Bridge } from '#engine/network/bridges.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { serversAmong, type Bridge } from '#cluster/network/bridges.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { placeClients } from './client-placement.ts';
 import { boundingBox, clamp, middleOf, shifted } from './geometry.ts';
 import type { NodeLook } from './look.ts';

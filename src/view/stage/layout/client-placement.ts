@@ -1,6 +1,6 @@
 /** Places an island's clients left and right of its servers, where they enlarge it least. Offsets are in px. */
-import { regionOf, type Region } from '#engine/network/regions.ts';
-import { CLIENT_FIRST, type NodeId } from '#kit/protocol.ts';
+import { regionOf, type Region } from '#cluster/network/regions.ts';
+import { CLIENT_FIRST, type NodeId } from '#protocols/kit/protocol.ts';
 import { boundingBox, shifted } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 import { discRect, rectsOf, type Resident } from './plate.ts';

@@ -1,7 +1,7 @@
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import { shareIsland } from '#engine/network/bridges.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import { shareIsland } from '#cluster/network/bridges.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from './geometry.ts';
 import type { NodeMotion } from './motion.ts';
 import { contains } from './shore.ts';

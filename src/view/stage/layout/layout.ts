@@ -3,10 +3,10 @@
  * side, and move as little as possible. Two islands that share nodes are placed as one.
  */
 import { lazy } from '#util/lazy.ts';
-import { groupsBehind, type Bridge } from '#engine/network/bridges.ts';
-import type { Region } from '#engine/network/regions.ts';
-import type { Groups } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { groupsBehind, type Bridge } from '#cluster/network/bridges.ts';
+import type { Region } from '#cluster/network/regions.ts';
+import type { Groups } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { bridgeRing } from './bridge.ts';
 import { boundingBox, isWithin, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
 import { looks, slideLooks, type NodeForm, type NodeLook } from './look.ts';

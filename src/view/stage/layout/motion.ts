@@ -1,5 +1,5 @@
 /** The animated positions of actors, in px: moving on springs towards the layout, or dragged by the pointer. */
-import { CLIENTS_MAX, NODES_MAX, type NodeId } from '#kit/protocol.ts';
+import { CLIENTS_MAX, NODES_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from './geometry.ts';
 import type { StageLayout } from './layout.ts';
 import { reachOf } from './plate.ts';

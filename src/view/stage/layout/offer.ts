@@ -1,4 +1,4 @@
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { clamp, overlaps, rectAround, type Rect } from './geometry.ts';
 import { roomOf, type StageLayout } from './layout.ts';
 import { keptIn } from './pack.ts';

@@ -1,5 +1,5 @@
 /** The geometry of one actor, in px: its disc or square, and the plate of text beside it. */
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { shifted, squareAround, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 

@@ -1,6 +1,6 @@
 /** Arranges an island's servers in a ring, with its clients outside. Offsets are in px from the ring's centre. */
-import type { Region } from '#engine/network/regions.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { Region } from '#cluster/network/regions.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { placeClients } from './client-placement.ts';
 import { boundingBox, overlaps, type Point, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';

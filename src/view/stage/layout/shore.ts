@@ -3,7 +3,7 @@
  * the origin in each of `DIRECTIONS` directions, px). Interpolating two of them morphs the shape (a Minkowski sum),
  * which animates a node leaving or joining.
  */
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 import { plateRect, reachOf, type Resident } from './plate.ts';

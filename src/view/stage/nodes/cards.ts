@@ -1,9 +1,9 @@
-import { shownIslands } from '#engine/network/bridges.ts';
-import type { ChosenWorld, NodeWorld, Term, World } from '#engine/cluster/world/world.ts';
-import type { FaultSettings, NodeFault } from '#engine/network/faults/fault.ts';
-import { regionOf } from '#engine/network/regions.ts';
-import { inRank, type Face, type LabelledValue } from '#kit/face/face.ts';
-import { isClient, nameOf, type NodeId, type SlotView } from '#kit/protocol.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import type { ChosenWorld, NodeWorld, Term, World } from '#cluster/world/world.ts';
+import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
+import { regionOf } from '#cluster/network/regions.ts';
+import { inRank, type Face, type LabelledValue } from '#protocols/kit/face/face.ts';
+import { isClient, nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { clusterOf, faceIn, rankOf } from '../../model/cluster.ts';
@@ -17,9 +17,9 @@ import { fateOf, isAborted, isMembershipChange, readable, slotWord, withoutClien
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
-import { waitsForDisk } from '#engine/cluster/scheduler/saves.ts';
-import { namedText } from '#kit/named-text.ts';
-import { valueInk } from '#picture/inks.ts';
+import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import { valueInk } from '#view/picture/inks.ts';
 import { withDurations } from '#util/format.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */

@@ -1,7 +1,7 @@
 /** What a client waits for, or what it was last told. */
-import type { NodeWorld, OperationWorld, World } from '#engine/cluster/world/world.ts';
-import { nameOf } from '#kit/protocol.ts';
-import { describeResult, type ObservedOperation, type ObservedResult } from '#service/operation.ts';
+import type { NodeWorld, OperationWorld, World } from '#cluster/world/world.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { describeResult, type ObservedOperation, type ObservedResult } from '#protocols/log-service/operation.ts';
 
 /** Returns the oldest pending request, or else the last answer, in wordings from longest to shortest. */
 export function exchangeOf(world: World, { node, up, view, startedSeq }: NodeWorld): readonly string[] {

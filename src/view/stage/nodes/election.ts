@@ -1,8 +1,8 @@
 /** A server's part in an election, as the stage shows it. */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import { connected } from '#engine/network/topology.ts';
-import type { Face } from '#kit/face/face.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { connected } from '#cluster/network/topology.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { leadingOf } from '../../model/leader.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { hasElectedRoles } from './roles.ts';

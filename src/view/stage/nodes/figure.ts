@@ -1,7 +1,7 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
-import { isClient, nameOf, nodeCalled } from '#kit/protocol.ts';
+import { isClient, nameOf, nodeCalled } from '#protocols/kit/protocol.ts';
 import { shortened } from '#util/graphemes.ts';
-import { initialsOf } from '#kit/face/initials.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
 import { clamp } from '../layout/geometry.ts';
 import type { NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';

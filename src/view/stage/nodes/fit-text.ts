@@ -1,5 +1,5 @@
 /** Fits text on the stage by wrapping it or choosing a shorter wording, so that no word or number is cut. */
-import { widthBound } from '#picture/shapes.ts';
+import { widthBound } from '#view/picture/shapes.ts';
 import { abridged, withoutSameStart } from '../../model/words.ts';
 
 /** Estimates a text's width in the window's font, px. `widthBound` allows for much wider fonts. */

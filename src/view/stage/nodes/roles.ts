@@ -1,8 +1,8 @@
 /** Says which roles the servers have: on the nodes where they differ, otherwise once for the whole stage. */
-import type { NodeWorld, World } from '#engine/cluster/world/world.ts';
-import type { Face } from '#kit/face/face.ts';
-import { nodeList } from '#kit/face/listing.ts';
-import { isClient } from '#kit/protocol.ts';
+import type { NodeWorld, World } from '#cluster/world/world.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { rolesOf } from '../../model/voters.ts';

@@ -1,6 +1,6 @@
 /** Draws changed links: dotted if lossy, wavy if slow, and as two arrows if their directions differ. */
-import { directionKey } from '#engine/network/topology.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { LinkChange, LinkChanges, LinkScope } from '../../model/link-changes.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { Palette } from './palette.ts';

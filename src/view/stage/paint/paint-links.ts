@@ -1,7 +1,7 @@
-import type { World } from '#engine/cluster/world/world.ts';
-import { directionsAcross, shownIslands } from '#engine/network/bridges.ts';
-import { directionKey } from '#engine/network/topology.ts';
-import { isClient, type NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import { directionsAcross, shownIslands } from '#cluster/network/bridges.ts';
+import { directionKey } from '#cluster/network/topology.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from '../layout/geometry.ts';
 import { linkChangesOf } from '../../model/link-changes.ts';
 import { directionState, isLinked, type LinkPair } from '../../model/links.ts';

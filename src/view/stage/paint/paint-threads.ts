@@ -2,8 +2,8 @@
  * Paints *threads*: curves from a voter to the proposer that must adopt its value, and lines from a voter to its
  * candidate.
  */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { NodeCard } from '../nodes/cards.ts';
 import type { NodeMotion } from '../layout/motion.ts';
 import type { SvgContext } from './svg-context.ts';

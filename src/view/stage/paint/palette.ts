@@ -1,4 +1,4 @@
-import { CLIENTS_MAX, NODES_MAX, type MessageKind } from '#kit/protocol.ts';
+import { CLIENTS_MAX, NODES_MAX, type MessageKind } from '#protocols/kit/protocol.ts';
 
 export interface Palette {
   readonly sea: string;

@@ -1,9 +1,9 @@
 /** The contents of one column of the rows: its heading, and a cell for each server. */
-import { chosenValues, isDecided } from '#engine/cluster/world/credits.ts';
-import type { World } from '#engine/cluster/world/world.ts';
+import { chosenValues, isDecided } from '#cluster/world/credits.ts';
+import type { World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { valueInk } from '#picture/inks.ts';
-import { namesColour } from '#picture/value-palette.ts';
+import { valueInk } from '#view/picture/inks.ts';
+import { namesColour } from '#view/picture/value-palette.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';

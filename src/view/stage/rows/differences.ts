@@ -1,6 +1,6 @@
 /** Finds the slots at which the servers' rows begin to differ. The cost is independent of the logs' length. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { learns } from '#kit/face/face.ts';
+import type { World } from '#cluster/world/world.ts';
+import { learns } from '#protocols/kit/face/face.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { chosenEntry } from '../../model/entries.ts';
 import type { ServerRow } from '../../model/server-rows.ts';

@@ -1,5 +1,5 @@
 /** Draws a cell of the rows, or a column's heading, as SVG at the origin. */
-import { solidOf } from '#picture/value-palette.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import { BOLD, CENTRED, control, element, line, span } from '../svg/markup.ts';
 import type { Cell } from './cells.ts';
 import { spanText } from './folding.ts';

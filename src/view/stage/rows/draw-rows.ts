@@ -1,6 +1,6 @@
 /** The rows as SVG, for the window and for exports. */
-import { initialsOf } from '#kit/face/initials.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { initialsOf } from '#protocols/kit/face/initials.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { clamp } from '../layout/geometry.ts';
 import { BOLD, CENTRED, element, line, span, translated, type SvgLayer } from '../svg/markup.ts';
 import { drawAttempts } from './attempts/draw.ts';

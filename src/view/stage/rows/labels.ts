@@ -1,10 +1,10 @@
 /** Short texts for values. Values that differ get different texts, and a number is shown whole or not at all. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { Face } from '#kit/face/face.ts';
-import { nameOf } from '#kit/protocol.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import { graphemesOf } from '#util/graphemes.ts';
-import { widthBound } from '#picture/shapes.ts';
-import { sortOf } from '#service/command.ts';
+import { widthBound } from '#view/picture/shapes.ts';
+import { sortOf } from '#protocols/log-service/command.ts';
 import { readable, withoutClient } from '../../model/words.ts';
 
 /** No cell has room for more characters. */

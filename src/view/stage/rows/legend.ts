@@ -1,4 +1,4 @@
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import { hasLogSteps } from '../../model/acting-server.ts';
 import { faceIn } from '../../model/cluster.ts';

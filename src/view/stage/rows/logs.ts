@@ -1,8 +1,8 @@
 /** What each server of a replicated log holds in a slot. */
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import { rankVotedBy } from '#engine/cluster/world/votes.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import { rankVotedBy } from '#cluster/world/votes.ts';
+import type { World } from '#cluster/world/world.ts';
+import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { isChosenEntry, replacedAt } from '../../model/entries.ts';
 import { leaderOf } from '../../model/leader.ts';

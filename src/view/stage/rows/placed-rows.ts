@@ -1,5 +1,5 @@
 /** Orders the servers' rows by island, and gives each its place and status. Lengths are in px. */
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { quorumStatus } from '../../model/islands.ts';
 import { serverRows, type ServerRow } from '../../model/server-rows.ts';

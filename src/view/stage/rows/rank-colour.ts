@@ -1,6 +1,6 @@
 /** The colour of a term, for the rows, the timeline and the exports. */
-import type { World } from '#engine/cluster/world/world.ts';
-import { compareRanks, type Rank } from '#kit/votes/rank.ts';
+import type { World } from '#cluster/world/world.ts';
+import { compareRanks, type Rank } from '#protocols/kit/votes/rank.ts';
 
 export interface RankColour {
   /** A design token: the colour of the term's leader. */

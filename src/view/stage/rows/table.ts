@@ -1,8 +1,8 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
-import type { ViolationWorld, World } from '#engine/cluster/world/world.ts';
-import { shortList } from '#kit/face/phrases.ts';
+import type { ViolationWorld, World } from '#cluster/world/world.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
 import { capital } from '#util/format.ts';
-import { valueInk } from '#picture/inks.ts';
+import { valueInk } from '#view/picture/inks.ts';
 import type { AttemptList } from '../../model/attempt-list.ts';
 import { hasLogSteps, type PickedServer } from '../../model/acting-server.ts';
 import { faceIn } from '../../model/cluster.ts';
@@ -29,7 +29,7 @@ import {
   type PlacedRow,
 } from './placed-rows.ts';
 import { ledRanks, rankColours } from './rank-colour.ts';
-import { hidesVotes } from '#kit/face/face.ts';
+import { hidesVotes } from '#protocols/kit/face/face.ts';
 
 const NAMES_WIDTH = 134;
 export const MARGIN = 12;

@@ -1,10 +1,10 @@
 /** Sums up a step's messages as arrows: one for each sender, receiver and fate. */
-import { KEPT_MAX } from '#engine/cluster/hand/step-messages.ts';
-import type { StepMessage, World } from '#engine/cluster/world/world-types.ts';
-import { gossipIn, nameOf } from '#kit/protocol.ts';
+import { KEPT_MAX } from '#cluster/by-hand/step-messages.ts';
+import type { StepMessage, World } from '#cluster/world/world-types.ts';
+import { gossipIn, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { shortened } from '#util/graphemes.ts';
-import { valueInk, colouringValue } from '#picture/inks.ts';
+import { valueInk, colouringValue } from '#view/picture/inks.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { currentStep } from '../../model/slide.ts';
 

@@ -1,6 +1,6 @@
 /** A node as SVG, around the origin. The sizes follow the style sheets of StageNode.vue. */
-import { isClient } from '#kit/protocol.ts';
-import { widthBound } from '#picture/shapes.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import { widthBound } from '#view/picture/shapes.ts';
 import type { NodeLook } from '../layout/look.ts';
 import { plateRect, reachOf, type Side } from '../layout/plate.ts';
 import type { NodeCard } from '../nodes/cards.ts';

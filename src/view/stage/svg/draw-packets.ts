@@ -1,7 +1,7 @@
-import type { MessageKind } from '#kit/protocol.ts';
-import { hasLetter, isHollow, letterDrop, shapePath } from '#picture/signs.ts';
-import { widthBound } from '#picture/shapes.ts';
-import { solidOf } from '#picture/value-palette.ts';
+import type { MessageKind } from '#protocols/kit/protocol.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '#view/picture/signs.ts';
+import { widthBound } from '#view/picture/shapes.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { BOLD, CENTRED, element, line, translated, span } from './markup.ts';
 

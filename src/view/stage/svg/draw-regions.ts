@@ -1,5 +1,5 @@
 import { regionLabel, roundTripsText } from '../../model/regions.ts';
-import { widthBound } from '#picture/shapes.ts';
+import { widthBound } from '#view/picture/shapes.ts';
 import { BAND_OPACITY, BAND_WIDTH, bandPath, bandsOf, LABEL_SIZE, REGION_BAR_HEIGHT, tintOf } from '../regions.ts';
 import type { StageScene } from '../scene.ts';
 import { BOLD, CENTRED, element, line, span } from './markup.ts';

@@ -1,13 +1,13 @@
-import { partnerOf } from '#engine/network/bridges.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { packetInks } from '#picture/inks.ts';
+import { partnerOf } from '#cluster/network/bridges.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { packetInks } from '#view/picture/inks.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';
 import { hasRoomForRoles } from '../nodes/figure.ts';
 import { rolesLine, unequalRolesLine } from '../nodes/roles.ts';
-import { widthBound } from '#picture/shapes.ts';
+import { widthBound } from '#view/picture/shapes.ts';
 import { Lanes } from '../layout/flight.ts';
 import { islandKey, type StageLayout } from '../layout/layout.ts';
 import { HIGHEST_ACTOR, NodeMotion } from '../layout/motion.ts';

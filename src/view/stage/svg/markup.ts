@@ -1,5 +1,5 @@
 /** SVG markup whose colours are design tokens, such as `fill="--text"`, until `resolveColours` resolves them. */
-import { escaped, FONT } from '#picture/svg.ts';
+import { escaped, FONT } from '#view/picture/svg.ts';
 
 export type Attributes = { readonly [name: string]: string | number | undefined };
 

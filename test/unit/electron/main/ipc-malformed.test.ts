@@ -2,9 +2,9 @@
 /** A compromised page can send anything. None of 10,000 malformed messages may reach a handler. */
 import { expect, test } from 'vitest';
 import { registerRequestHandlers, type RequestEvent } from '#electron/main/ipc.ts';
-import { windowRequests, type IpcResult, type WindowChannel } from '#contract/contract.ts';
+import { windowRequests, type IpcResult, type WindowChannel } from '#session/contract/contract.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
-import type { RequestHandlers } from '#app/handle-request.ts';
+import type { RequestHandlers } from '#entry/window/handle-request.ts';
 
 const MESSAGES = 10_000;
 const channels = Object.keys(windowRequests) as WindowChannel[];

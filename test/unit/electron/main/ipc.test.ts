@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { IpcResult, WindowChannel } from '#contract/contract.ts';
-import { windowRequests } from '#contract/contract.ts';
-import type { ClusterService } from '#app/run/cluster-service.ts';
+import type { IpcResult, WindowChannel } from '#session/contract/contract.ts';
+import { windowRequests } from '#session/contract/contract.ts';
+import type { ClusterService } from '#session/run/cluster-service.ts';
 import { registerRequestHandlers, type RequestEvent } from '#electron/main/ipc.ts';
-import type { Dialogs } from '#app/files/file-access.ts';
-import { defaultRunStart } from '#app/run/runs.ts';
-import { testHost, testService } from '../../app/cluster.ts';
-import type { RequestHandlers } from '#app/handle-request.ts';
-import { createApp } from '#app/app.ts';
+import type { Dialogs } from '#session/files/file-access.ts';
+import { defaultRunStart } from '#session/run/runs.ts';
+import { testHost, testService } from '../../session/cluster.ts';
+import type { RequestHandlers } from '#entry/window/handle-request.ts';
+import { createApp } from '#entry/window/app.ts';
 
 const WINDOW = 7;
 const page = { senderFrame: { url: 'app://synod/index.html', parent: null }, sender: { id: WINDOW } };

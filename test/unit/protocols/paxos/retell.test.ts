@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { stepText } from '#engine/cluster/hand/step-text.ts';
-import type { RunOccurrence, WaitingMessage } from '#kit/trace.ts';
+import { stepText } from '#cluster/by-hand/step-text.ts';
+import type { RunOccurrence, WaitingMessage } from '#protocols/kit/trace.ts';
 import { retell } from '#protocols/paxos/hand/retell.ts';
 
 const [A, B, P] = [1, 2, 3];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { skippedSteps } from '#scenario/hand/lines.ts';
+import { skippedSteps } from '#scenario/trace/lines.ts';
 import { attemptsIn } from '#test/support/attempts.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 

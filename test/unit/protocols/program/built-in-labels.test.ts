@@ -1,13 +1,13 @@
 // @module-tag slow
 /** The checks of labels, on the messages of the built-in Paxos, whose own checks are the reference. */
 import { expect, it } from 'vitest';
-import { createHeader } from '#engine/cluster/run.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { eachOf } from '#kit/proofs/violation.ts';
+import { createHeader } from '#cluster/run.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { eachOf } from '#protocols/kit/proofs/violation.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { labelChecker } from '#protocols/program/labels/checks.ts';
 import { labelEffect } from '#protocols/program/labels/label.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { Reader } from '#util/codec.ts';
 import { eventsOf } from '../../../support/events.ts';
 

@@ -1,10 +1,10 @@
 /** Checks the window's claims about a program against the program's own variables, which Synod never sees. */
 import { expect, it } from 'vitest';
-import { ServiceLog } from '#check/service/service-log.ts';
-import { serviceOf } from '#check/service/summary.ts';
-import { readEvents } from '#engine/cluster/events/event-log.ts';
-import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
-import type { Claim } from '#kit/face/claim.ts';
+import { ServiceLog } from '#cluster/results/service-log.ts';
+import { serviceOf } from '#cluster/results/summary.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import { applyEvent, applyView, createWorld } from '#cluster/world/world.ts';
+import type { Claim } from '#protocols/kit/face/claim.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { leadingOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { countAnswers, programVerdict } from '#check/linearizability/answered.ts';
-import { checkHistory } from '#check/linearizability/check.ts';
-import { historyOf } from '#check/linearizability/history.ts';
-import { layOut } from '#check/linearizability/picture/layout.ts';
-import { leaderFault } from '#engine/cluster/script/leader-faults.ts';
+import { countAnswers, programVerdict } from '#cluster/checks/linearizability/answered.ts';
+import { checkHistory } from '#cluster/checks/linearizability/check.ts';
+import { historyOf } from '#cluster/checks/linearizability/history.ts';
+import { layOut } from '#view/history/layout.ts';
+import { leaderFault } from '#cluster/script/leader-faults.ts';
 import { primaryCopy, programRun, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { programExactness } from '#engine/cluster/program.ts';
-import { Replayer } from '#host/replayer/replayer.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replayTo } from '#simulator/replay.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { programExactness } from '#cluster/program.ts';
+import { Replayer } from '#cluster/replayer/replayer.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { memoryPrograms, primaryCopy, programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';

@@ -1,7 +1,7 @@
 /** What a program is given, and what a client makes of its replies. */
 import { expect, it } from 'vitest';
 import { answerOf } from '#protocols/program/lin-kv.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { memoryPrograms, programRun, proxyTo, type Line } from '#test/support/memory-programs.ts';
 
 const operations = {

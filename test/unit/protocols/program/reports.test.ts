@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { programHeader } from '#engine/cluster/program.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replayTo } from '#simulator/replay.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { programHeader } from '#cluster/program.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { ExpectationJudge, expectedOf } from '#scenario/expect.ts';
 import { readExpectation } from '#scenario/expectations.ts';
 import { eventsOf } from '#test/support/events.ts';

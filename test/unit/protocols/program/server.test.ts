@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { rowWith, sentence } from '#contract/log.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { rowWith, sentence } from '#view/text/log.ts';
 import { canonical, partsOf } from '#protocols/program/json-text.ts';
 import { program } from '#protocols/program/machine.ts';
 import { callService, createServices } from '#protocols/program/services.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { logRow } from '#contract/log.ts';
-import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
-import { formatRank } from '#kit/votes/rank.ts';
+import { logRow } from '#view/text/log.ts';
+import { applyEvent, applyView, createWorld } from '#cluster/world/world.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { packetCountsOf } from '#renderer/stage/packets/counters.ts';
 import { pillLabels } from '#renderer/stage/packets/packet-text.ts';

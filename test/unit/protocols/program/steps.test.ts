@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { rerunHeader } from '#electron/main/own/rerun.ts';
-import { readStep } from '#engine/cluster/hand/read-step.ts';
-import { FORMS } from '#engine/cluster/hand/grammar/forms.ts';
+import { readStep } from '#scenario/trace/read-step.ts';
+import { FORMS } from '#scenario/trace/grammar/forms.ts';
 import { libraryText } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
@@ -9,8 +9,8 @@ import { toScenario } from '#scenario/to-scenario.ts';
 import { memoryPrograms, primaryCopy } from '../../../support/memory-programs.ts';
 import { playProgram, startFor, wrappedPaxos } from '../../../support/program-trace.ts';
 import { splitInstants } from '#scenario/rerun-script.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-import { finish, replayTo } from '#simulator/replay.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
 
 const HEAD = 'synod: 1\ntitle: T\nnodes: 3\n';
 const traceOf = (...steps: string[]) => `${HEAD}trace:\n${steps.map((step) => `  - ${step}\n`).join('')}`;

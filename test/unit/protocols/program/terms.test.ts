@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Command } from '#engine/cluster/commands/commands.ts';
-import { programHeader } from '#engine/cluster/program.ts';
-import { ENGINE_REPORTED_TERMS } from '#kit/engine.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import type { Command } from '#cluster/commands/commands.ts';
+import { programHeader } from '#cluster/program.ts';
+import { ENGINE_REPORTED_TERMS } from '#protocols/kit/engine.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { memoryPrograms, programRun } from '#test/support/memory-programs.ts';
 
 type Message = [dest: string, body: object];

@@ -1,10 +1,10 @@
 /** Checks both themes against the WCAG 2.2 contrast ratios: 4.5 for text, 3 for graphics. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { CLIENTS_MAX, NODES_MAX } from '#kit/protocol.ts';
+import { CLIENTS_MAX, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { TINT } from '#view/stage/rows/rank-colour.ts';
-import { rivalInks, solidOf } from '#picture/value-palette.ts';
-import { lightInk } from '#picture/svg.ts';
+import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
+import { lightInk } from '#view/picture/svg.ts';
 
 const css = readFileSync('renderer/design/colours.css', 'utf8');
 

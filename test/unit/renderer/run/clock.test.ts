@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { VirtualClock } from '#renderer/run/clock.ts';
-import type { Speed } from '#engine/cluster/events/frames.ts';
+import type { Speed } from '#cluster/events/frames.ts';
 
 const playing = (speed: Speed) => ({ playing: true, speed });
 const paused = { playing: false, speed: 1 };

@@ -1,9 +1,9 @@
 import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { bridgesOf, shownIslands, topologyAfter, type Topology } from '#engine/network/bridges.ts';
-import { Reachability } from '#engine/network/reach.ts';
-import { directionKey, directionOf, type Groups } from '#engine/network/topology.ts';
-import { isClient } from '#kit/protocol.ts';
+import { bridgesOf, shownIslands, topologyAfter, type Topology } from '#cluster/network/bridges.ts';
+import { Reachability } from '#cluster/network/reach.ts';
+import { directionKey, directionOf, type Groups } from '#cluster/network/topology.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
 import { commandsBetween, movedTo, topologyWith } from '#view/model/island-moves.ts';
 import { breadth } from '#test/support/breadth.ts';
 

@@ -6,9 +6,9 @@ import { islandStatus } from '#view/model/islands.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { campaignsOf, campaignTime } from '#view/model/why/campaigns.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
-import { chanceOf } from '#engine/cluster/world/chances.ts';
-import { closeTrace } from '../../../property/claims/close-calls.ts';
-import { AuditScene } from '../../../property/claims/scene.ts';
+import { chanceOf } from '#cluster/world/chances.ts';
+import { closeTrace } from '#test/property/view/claims/close-calls.ts';
+import { AuditScene } from '#test/property/view/claims/scene.ts';
 import { headerWith } from '../../../support/trace.ts';
 
 function sceneOf({ header, until }): AuditScene {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { consequenceOf, isHarm } from '#view/model/disaster.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
-import { clientChecks } from '#service/client/checks.ts';
+import { clientChecks } from '#protocols/log-service/client/checks.ts';
 
 const raft = protocolNamed('raft');
 const proven = proofSummaryOf('raft');

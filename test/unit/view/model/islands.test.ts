@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createWorld, type World } from '#engine/cluster/world/world.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
-import { directionKey, isolate, unpartitioned } from '#engine/network/topology.ts';
-import type { NodeId, NodeView } from '#kit/protocol.ts';
+import { createWorld, type World } from '#cluster/world/world.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { directionKey, isolate, unpartitioned } from '#cluster/network/topology.ts';
+import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#engine/cluster/run.ts';
+import { createHeader } from '#cluster/run.ts';
 import { clusterOf } from '#view/model/cluster.ts';
 import { countTexts, dropText, islandStatus, islandText } from '#view/model/islands.ts';
 import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '#engine/cluster/run.ts';
-import { createWorld, type Term, type World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
+import { createHeader } from '#cluster/run.ts';
+import { createWorld, type Term, type World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { leadingOf } from '#view/model/leader.ts';
 import { serverRows } from '#view/model/server-rows.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { RunEvent, EventBody } from '#engine/cluster/events/events.ts';
-import { isMember } from '#engine/cluster/members/membership.ts';
-import { applyEvent, createWorld, type World } from '#engine/cluster/world/world.ts';
+import type { RunEvent, EventBody } from '#cluster/events/events.ts';
+import { isMember } from '#cluster/members/membership.ts';
+import { applyEvent, createWorld, type World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#engine/cluster/run.ts';
+import { createHeader } from '#cluster/run.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { membershipOf } from '#view/model/members.ts';
 import { islandStatus } from '#view/model/islands.ts';

@@ -1,11 +1,11 @@
-/** Tests only the wording of the window's statements. test/property/claims checks that they are true. */
+/** Tests only the wording of the window's statements. test/property/view/claims checks that they are true. */
 import { expect, it } from 'vitest';
 import { conflictOf } from '#view/model/chosen.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { summaryLines } from '#view/model/summary.ts';
 import { commandClause } from '#view/model/words.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { transaction, TRANSACTIONS } from '#test/property/claims/transaction-runs.ts';
+import { transaction, TRANSACTIONS } from '#test/property/view/claims/transaction-runs.ts';
 import { libraryRun, played } from '#test/support/scenarios.ts';
 import { replayed, traced } from '#test/support/traced.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { challenges } from '#protocols/challenges.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
-import { moveControls } from '#renderer/learn/move-controls.ts';
+import { moveControls } from '#renderer/features/teaching/move-controls.ts';
 import { touchText } from '#view/model/touch-text.ts';
 
 const NEEDS_MOUSE_OR_KEYS = /[Cc]lick|[Hh]over|\b[Pp]ress|keyboard|\b(Shift|Ctrl|Space|Tab|Enter|Esc)\b/;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { World } from '#engine/cluster/world/world.ts';
-import { markOf } from '#host/replayer/marks.ts';
+import type { World } from '#cluster/world/world.ts';
+import { markOf } from '#cluster/replayer/marks.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 import { linkOffersOf } from '#view/model/link-offers.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isolate, type Groups } from '#engine/network/topology.ts';
-import { CLIENT_FIRST } from '#kit/protocol.ts';
+import { isolate, type Groups } from '#cluster/network/topology.ts';
+import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { isWithin, overlaps, rectAround, type Point } from '#view/stage/layout/geometry.ts';
 import { layOut, layoutMemoryOf, type StageLayout } from '#view/stage/layout/layout.ts';
 import { offerRect } from '#view/stage/layout/offer.ts';

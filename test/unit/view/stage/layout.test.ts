@@ -1,8 +1,8 @@
 import * as fc from '#test/support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { partnerOf } from '#engine/network/bridges.ts';
-import { isolate, normalise, unpartitioned, type Groups } from '#engine/network/topology.ts';
-import { CLIENT_FIRST, isClient, type NodeId } from '#kit/protocol.ts';
+import { partnerOf } from '#cluster/network/bridges.ts';
+import { isolate, normalise, unpartitioned, type Groups } from '#cluster/network/topology.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { boundingBox, isWithin, overlaps, rectAround, type Rect } from '#view/stage/layout/geometry.ts';
 import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '#view/stage/layout/layout.ts';
 import { layOutAroundCards } from '#renderer/stage/layout/make-room.ts';

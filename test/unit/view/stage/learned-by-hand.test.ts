@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { InlineCluster } from '#simulator/inline.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { headerWith } from '../../../support/trace.ts';
 import { replayed } from '../../../support/traced.ts';

@@ -1,13 +1,13 @@
 /** The logs By hand after each line of log-cells.txt, whose format support/recorded.ts describes. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readStep } from '#engine/cluster/hand/read-step.ts';
-import { stepText } from '#engine/cluster/hand/step-text.ts';
-import type { World } from '#engine/cluster/world/world.ts';
+import { readStep } from '#scenario/trace/read-step.ts';
+import { stepText } from '#cluster/by-hand/step-text.ts';
+import type { World } from '#cluster/world/world.ts';
 import { drawLogControls } from '#view/stage/rows/hand/draw.ts';
 import type { CellControl } from '#view/stage/rows/hand/offers.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
-import { AuditScene } from '#test/property/claims/scene.ts';
+import { AuditScene } from '#test/property/view/claims/scene.ts';
 import { replayRecord } from '#test/support/recorded.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 import { withNames } from '#util/names.ts';

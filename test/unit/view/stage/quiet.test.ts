@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { gossipIn } from '#kit/protocol.ts';
+import { gossipIn } from '#protocols/kit/protocol.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { layOut } from '#view/stage/layout/layout.ts';
 import { NodeMotion } from '#view/stage/layout/motion.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { Played } from '#test/support/trace.ts';
 import { isWithin, overlaps } from '#view/stage/layout/geometry.ts';
 import { layOut } from '#view/stage/layout/layout.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { applyEvent, applyView, createWorld } from '#engine/cluster/world/world.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { applyEvent, applyView, createWorld } from '#cluster/world/world.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { headerWith } from '#test/support/trace.ts';
 import { faceIn } from '#view/model/cluster.ts';

@@ -1,9 +1,9 @@
 /** Lays out an unfolded slot of the *Ballots* table: a column per ballot, as detailed as the room allows, in px. */
-import type { World } from '#engine/cluster/world/world.ts';
+import type { World } from '#cluster/world/world.ts';
 import { AttemptList } from '#view/model/attempt-list.ts';
 import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
-import { ATTEMPTS_MAX } from '#engine/cluster/world/attempt-log.ts';
+import { ATTEMPTS_MAX } from '#cluster/world/attempt-log.ts';
 import { abridger, emsOf, labelOf } from '../labels.ts';
 import { isControl } from './controls.ts';
 import { cellTexts, headingTexts, phaseText, signText, type Wording } from './words.ts';

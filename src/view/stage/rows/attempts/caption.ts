@@ -1,9 +1,9 @@
 /** The line above an unfolded slot, which names the slot and says where it stands. */
-import { chosenValues } from '#engine/cluster/world/credits.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { listText } from '#kit/face/listing.ts';
-import { numberText } from '#kit/face/phrases.ts';
-import { isQuorum } from '#kit/votes/quorum.ts';
+import { chosenValues } from '#cluster/world/credits.ts';
+import type { World } from '#cluster/world/world.ts';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { numberText } from '#protocols/kit/face/phrases.ts';
+import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
@@ -12,7 +12,7 @@ import { clusterOf, faceIn } from '#view/model/cluster.ts';
 import type { ServerRow } from '#view/model/server-rows.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import { slotWord } from '#view/model/words.ts';
-import { nameOf } from '#kit/protocol.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
 import type { AttemptBlock } from './block.ts';
 import { isForced, type Wording } from './words.ts';
 

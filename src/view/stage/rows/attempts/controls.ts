@@ -1,14 +1,14 @@
 /** By hand, the cells of the *Ballots* table are the controls. This finds the steps that a cell offers. */
-import { stepForPacket, whyNotStep } from '#engine/cluster/hand/world-view.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { STEP_SLOT_DEFAULT, type TraceStep } from '#kit/trace.ts';
+import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { STEP_SLOT_DEFAULT, type TraceStep } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { AttemptList } from '#view/model/attempt-list.ts';
 import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { votersOf } from '#view/model/voters.ts';
-import { messagesIn } from '#engine/cluster/hand/world-messages.ts';
+import { messagesIn } from '#cluster/by-hand/world-messages.ts';
 import type { CellSubject } from './words.ts';
 
 export interface CellOffer {

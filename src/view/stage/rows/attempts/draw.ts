@@ -1,7 +1,7 @@
 /** Draws one slot of the *Ballots* table as SVG: a column per ballot, and a row per acceptor. */
-import type { Phase } from '#kit/votes/quorum.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import type { AttemptCell } from '#view/model/attempts.ts';
-import { solidOf } from '#picture/value-palette.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import { BOLD, CENTRED, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
 import { drawButton } from '../draw-cell.ts';
 import { emsOf } from '../labels.ts';

@@ -1,7 +1,7 @@
 /** Chooses the slots to unfold, which show a column per ballot, and shares the room among them. Lengths are in px. */
-import { SHARED } from '#engine/cluster/world/attempt-log.ts';
-import { isDecided } from '#engine/cluster/world/credits.ts';
-import type { World } from '#engine/cluster/world/world.ts';
+import { SHARED } from '#cluster/world/attempt-log.ts';
+import { isDecided } from '#cluster/world/credits.ts';
+import type { World } from '#cluster/world/world.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import type { ServerRow } from '#view/model/server-rows.ts';
 import { AttemptBlock, DETAILS, SIGNS_MIN, type Detail } from './block.ts';

@@ -1,9 +1,9 @@
 /** The words of the *Ballots* table: short ones for cells and headings, and sentences for tips and screen readers. */
-import type { LossCause } from '#engine/cluster/events/events.ts';
-import type { Face } from '#kit/face/face.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { Phase } from '#kit/votes/quorum.ts';
-import type { Rank } from '#kit/votes/rank.ts';
+import type { LossCause } from '#cluster/events/events.ts';
+import type { Face } from '#protocols/kit/face/face.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { Phase } from '#protocols/kit/votes/quorum.ts';
+import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { capital } from '#util/format.ts';
 import type { AttemptCell, AttemptFacts, CastVote, PromiseFate } from '#view/model/attempts.ts';
 

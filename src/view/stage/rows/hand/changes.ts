@@ -1,8 +1,8 @@
 /** What the shown step has done to the logs. */
-import type { World } from '#engine/cluster/world/world.ts';
-import type { NodeId } from '#kit/protocol.ts';
-import { sameRank, type Rank } from '#kit/votes/rank.ts';
-import { cellAt, changedCells } from '#engine/cluster/hand/server-logs.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import { cellAt, changedCells } from '#cluster/by-hand/server-logs.ts';
 
 export interface EntryChange {
   readonly node: NodeId;

@@ -1,8 +1,8 @@
 /** What the rows of a replicated log gain By hand: roles at their left, and votes and buttons at their right. In px. */
-import { serverLogs } from '#engine/cluster/hand/server-logs.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import type { ServerLog } from '#kit/log-steps.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
+import { serverLogs } from '#cluster/by-hand/server-logs.ts';
+import type { World } from '#cluster/world/world.ts';
+import type { ServerLog } from '#protocols/kit/log-steps.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { actingServer, answersTo, candidateWord, type PickedServer } from '#view/model/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { clamp } from '../../layout/geometry.ts';

@@ -1,11 +1,11 @@
 /** By hand, the logs are the control. This finds the steps that each of their cells offers. */
-import { handViewOf } from '#engine/cluster/hand/world-view.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import type { TraceStep } from '#kit/trace.ts';
-import { sameRank } from '#kit/votes/rank.ts';
+import { handViewOf } from '#cluster/by-hand/world-view.ts';
+import type { World } from '#cluster/world/world.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import type { TraceStep } from '#protocols/kit/trace.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { isInReach } from '#service/hand/moves.ts';
+import { isInReach } from '#protocols/log-service/hand/moves.ts';
 import { candidateWord, reportOf } from '#view/model/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { serverRows, type ServerRow } from '#view/model/server-rows.ts';

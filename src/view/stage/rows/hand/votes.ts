@@ -1,10 +1,10 @@
 /** The column of votes: how each server has answered the acting leader or candidate. */
-import { handViewOf } from '#engine/cluster/hand/world-view.ts';
-import type { World } from '#engine/cluster/world/world.ts';
-import { inRank } from '#kit/face/face.ts';
-import type { VoteCast } from '#kit/log-steps.ts';
-import { nameOf, type NodeId } from '#kit/protocol.ts';
-import { compareRanks, sameRank } from '#kit/votes/rank.ts';
+import { handViewOf } from '#cluster/by-hand/world-view.ts';
+import type { World } from '#cluster/world/world.ts';
+import { inRank } from '#protocols/kit/face/face.ts';
+import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { candidateWord, reportOf } from '#view/model/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { ProgressFile } from '#electron/main/files/progress-file.ts';
-import type { MainProblem } from '#contract/contract.ts';
-import { legacyProgress, mergeProgress, type ProgressEntry } from '#contract/progress.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
+import { legacyProgress, mergeProgress, type ProgressEntry } from '#features/teaching/window/progress.ts';
 import { refuse, replace } from '#test/support/windows.ts';
 
 let folder: string;

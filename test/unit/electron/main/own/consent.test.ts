@@ -3,20 +3,20 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ClusterService } from '#app/run/cluster-service.ts';
-import { Files } from '#app/files/files.ts';
+import { ClusterService } from '#session/run/cluster-service.ts';
+import { Files } from '#session/files/files.ts';
 import { startFirstRun } from '#electron/main/launch/first-run.ts';
-import { handleRequest } from '#app/handle-request.ts';
+import { handleRequest } from '#entry/window/handle-request.ts';
 import { readOptions } from '#electron/main/launch/options.ts';
 import { commandFor } from '#electron/main/own/command-for.ts';
 import { consentText } from '#electron/main/own/consent-text.ts';
 import { Consents } from '#electron/main/own/consents.ts';
 import { UserPrograms, type Probe, type ProgramDialogs } from '#electron/main/own/user-programs.ts';
-import { requestHandlers } from '#app/requests.ts';
-import { programHeader } from '#engine/cluster/program.ts';
-import { CANCELLED } from '#contract/contract.ts';
+import { requestHandlers } from '#entry/window/requests.ts';
+import { programHeader } from '#cluster/program.ts';
+import { CANCELLED } from '#session/contract/contract.ts';
 import { Refusal } from '#util/refusal.ts';
-import { appInfo, testService } from '#test/unit/app/cluster.ts';
+import { appInfo, testService } from '#test/unit/session/cluster.ts';
 import { POSIX } from '#test/support/system.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
 

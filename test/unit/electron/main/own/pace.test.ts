@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defaultNetwork } from '#engine/network/settings.ts';
+import { defaultNetwork } from '#cluster/network/settings.ts';
 import { paceOf } from '#electron/main/own/pace.ts';
 
 it('a program that is asked to propose gets the network and client of the built-in Paxos', () => {

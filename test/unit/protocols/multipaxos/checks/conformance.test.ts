@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { multipaxosConformance } from '#protocols/multipaxos/checks/conformance.ts';
 import type { LogConformance } from '#protocols/multipaxos/checks/conformance-state.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import type { Ballot } from '#protocols/paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import { NO_OP, type LogCommand, type Member } from '#service/command.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { NO_OP, type LogCommand, type Member } from '#protocols/log-service/command.ts';
 import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import {
@@ -14,7 +14,7 @@ import {
   roundRecord,
   snapshotRecord,
 } from '#protocols/multipaxos/machine/records.ts';
-import type { Saved } from '#kit/protocol.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 import { commandOf } from '#test/support/live-forms.ts';
 
 const [RED, BLUE] = [commandOf(0), commandOf(1)];

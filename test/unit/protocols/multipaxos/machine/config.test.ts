@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 
 const nodes = [1, 2, 3];
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CodecError, Reader, Writer } from '#util/codec.ts';
-import type { Operation } from '#service/operation.ts';
-import { sortOf, textOf } from '#service/command.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
+import { sortOf, textOf } from '#protocols/log-service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 import { ITEMS_MAX, messageKinds } from '#protocols/multipaxos/machine/messages.ts';
 import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';

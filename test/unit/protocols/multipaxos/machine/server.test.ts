@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '#service/operation.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import { QUEUE_MAX } from '#protocols/multipaxos/machine/queue.ts';
-import type { Json } from '#kit/protocol.ts';
+import type { Json } from '#protocols/kit/protocol.ts';
 import { NO_OP, Server, accept, accepted, b, learned, promise, put, sent } from '#test/support/multipaxos-server.ts';
 
 const begin: Operation = { type: 'begin' };

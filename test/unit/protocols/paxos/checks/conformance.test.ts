@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { checks } from '#protocols/paxos-family/conformance/actions.ts';
 import { paxosConformance, type PaxosConformance } from '#protocols/paxos/checks/conformance.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { NO_BALLOT, type Ballot } from '#protocols/paxos-family/ballot.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { PaxosMessage } from '#protocols/paxos/machine/messages.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { roundRecord, slotRecord } from '#protocols/paxos/machine/state.ts';
-import type { Saved } from '#kit/protocol.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 
 function ballotOf(name: string): Ballot {
   const [round, node] = name.split('.').map(Number);

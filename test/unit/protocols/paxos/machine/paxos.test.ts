@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ProtocolError } from '#kit/protocol.ts';
-import type { Effect, Json, Saved } from '#kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
+import type { Effect, Json, Saved } from '#protocols/kit/protocol.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import type { PaxosMessage } from '#protocols/paxos/machine/paxos.ts';
 import { setupOf } from '#test/support/setup.ts';

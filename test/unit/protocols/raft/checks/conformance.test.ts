@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import type { Violation } from '#kit/proofs/checker.ts';
-import type { Saved } from '#kit/protocol.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { Saved } from '#protocols/kit/protocol.ts';
 import { raftConformance } from '#protocols/raft/checks/conformance.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
 import { diskRecord, entryRecord, snapshotRecord, termRecord } from '#protocols/raft/machine/records.ts';
 import { deletionRecord } from '#protocols/log-family/machine/records.ts';
-import { NO_OP, type LogCommand } from '#service/command.ts';
+import { NO_OP, type LogCommand } from '#protocols/log-service/command.ts';
 import { commandOf } from '#test/support/live-forms.ts';
 
 const NODES = [1, 2, 3];

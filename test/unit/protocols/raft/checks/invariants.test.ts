@@ -1,6 +1,6 @@
 /** The check also compares applied entries that are uncommitted, because a wrong commit produces such entries. */
 import { expect, test } from 'vitest';
-import { ENGINE_VERSION } from '#kit/engine.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { raftInvariants } from '#protocols/raft/checks/invariants.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ProtocolError } from '#kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
 
 const nodes = [1, 2, 3];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CodecError, Reader, Writer } from '#util/codec.ts';
 import { ENTRIES_MAX, messageKinds, refusalReasons, type RaftMessage } from '#protocols/raft/machine/messages.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
-import type { LogCommand } from '#service/command.ts';
+import type { LogCommand } from '#protocols/log-service/command.ts';
 
 const members = [
   { node: 1, diskId: 1 },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Disk } from '#engine/cluster/disk/disk.ts';
-import type { Json } from '#kit/protocol.ts';
+import { Disk } from '#cluster/disk/disk.ts';
+import type { Json } from '#protocols/kit/protocol.ts';
 import { ENTRIES_MAX, type RaftMessage } from '#protocols/raft/machine/messages.ts';
 import { raft } from '#protocols/raft/machine/raft.ts';
 import type { RaftSlot } from '#protocols/raft/machine/view.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { search, type SpecSearchOptions } from '#check/spec/search.ts';
-import type { Specification, PackedState } from '#kit/spec/specification.ts';
-import { quorumsOf } from '#kit/spec/quorums.ts';
+import { search, type SpecSearchOptions } from '#features/search/spec/search.ts';
+import type { Specification, PackedState } from '#protocols/kit/spec/specification.ts';
+import { quorumsOf } from '#protocols/kit/spec/quorums.ts';
 import type { RaftScope } from '#protocols/raft/spec/layout.ts';
 import { raftSpecMutants } from '#protocols/raft/spec/mutants.ts';
 import { raftSpec } from '#protocols/raft/spec/raft.ts';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Violation } from '#kit/proofs/checker.ts';
-import { ENGINE_VERSION } from '#kit/engine.ts';
-import type { NodeId, Saved } from '#kit/protocol.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { zabConformance } from '#protocols/zab/checks/conformance.ts';
 import type { Entry, ZabMessage } from '#protocols/zab/machine/messages.ts';
 import { acceptedRecord, diskRecord, currentRecord, entryRecord } from '#protocols/zab/machine/records.ts';
 import { deletionRecord } from '#protocols/log-family/machine/records.ts';
 import { zab } from '#protocols/zab/machine/zab.ts';
-import { NO_OP } from '#service/command.ts';
+import { NO_OP } from '#protocols/log-service/command.ts';
 
 const nodes = [1, 2, 3];
 const entry = (epoch: number, counter: number): Entry => ({ epoch, counter, leader: 3, command: NO_OP });

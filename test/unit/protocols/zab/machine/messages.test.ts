@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CodecError, Reader, Writer } from '#util/codec.ts';
-import { ProtocolError } from '#kit/protocol.ts';
+import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { ENTRIES_MAX, messageKinds, modes, type ZabMessage } from '#protocols/zab/machine/messages.ts';
 import { zab } from '#protocols/zab/machine/zab.ts';
 

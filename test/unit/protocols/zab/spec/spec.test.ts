@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { search } from '#check/spec/search.ts';
-import { quorumsOf } from '#kit/spec/quorums.ts';
+import { search } from '#features/search/spec/search.ts';
+import { quorumsOf } from '#protocols/kit/spec/quorums.ts';
 import type { ZabScope } from '#protocols/zab/spec/layout.ts';
 import { zabSpecMutants } from '#protocols/zab/spec/mutants.ts';
 import { zabSpec } from '#protocols/zab/spec/zab.ts';

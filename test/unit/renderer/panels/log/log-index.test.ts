@@ -11,11 +11,11 @@ import { LogIndex } from '#renderer/panels/log/log-index.ts';
 import { sentenceCache, sentenceParts } from '#renderer/panels/log/sentences.ts';
 import { foldRows } from '#renderer/run/feed.ts';
 import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
-import { logGroups, sentence, type LogRow } from '#contract/index.ts';
-import { createWorld } from '#engine/cluster/world/world.ts';
+import { logGroups, sentence, type LogRow } from '#session/contract/index.ts';
+import { createWorld } from '#cluster/world/world.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#engine/cluster/run.ts';
-import { InlineCluster } from '#simulator/inline.ts';
+import { createHeader } from '#cluster/run.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from '#test/support/past.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { latencyRange } from '#engine/network/faults/latency.ts';
+import { latencyRange } from '#cluster/network/faults/latency.ts';
 import { LATENCY_STOPS, latencyStop, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
 import { pickProposalSender, parseWriteText } from '#renderer/stores/proposal.ts';
-import { completeNetwork } from '#engine/network/settings.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
 import { traced } from '#test/support/traced.ts';
 
 it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Groups } from '#engine/network/topology.ts';
+import type { Groups } from '#cluster/network/topology.ts';
 import {
   fitsBin,
   heldNodes,

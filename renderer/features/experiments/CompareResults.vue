@@ -1,0 +1,137 @@
+<script setup lang="ts">
+/** A comparison's metrics: as a table, by period, over time, or across seeds. The leaders' bars, in the slot, come first. */
+import { computed, ref, useTemplateRef, watch } from 'vue';
+import type { TitledMeasurement } from '#session/contract/index.ts';
+import { useBridge } from '#renderer/run/bridge.ts';
+import UiSegments from '#renderer/components/UiSegments.vue';
+import UiTip from '#renderer/components/UiTip.vue';
+import WithheldNote from '#renderer/components/WithheldNote.vue';
+import { onDemand } from '#renderer/lib/on-demand.ts';
+import ComparePeriods from './ComparePeriods.vue';
+import CompareTable from './CompareTable.vue';
+import { useComparisonNotes } from './notes.ts';
+import { useComparison } from './store.ts';
+import { useAnswer } from './use-answer.ts';
+
+const ServiceChart = onDemand(() => import('#renderer/panels/results/ServiceChart.vue'));
+
+const props = defineProps<{ rows: readonly TitledMeasurement[] }>();
+const bridge = useBridge();
+const comparison = useComparison();
+const notes = useComparisonNotes();
+
+const table = useTemplateRef<{ readonly shown: readonly TitledMeasurement[] }>('table');
+defineExpose({ shown: computed(() => table.value?.shown ?? props.rows) });
+
+const view = ref('table');
+const isFull = ref(false);
+const views = computed(() => [
+  { value: 'table', label: 'Table' },
+  { value: 'periods', label: 'By period' },
+  { value: 'chart', label: 'Over time' },
+  ...(comparison.repeated === null || notes.hidesFuture
+    ? []
+    : [{ value: 'seeds', label: `Median and interquartile range of ${comparison.repeated.seeds} seeds` }]),
+]);
+watch(
+  () => comparison.repeated,
+  (repeated) => (view.value = repeated === null ? 'table' : 'seeds'),
+);
+// The repeats cover the whole run.
+watch([view, () => notes.hidesFuture], ([shown, hides]) => hides && shown === 'seeds' && (view.value = 'table'));
+
+const hasColumns = computed(() => view.value === 'table' || view.value === 'seeds');
+const rowsWhile = (shown: string) => () => (view.value === shown ? props.rows : null);
+const periods = useAnswer(rowsWhile('periods'), () => bridge.request('compare:periods', undefined));
+const charted = useAnswer(rowsWhile('chart'), () => bridge.request('compare:series', undefined));
+const series = computed(() =>
+  comparison.headers.flatMap(({ title }, i) => (charted.value?.[i] ? { title, series: charted.value[i] } : [])),
+);
+</script>
+
+<template>
+  <div class="results flex-wrap" :class="{ full: hasColumns ? isFull : view === 'periods', seeds: view === 'seeds' }">
+    <div class="leaders">
+      <div class="tools flex-wrap"><slot name="faults" /></div>
+      <slot v-if="!notes.withholds && view !== 'periods'" />
+    </div>
+    <WithheldNote v-if="notes.withholds" class="withheld" />
+    <div v-else class="numbers">
+      <div class="tools flex-wrap">
+        <button v-if="hasColumns" type="button" class="button ghost" :aria-pressed="isFull" @click="isFull = !isFull">
+          All columns and notes
+        </button>
+        <UiTip
+          v-if="comparison.info?.hasExpectations"
+          text="To judge the file’s expectations, open a cluster alone, or use synod compare."
+          side="top"
+        >
+          <span class="unjudged small-print" tabindex="0">Expectations are not judged here</span>
+        </UiTip>
+        <p v-if="view === 'seeds' && comparison.isRepeatOutdated" class="outdated">
+          The faults have changed since these repeats.
+        </p>
+        <UiSegments v-model="view" class="which" label="Results" :choices="views" />
+      </div>
+      <div v-if="view === 'chart'" class="chart"><ServiceChart v-if="series.length > 0" :clusters="series" /></div>
+      <ComparePeriods v-else-if="view === 'periods'" :periods="periods ?? []" />
+      <CompareTable
+        v-else
+        ref="table"
+        :rows="rows"
+        :is-full="isFull"
+        :repeated="view === 'seeds' ? comparison.repeated : null"
+      />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.results {
+  gap: 0 var(--space-6);
+}
+
+.leaders {
+  flex: 4 1 440px;
+  min-width: 0;
+}
+
+.numbers {
+  flex: 1 1 480px;
+  min-width: 0;
+}
+
+.results .withheld {
+  flex-basis: 100%;
+  max-width: none;
+  padding-block: var(--space-4);
+}
+
+.seeds .numbers {
+  flex-basis: 680px;
+}
+
+.full .numbers {
+  flex-basis: 100%;
+}
+
+.chart {
+  display: grid;
+  height: 190px;
+}
+
+.which {
+  width: fit-content;
+  margin: 0 0 var(--space-1) auto;
+}
+
+.unjudged {
+  line-height: var(--control);
+}
+
+.outdated {
+  margin-left: auto;
+  color: var(--warn);
+  line-height: var(--control);
+}
+</style>

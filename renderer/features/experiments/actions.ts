@@ -1,0 +1,85 @@
+/** Makes the run's buttons, keys and menu entries for playback, undo and files act on the whole comparison. */
+import { onUnmounted } from 'vue';
+import type { ActionOverride } from '#renderer/stores/cover.ts';
+import { belongsToFocus } from '#renderer/actions/keys.ts';
+import { useUi } from '#renderer/stores/ui.ts';
+import { useComparisonNotes } from './notes.ts';
+import { editText, useComparison } from './store.ts';
+
+/** The actions whose keys the comparison takes. The stage that was touched last gets all others. */
+const FILE_KEYS = ['save', 'save-as', 'open', 'present', 'find'];
+const TIME_KEYS = ['play-pause', 'step', 'step-back', 'go-live', 'undo', 'redo', 'note'];
+
+export function useComparisonActions(): void {
+  const comparison = useComparison();
+  const notes = useComparisonNotes();
+  const ui = useUi();
+
+  const needsSingleRun = (what: string): ActionOverride => ({
+    perform: () =>
+      ui.toast({
+        tone: 'hint',
+        title: `“${what}” needs a single run`,
+        detail: 'Open a cluster alone, with the arrows above its stage.',
+      }),
+  });
+  const undoing = (verb: string, which: 'undo' | 'redo'): ActionOverride => ({
+    title() {
+      const edit = comparison.status?.[which];
+      return edit && (edit.type === 'notes' || !notes.hidesFuture) ? `${verb} ${editText(edit)}` : verb;
+    },
+    isIdle: () => !comparison.status?.[which],
+    perform: () => comparison.undo(which === 'redo'),
+  });
+
+  const actions: Record<string, ActionOverride> = {
+    'play-pause': {
+      title: () => (comparison.playing ? 'Pause' : 'Play'),
+      meaning: 'Starts or pauses virtual time in all clusters.',
+      perform: () => comparison.setPlayback({ playing: !comparison.playing }),
+    },
+    step: { title: 'One event', meaning: 'Runs the next event in any cluster.', perform: () => comparison.step() },
+    'step-back': {
+      meaning: 'Shows all clusters as they were before the last event.',
+      isIdle: () => comparison.at === 0,
+      perform: () => comparison.step('back'),
+    },
+    'go-live': {
+      meaning: 'Leaves the past, and shows all clusters as they are now.',
+      perform: () => comparison.seek(null),
+    },
+    undo: undoing('Undo', 'undo'),
+    redo: undoing('Redo', 'redo'),
+    note: { title: 'Write a note', perform: () => notes.write() },
+    save: { perform: () => comparison.save(false) },
+    'save-as': { perform: () => comparison.save(true) },
+    'save-scenario': { perform: comparison.saveScenario },
+    find: needsSingleRun('Find or do'),
+    'previous-mark': needsSingleRun('Previous mark'),
+    'next-mark': needsSingleRun('Next mark'),
+    fork: needsSingleRun('Fork here'),
+    'step-phase': needsSingleRun('One phase'),
+    'by-hand': needsSingleRun('By hand'),
+    'explore-here': needsSingleRun('Explore from here'),
+  };
+  // Only the view of the clusters has a timeline.
+  const cover = {
+    actions,
+    takesKeysOf: (id: string) => FILE_KEYS.includes(id) || (comparison.showsClusters && TIME_KEYS.includes(id)),
+  };
+
+  /** The key also goes on to the stage, which clears its selection. */
+  function escape(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || event.isComposing || belongsToFocus(event)) return;
+    if (comparison.inspected !== null) comparison.inspected = null;
+    else if (ui.presenting) ui.present(false);
+  }
+
+  ui.cover = cover;
+  window.addEventListener('keydown', escape, true);
+  onUnmounted(() => {
+    // The next comparison may have taken over already.
+    if (ui.cover === cover) ui.cover = null;
+    window.removeEventListener('keydown', escape, true);
+  });
+}

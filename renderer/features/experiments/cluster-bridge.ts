@@ -1,0 +1,52 @@
+/** An IPC bridge for one compared cluster: addresses a run's requests to that cluster, or to the comparison. */
+import type { IpcResult, ComparedCommandResult, SynodBridge, WindowArgument } from '#session/contract/index.ts';
+import type { Frame } from '#cluster/events/frames.ts';
+
+interface ClusterBridgeHost {
+  together(): boolean;
+  acknowledge(cluster: number, frame: number): void;
+  followed(followed: ComparedCommandResult): void;
+  /** Subscribes to a cluster's frames. Returns the function that unsubscribes. */
+  onFrame(cluster: number, listener: (frame: Frame) => void): () => void;
+}
+
+export const NEEDS_SINGLE_RUN = 'open this cluster alone to do that: use the arrow button above its stage';
+
+export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterBridgeHost): SynodBridge {
+  const answer = async (channel: string, argument: unknown): Promise<IpcResult<unknown>> => {
+    switch (channel) {
+      case 'session:command':
+      case 'session:commands': {
+        const [command, ...rest] = [argument].flat() as WindowArgument<'session:commands'>;
+        const gesture = { command: command!, ...(rest.length > 0 && { rest }) };
+        const done = await main.request('compare:command', { cluster, all: host.together(), ...gesture });
+        if (done.ok) host.followed(done.value);
+        return done;
+      }
+      case 'playback:set':
+        return main.request('compare:playback', argument as WindowArgument<'playback:set'>);
+      case 'playback:step':
+        return main.request('compare:step', { which: argument === undefined ? 'next' : 'due' });
+      case 'frame:acknowledge':
+        host.acknowledge(cluster, (argument as WindowArgument<'frame:acknowledge'>).frame);
+        return { ok: true, value: null };
+      case 'session:attach':
+      case 'node:inspect':
+      case 'stage:places':
+      case 'future:ask':
+      case 'future:decision':
+      case 'future:adversary':
+        return main.request(channel, { ...(argument as object), cluster } as WindowArgument<typeof channel>);
+      case 'future:cancel':
+      case 'copy':
+        return main.request(channel, argument as WindowArgument<typeof channel>);
+      default:
+        return { ok: false, error: NEEDS_SINGLE_RUN };
+    }
+  };
+  return {
+    request: (channel, argument) => answer(channel, argument) as never,
+    on: (channel, listener) =>
+      channel === 'frame' ? host.onFrame(cluster, listener as (frame: Frame) => void) : () => {},
+  };
+}

@@ -1,0 +1,7 @@
+import type { Component } from 'vue';
+import { onDemand } from '#renderer/lib/on-demand.ts';
+
+export const otherViews: readonly { readonly id: string; readonly label: string; readonly component: Component }[] = [
+  { id: 'sweep', label: 'Sweep', component: onDemand(() => import('./sweep/SweepView.vue')) },
+  { id: 'atlas', label: 'Atlas', component: onDemand(() => import('./atlas/AtlasView.vue')) },
+];

@@ -1,0 +1,34 @@
+import { FlaskConical, Radar } from '@lucide/vue';
+import type { Action } from '#renderer/actions/action.ts';
+
+const pastText = 'This is the past. Fork here first, or go live.';
+
+export const labActions: readonly Action[] = [
+  {
+    id: 'lab',
+    group: 'Run',
+    title: 'Fuzz and search…',
+    meaning:
+      'Looks for violations in thousands of runs with random faults, or in every order of events of a small cluster.',
+    icon: FlaskConical,
+    chords: ['Mod+E'],
+    perform: ({ lab }) => lab.show(),
+  },
+  {
+    id: 'explore-here',
+    group: 'Run',
+    title: 'Explore from here…',
+    meaning: 'Searches every state that can follow the current state of this run, within limits.',
+    icon: Radar,
+    needs: 'search',
+    chords: ['Mod+Shift+E'],
+    blocked: ({ run }) =>
+      run.locked ??
+      (run.past !== null
+        ? pastText
+        : run.session?.proven.explorableHere === true
+          ? null
+          : `The search cannot start from a run of ${run.protocol.title}.`),
+    perform: ({ lab }) => lab.showHere(),
+  },
+];

@@ -1,0 +1,50 @@
+import { ListChecks, RefreshCw, Square, SquareTerminal } from '@lucide/vue';
+import { PROGRAM } from '#protocols/program/config.ts';
+import type { Action } from '#renderer/actions/action.ts';
+import { hostHas } from '#renderer/lib/host.ts';
+
+const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>
+  run.program === null ? 'This run has no program of yours. Choose one in “New run…”.' : null;
+
+export const programActions: readonly Action[] = [
+  {
+    id: 'new-program-run',
+    group: 'Run',
+    title: 'New run of your program…',
+    meaning: 'Runs your own node, in any language, over Maelstrom’s protocol.',
+    icon: SquareTerminal,
+    offered: () => hostHas('programs'),
+    perform: ({ ui }) => ui.open({ name: 'new-run', protocol: PROGRAM }),
+  },
+  {
+    id: 'rerun-program',
+    group: 'Run',
+    title: 'Rerun the program',
+    meaning: 'Runs your program as it is now, with the same scenario, seed and commands.',
+    icon: RefreshCw,
+    chords: ['F6'],
+    offered: (run) => hostHas('programs') && run.program !== null,
+    blocked: needsProgram,
+    perform: ({ run }) => run.rerunProgram(),
+  },
+  {
+    id: 'test-program',
+    group: 'Run',
+    title: 'Test the program…',
+    meaning: 'Tries your program with partitions, loss and crashes, and explains the first failure.',
+    icon: ListChecks,
+    offered: (run) => hostHas('programs') && run.program !== null,
+    blocked: needsProgram,
+    perform: ({ lab }) => lab.show('test'),
+  },
+  {
+    id: 'stop-program',
+    group: 'Run',
+    title: 'Stop the program',
+    meaning: 'Ends the processes. You can still scrub, replay and save the recording.',
+    icon: Square,
+    offered: (run) => hostHas('programs') && run.isWallClock,
+    blocked: ({ run }) => (run.isRecording ? null : 'No program is being recorded.'),
+    perform: ({ run }) => run.stopProgram(),
+  },
+];

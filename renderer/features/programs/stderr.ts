@@ -1,0 +1,16 @@
+import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+
+export interface NodeStderrLine {
+  readonly node: NodeId;
+  /** Virtual time, µs. */
+  readonly at: number;
+  readonly text: string;
+}
+
+/** Matches ANSI escape sequences for colours and cursor movement. */
+const ESCAPES = /\p{Cc}(?<!\s)\[[\d;?]*[A-Za-z]/gu;
+
+export function stderrOf(node: NodeId, inspection: NodeInspection | null): NodeStderrLine[] {
+  return (inspection?.stderr ?? []).map(({ at, text }) => ({ node, at, text: text.replace(ESCAPES, '') }));
+}

@@ -1,0 +1,170 @@
+/**
+ * The store of the open lesson. The main process runs it; the window requests a re-evaluation whenever the run changes.
+ */
+import { defineStore } from 'pinia';
+import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import type { Diagnosis, LessonView, WindowArgument } from '#session/contract/index.ts';
+import { useBridge } from '#renderer/run/bridge.ts';
+import { useFuture } from '#renderer/stores/future.ts';
+import { useProgress } from './progress.ts';
+import { useRun } from '#renderer/stores/run.ts';
+
+/** The delay from a change of the run to the re-evaluation, wall ms, when paused and when playing. */
+const LOOK_MS = 30;
+const LOOK_PLAYING_MS = 250;
+/** A new seed is short enough to write on a board. */
+const SEEDS = 100_000;
+
+export const newPracticeSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0]! % SEEDS;
+
+export const useLesson = defineStore('lesson', () => {
+  const run = useRun();
+  const bridge = useBridge();
+  const progress = useProgress();
+  const view = shallowRef<LessonView | null>(null);
+  const shown = computed(() => view.value !== null && view.value.phase !== 'away');
+  const isPredicting = computed(() => view.value?.kind === 'predict' && view.value.phase === 'task');
+  /** A question's run is on the stage before its card is. */
+  const isNearingQuestion = shallowRef(false);
+  const busy = shallowRef(false);
+  /** A finished set's diagnosis, while it is shown in place of the step. */
+  const result = shallowRef<Diagnosis | null>(null);
+  /** Whether the open set had saved progress that belongs to other questions. */
+  const isRedrawn = shallowRef(false);
+  useFuture().askWhile(() => (isPredicting.value && result.value === null) || isNearingQuestion.value);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** @param name a lesson or challenge; by default the first lesson */
+  async function open(name?: string): Promise<boolean> {
+    return run.switchRun('Open the exercise', bridge.request('learn:open', name === undefined ? {} : { name }));
+  }
+
+  /** @param step from 0 */
+  async function openAt(name: string, step: number): Promise<boolean> {
+    progress.keep(name, { step, finished: false });
+    return open(name);
+  }
+
+  async function practise(protocol: string, seed: number, focus?: string): Promise<boolean> {
+    // A set begins with a question. The first view of it ends this state.
+    isNearingQuestion.value = true;
+    const isOpen = await run.switchRun(
+      'Draw the practice set',
+      bridge.request('practice:open', { protocol, seed, ...(focus !== undefined && { focus }) }),
+    );
+    if (!isOpen) isNearingQuestion.value = false;
+    return isOpen;
+  }
+
+  /** Ignores calls while busy, because a second click would apply to the next step. */
+  async function act(action: WindowArgument<'lesson:act'>, outline = view.value?.outline): Promise<void> {
+    if (busy.value) return;
+    busy.value = true;
+    if (action.type === 'go' || action.type === 'show' || action.type === 'rewind') {
+      run.goLive(true);
+      // A lesson's steps need time to pass.
+      if (run.liveWorld()?.byHand) await bridge.request('session:command', { type: 'by-hand', on: false });
+    }
+    isNearingQuestion.value = action.type === 'go' && outline?.[action.step]?.isQuestion === true;
+    const answer = await run.withErrorToast('Continue the lesson', bridge.request('lesson:act', action));
+    busy.value = isNearingQuestion.value = false;
+    if (answer.ok) setView(answer.value);
+  }
+
+  async function showResult(id = view.value!.id): Promise<void> {
+    const picks = [...(progress.of(id).picks ?? [])];
+    const answer = await run.withErrorToast('Show the result', bridge.request('practice:diagnose', { picks }));
+    if (answer.ok) result.value = answer.value;
+  }
+
+  /** Goes to a step, from 0. A practice question that was answered shows its first answer and the explanation. */
+  async function review(step: number): Promise<void> {
+    await act({ type: 'go', step });
+    const now = view.value;
+    const guess = now?.practice && now.index === step ? progress.of(now.id).picks?.[step] : undefined;
+    if (guess !== undefined && isPredicting.value) await act({ type: 'show', ...(guess !== null && { guess }) });
+    result.value = null;
+  }
+
+  async function startAgain(): Promise<void> {
+    progress.clearAnswers(view.value!.id);
+    await review(0);
+  }
+
+  /** Returns the step at which to continue a lesson that was just opened. */
+  function resume({ id, outline, practice }: LessonView): number {
+    const { checksum, step, picks = [], hasResult } = progress.of(id);
+    const isOther = practice !== null && checksum !== practice.checksum;
+    result.value = null;
+    isRedrawn.value = isOther && (step > 0 || picks.length > 0);
+    if (isOther) progress.keep(id, { step: 0, finished: false, checksum: practice.checksum });
+    else if (hasResult === true) void showResult(id);
+    return progress.stepIn(id, outline);
+  }
+
+  function keepPlace({ id, index, count, phase, guess, outline, practice }: LessonView): void {
+    const finished = phase === 'done' && index === count - 1;
+    const place = finished ? { step: 0, finished } : { step: index, key: outline[index]!.key, finished };
+    if (practice === null) return progress.keep(id, place);
+    const picks = [...(progress.of(id).picks ?? [])];
+    if (phase !== 'task') while (picks.length <= index) picks.push(picks.length === index ? guess : null);
+    if (picks.length > 0) isRedrawn.value = false;
+    progress.keep(id, { ...place, checksum: practice.checksum, picks, hasResult: picks.length === count });
+  }
+
+  async function evaluate(): Promise<void> {
+    // A lesson may be about to open, and needs its saved place.
+    if (!shown.value) await progress.load();
+    // A failure is harmless: the run was replaced, and the new run triggers another request.
+    const answer = await bridge.request('lesson:act', { type: 'look' });
+    // The reply describes the step that is being left. Showing it would also overwrite the saved place.
+    if (busy.value) return;
+    isNearingQuestion.value = false;
+    if (answer.ok) setView(answer.value);
+  }
+
+  function setView(next: LessonView | null): void {
+    const before = view.value;
+    if (JSON.stringify(next) === JSON.stringify(before) || (before === null && next?.phase === 'away')) return;
+    const kept = next?.isNew === true ? resume(next) : 0;
+    if (kept > 0) return void act({ type: 'go', step: kept }, next!.outline);
+    view.value = next;
+    run.askedTypes = next?.askedTypes ?? [];
+    if (next === null || next.phase === 'away') return;
+    keepPlace(next);
+    // Pause explicitly when the step is done: a fast run can reach the step's end before any frame has confirmed that
+    // it is playing.
+    if (
+      before?.phase !== 'done' &&
+      next.phase === 'done' &&
+      next.kind !== 'goal' &&
+      next.drift === 'none' &&
+      run.playing
+    )
+      void run.setPlayback({ playing: false });
+  }
+
+  function scheduleEvaluation(): void {
+    timer ??= setTimeout(
+      () => {
+        timer = undefined;
+        void evaluate();
+      },
+      run.playing ? LOOK_PLAYING_MS : LOOK_MS,
+    );
+  }
+
+  // A lesson may have been opened from outside the window, so check any run that has a title.
+  watch(
+    () => run.session?.run,
+    () => (shown.value || run.session?.title) && void evaluate(),
+    { immediate: true },
+  );
+  watch(
+    () => shown.value && [run.changes, run.liveSeq, run.frameNow, run.playing],
+    (changed) => changed && scheduleEvaluation(),
+  );
+  onScopeDispose(() => clearTimeout(timer));
+
+  return { view, shown, busy, result, isRedrawn, open, openAt, practise, act, showResult, review, startAgain };
+});

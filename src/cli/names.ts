@@ -1,7 +1,0 @@
-import type { RunHeader } from '#engine/cluster/run.ts';
-import { followNames } from '#util/names.ts';
-
-/** From now on, the command calls the servers by this run's names. Output for programs keeps their IDs, as released. */
-export function followRunNames({ names }: Pick<RunHeader, 'names'>, isForPrograms: boolean): void {
-  followNames(() => (isForPrograms ? undefined : names));
-}

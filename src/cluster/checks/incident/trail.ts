@@ -1,0 +1,90 @@
+/** Records what a client history lacks to explain a failure: which server gave each reply, the faults and the leaders. */
+import type { RunEvent } from '#cluster/events/events.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '../linearizability/faults.ts';
+import { CALLS_MAX } from '../linearizability/history.ts';
+import { secondsText, type IncidentStep } from './incident.ts';
+
+/** Limits the memory of an endless run, whose history is cut off as well. */
+const KEPT_MAX = 2 * CALLS_MAX;
+const STEPS_MAX = 5;
+
+type Change = FaultEvent | Extract<RunEvent, { type: 'lead' }>;
+
+export class Trail {
+  /** The sender of each packet to a client. */
+  readonly #senders = new Map<number, NodeId>();
+  readonly #repliers = new Map<number, NodeId>();
+  #lastSender: NodeId | undefined;
+  #changes: Change[] = [];
+
+  take(event: RunEvent): void {
+    if (this.#senders.size + this.#changes.length >= KEPT_MAX) return;
+    if (event.type === 'send' && isClient(event.to)) this.#senders.set(event.packet, event.node);
+    else if (event.type === 'duplicate' && this.#senders.has(event.of))
+      this.#senders.set(event.packet, this.#senders.get(event.of)!);
+    else if (event.type === 'deliver') this.#lastSender = this.#senders.get(event.packet);
+    else if (event.type === 'return' && this.#lastSender !== undefined) this.#repliers.set(event.seq, this.#lastSender);
+    else if (isFaultEvent(event) || event.type === 'lead') this.#changes.push(event);
+  }
+
+  /** Discards the changes from event `seq` on. Later packets and replies overwrite their old entries. */
+  forget(seq: number): void {
+    this.#changes = this.#changes.filter((event) => event.seq < seq);
+  }
+
+  /** The server whose packet caused the `return` event `seq`. */
+  replier(seq: number): NodeId | undefined {
+    return this.#repliers.get(seq);
+  }
+
+  /** When the last crash, cut or node fault before event `seq` ended, µs: 0 without any, Infinity if one is active. */
+  healedAt(seq: number): number {
+    return this.#faults(seq).reduce((latest, { to }) => Math.max(latest, to ?? Infinity), 0);
+  }
+
+  /** Tells the latest restarts, new leaders and other faults from time `from` (µs) up to event `seq`. */
+  stepsBetween(from: number, seq: number): IncidentStep[] {
+    const recent = this.#changes.filter((event) => event.at >= from && event.seq < seq);
+    const faults = this.#faults(seq).flatMap((span) => {
+      if ((span.to ?? Infinity) <= Math.max(from, span.from) || (span.kind === 'down' && span.to !== null)) return [];
+      return [stepOfSpan(span)];
+    });
+    const leaders = recent.flatMap((event) =>
+      event.type === 'lead' && event.on ? [stepOf(event, `${nameOf(event.node)} became leader`)] : [],
+    );
+    // Restarts are kept first, because they explain the most.
+    const kept = [...faults, ...leaders.slice(-2), ...restartsIn(recent).slice(-3)].slice(-STEPS_MAX);
+    return kept.sort((a, b) => a.seq - b.seq);
+  }
+
+  #faults(seq: number) {
+    return faultsOf(this.#changes.filter((event) => event.seq < seq).filter(isFaultEvent), Infinity);
+  }
+}
+
+export function spanText(from: number, to: number | null, what: string): string {
+  return `From ${secondsText(from)} ${to === null ? 'on' : `to ${secondsText(to)}`}: ${what}.`;
+}
+
+export function stepOfSpan({ seq, from, to, kind, text }: FaultSpan): IncidentStep {
+  return { seq, at: from, text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text) };
+}
+
+function stepOf({ seq, at }: RunEvent, what: string): IncidentStep {
+  return { seq, at, text: `${what} at ${secondsText(at)}.` };
+}
+
+export function restartsIn(changes: readonly Change[]): IncidentStep[] {
+  const together = new Map<string, Extract<Change, { type: 'start' }>[]>();
+  for (const event of changes) {
+    if (event.type !== 'start' || event.disk === 'new') continue;
+    const key = `${event.at} ${event.disk}`;
+    together.set(key, [...(together.get(key) ?? []), event]);
+  }
+  return [...together.values()].map((starts) => {
+    const { disk } = starts[0]!;
+    const how = disk === 'kept' ? '' : ` with ${disk === 'erased' ? 'an erased' : 'a damaged'} disk`;
+    return stepOf(starts[0]!, `${starts.map(({ node }) => nameOf(node)).join(', ')} restarted${how}`);
+  });
+}

@@ -1,0 +1,36 @@
+import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
+import type { PartialOrder, LinearizabilityVerdict } from './check.ts';
+import type { Call } from './history.ts';
+
+const NAMED_MAX = 8;
+
+export function verdictText(verdict: LinearizabilityVerdict): string {
+  switch (verdict.type) {
+    case 'linearizable':
+      return 'Linearizable: one order explains every answer';
+    case 'violation':
+      return 'Not linearizable: no order explains every answer';
+    case 'unknown':
+      return `Not known: the search gave up after ${countOf(verdict.states, 'state')}`;
+  }
+}
+
+/** Formats a dead end: `c2 get x: 1, from 5 to 6 fits nowhere; after 2 operations …`. */
+export function failureText(calls: readonly Call[], { order, blocked, answer }: PartialOrder): string {
+  return `${callText(calls[blocked]!)} fits nowhere; after ${countOf(order.length, 'operation')} in this order it would be answered ${describeResult(answer)}`;
+}
+
+/** Formats an operation with its answer: `c2 get x: 1, from 5 to 6`. */
+export function callText({ client, operation, result, invoked, returned, written }: Call): string {
+  const [from, to] = [written?.invoked ?? invoked, written?.returned ?? returned];
+  const answer = result === null ? `no answer, from ${from} on` : `${describeResult(result)}, from ${from} to ${to}`;
+  return `${client}  ${describeOperation(operation)}: ${answer}`;
+}
+
+export function objectsText(objects: readonly string[]): string {
+  return objects.length > NAMED_MAX ? `${objects.length} objects` : objects.join(', ');
+}
+
+export function countOf(many: number, what: string): string {
+  return `${many} ${what}${many === 1 ? '' : 's'}`;
+}

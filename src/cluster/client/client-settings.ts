@@ -1,0 +1,24 @@
+import * as z from 'zod';
+import { NODES_MAX, type NodeId } from '#protocols/kit/actors.ts';
+
+const serverSchema: z.ZodType<NodeId> = z.int().min(1).max(NODES_MAX);
+
+export function clientSchemaWith(server: z.ZodType<NodeId>) {
+  return z.strictObject({
+    enabled: z.boolean(),
+    /** Mean time between proposals, µs. Gaps are uniform from 0.5 to 1.5 times this. */
+    interval: z.int().min(1000).max(600_000_000),
+    /** The proposers to ask, round-robin; empty for all. */
+    proposers: z.array(server).max(NODES_MAX),
+    /** Never repeats a value, and asks every island soon after a split. Absent means off, as before engine 10. */
+    demo: z.boolean().optional(),
+  });
+}
+
+export const clientSchema = clientSchemaWith(serverSchema);
+export type ClientSettings = z.infer<typeof clientSchema>;
+
+/** The engine that added each later setting. These are optional and have no default, so older runs lack them. */
+export const clientAdditions = { demo: { since: 10 } };
+
+export const clientDefaults: ClientSettings = { enabled: true, interval: 5_000_000, proposers: [] };

@@ -1,0 +1,187 @@
+import * as z from 'zod';
+import { listText } from '#protocols/kit/face/listing.ts';
+import { validNamesText } from '#util/listed.ts';
+
+interface SchemaProblem {
+  readonly path: readonly PropertyKey[];
+  readonly message: string;
+  /** The position to report: like `path`, but including the key of an unknown field. */
+  readonly at: readonly PropertyKey[];
+}
+
+interface JsonSchemaNode {
+  readonly type?: string;
+  readonly description?: string;
+  readonly const?: unknown;
+  readonly enum?: readonly unknown[];
+  readonly minimum?: number;
+  readonly maximum?: number;
+  readonly minLength?: number;
+  readonly maxLength?: number;
+  readonly minItems?: number;
+  readonly maxItems?: number;
+  readonly items?: JsonSchemaNode;
+  readonly properties?: { readonly [key: string]: JsonSchemaNode };
+  readonly additionalProperties?: JsonSchemaNode | boolean;
+  readonly anyOf?: readonly JsonSchemaNode[];
+  readonly oneOf?: readonly JsonSchemaNode[];
+  readonly allOf?: readonly JsonSchemaNode[];
+}
+
+export function schemaProblems(schema: z.ZodType, given: unknown, error: z.ZodError): SchemaProblem[] {
+  const shape = jsonSchemaOf(schema);
+  return error.issues.map(innermost).map((issue) => ({
+    path: issue.path,
+    message: sentenceOf(shape, given, issue),
+    at: issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path,
+  }));
+}
+
+/** If a value has the type of just one option of a union, the problem lies inside that option. */
+function innermost(issue: z.core.$ZodIssue): z.core.$ZodIssue {
+  if (issue.code !== 'invalid_union') return issue;
+  const [inner, other] = issue.errors.flatMap((issues) => issues.find(({ path }) => path.length > 0) ?? []);
+  return inner === undefined || other !== undefined ? issue : { ...inner, path: [...issue.path, ...inner.path] };
+}
+
+/** Cached, because a file can have many errors. */
+const jsonSchemaCache = new WeakMap<z.ZodType, JsonSchemaNode>();
+
+function jsonSchemaOf(schema: z.ZodType): JsonSchemaNode {
+  const known = jsonSchemaCache.get(schema);
+  if (known !== undefined) return known;
+  // Custom checks have no JSON Schema; `any` still converts the rest.
+  const shape = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as JsonSchemaNode;
+  jsonSchemaCache.set(schema, shape);
+  return shape;
+}
+
+/** Formats a path as `commands[2].node`, or returns `fallback` for the root. */
+export function fieldText(path: readonly PropertyKey[], fallback = ''): string {
+  let text = '';
+  for (const key of path) text += typeof key === 'number' ? `[${key}]` : `${text === '' ? '' : '.'}${String(key)}`;
+  return text === '' ? fallback : text;
+}
+
+export function problemText(problem: Pick<SchemaProblem, 'path' | 'message'>, fallback = ''): string {
+  const field = fieldText(problem.path, fallback);
+  return field === '' ? problem.message : `${field}: ${problem.message}`;
+}
+
+function sentenceOf(shape: JsonSchemaNode, given: unknown, issue: z.core.$ZodIssue): string {
+  if (issue.code === 'custom') return issue.message;
+  const found = valueAt(given, issue.path);
+  const shapes = schemasAt([shape], given, issue.path);
+  if (issue.code === 'unrecognized_keys') {
+    const known = [...new Set(shapes.flatMap((option) => Object.keys(option.properties ?? {})))];
+    const names = namesText(issue.keys);
+    return `there is no field ${names} here; there are ${validNamesText(known, String(issue.keys[0]))}`;
+  }
+  if (issue.code === 'invalid_type' && issue.expected === 'undefined') return `must be left out, not ${shown(found)}`;
+  const words = [...new Set(shapes.flatMap((option) => option.const ?? []))].map(String);
+  const expectations =
+    words.length > 1
+      ? [`one of ${validNamesText(words, typeof found === 'object' ? '' : String(found))}`]
+      : shapes.map(expectation);
+  const expected = [...new Set(expectations.filter((text) => text !== ''))].join(', or ');
+  if (expected === '') return found === undefined ? 'is missing' : issue.message;
+  return found === undefined ? `is missing: must be ${expected}` : `must be ${expected}, not ${shown(found)}`;
+}
+
+function namesText(keys: readonly string[]): string {
+  const more = keys.length - NAMED_MAX;
+  const names = [...keys.slice(0, NAMED_MAX).map(shown), ...(more > 0 ? [`${more} more`] : [])];
+  return listText(names);
+}
+
+function schemasAt(shapes: readonly JsonSchemaNode[], given: unknown, path: readonly PropertyKey[]): JsonSchemaNode[] {
+  const options = shapes.flatMap(optionsOf);
+  const [key, ...rest] = path;
+  if (key === undefined) {
+    const fitting = options.filter((option) => fits(option, given));
+    return fitting.length > 0 ? fitting : options;
+  }
+  const inner = typeof given === 'object' && given !== null ? (given as Record<PropertyKey, unknown>)[key] : undefined;
+  const next = membersOf(
+    options.filter((option) => fits(option, given)),
+    key,
+  );
+  // If no option fits, the discriminator itself may be the invalid value.
+  return schemasAt(next.length > 0 || rest.length > 0 ? next : membersOf(options, key), inner, rest);
+}
+
+function membersOf(shapes: readonly JsonSchemaNode[], key: PropertyKey): JsonSchemaNode[] {
+  return shapes.map((shape) => memberOf(shape, key)).filter((member) => member !== null);
+}
+
+function optionsOf(shape: JsonSchemaNode): JsonSchemaNode[] {
+  const options = shape.anyOf ?? shape.oneOf ?? shape.allOf;
+  if (options === undefined || shape.description !== undefined) return [shape];
+  return options.flatMap(optionsOf);
+}
+
+function fits(shape: JsonSchemaNode, given: unknown): boolean {
+  if (shape.properties === undefined || typeof given !== 'object' || given === null) return true;
+  return Object.entries(shape.properties).every(
+    ([key, member]) => member.const === undefined || member.const === (given as Record<string, unknown>)[key],
+  );
+}
+
+function memberOf(shape: JsonSchemaNode, key: PropertyKey): JsonSchemaNode | null {
+  if (typeof key === 'number') return shape.items ?? shape.anyOf?.find(({ items }) => items)?.items ?? null;
+  const name = String(key);
+  if (shape.properties !== undefined && Object.hasOwn(shape.properties, name)) return shape.properties[name]!;
+  return typeof shape.additionalProperties === 'object' ? shape.additionalProperties : null;
+}
+
+function expectation(shape: JsonSchemaNode): string {
+  if (shape.description !== undefined) return shape.description;
+  if (shape.const !== undefined) return shown(shape.const);
+  if (shape.enum !== undefined) return `one of ${shape.enum.map(String).join(', ')}`;
+  switch (shape.type) {
+    case 'integer':
+      return `a whole number${rangeText(shape.minimum, shape.maximum, '')}`;
+    case 'number':
+      return `a number${rangeText(shape.minimum, shape.maximum, '')}`;
+    case 'string':
+      return `text${rangeText(shape.minLength, shape.maxLength, ' characters')}`;
+    case 'array':
+      return `a list${rangeText(shape.minItems, shape.maxItems, ' entries')}`;
+    case 'object':
+      return 'an object with fields';
+    case 'boolean':
+      return 'true or false';
+    case 'null':
+      return 'nothing';
+    default:
+      return '';
+  }
+}
+
+function rangeText(min: number | undefined, max: number | undefined, unit: string): string {
+  const low = min === undefined || min <= Number.MIN_SAFE_INTEGER ? null : min;
+  const high = max === undefined || max >= Number.MAX_SAFE_INTEGER ? null : max;
+  if (low !== null && high !== null) return ` ${unit === '' ? 'from' : 'of'} ${low} to ${high}${unit}`;
+  if (low !== null) return `${unit === '' ? '' : ' of'} at least ${low}${unit}`;
+  return high === null ? '' : `${unit === '' ? '' : ' of'} at most ${high}${unit}`;
+}
+
+function valueAt(given: unknown, path: readonly PropertyKey[]): unknown {
+  let value = given;
+  for (const key of path) {
+    if (typeof value !== 'object' || value === null) return undefined;
+    value = (value as Record<PropertyKey, unknown>)[key];
+  }
+  return value;
+}
+
+const SHOWN_LENGTH_MAX = 60;
+const NAMED_MAX = 3;
+
+function shown(value: unknown): string {
+  if (typeof value === 'number') return String(value);
+  if (Array.isArray(value)) return `a list of ${value.length}`;
+  if (typeof value === 'object' && value !== null) return 'an object';
+  const text = typeof value === 'string' ? JSON.stringify(value.slice(0, 2 * SHOWN_LENGTH_MAX)) : String(value);
+  return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
+}

@@ -1,0 +1,148 @@
+/** The words for faults and other interventions, from a full sentence down to a label. */
+import { plainText } from '#protocols/kit/plain-text.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { latencyText } from '#util/format.ts';
+import { usesReleasedWording } from '#util/released-wording.ts';
+import { serversAmong, type Bridge } from '../network/bridges.ts';
+import { nodeFaultNamed } from '../network/faults/conditions.ts';
+import type { Direction } from '../network/topology.ts';
+import type { DiskAtStart, RunEvent } from './events.ts';
+
+type EventOf<Type> = Extract<RunEvent, { type: Type }>;
+type Fault = EventOf<'start' | 'crash' | 'partition' | 'cut' | 'mend' | 'fault' | 'hold' | 'network' | 'link'>;
+type Intervention =
+  | Fault
+  | EventOf<'added' | 'removed' | 'powerCut' | 'stopping' | 'byHand' | 'client' | 'configure' | 'tcpEnded'>;
+
+export const diskTexts: Readonly<Record<DiskAtStart, string>> = {
+  new: 'with a new disk',
+  kept: 'with its disk intact',
+  'last-lost': 'without its last save: unsafe',
+  'last-torn': 'with its last save torn: unsafe',
+  erased: 'with an erased disk: unsafe',
+};
+
+/** What happened to a node, in the fewest words. Screen readers hear these, too. */
+export const nodeChanges = {
+  added: (node: NodeId) => `${nameOf(node)} was added`,
+  removed: (node: NodeId) => `${nameOf(node)} was removed`,
+  restarted: (node: NodeId) => `${nameOf(node)} restarted`,
+  stopped: (node: NodeId) => `${nameOf(node)} stopped`,
+  crashed: (node: NodeId, error = '') => `${nameOf(node)} crashed${error === '' ? '' : `: ${errorText(error)}`}`,
+} as const;
+
+/** The error of a full disk lists its records. Any other may be a program's own text. */
+export function errorText(error: string): string {
+  return error.endsWith(' could not be saved') ? plainText(error) : error;
+}
+
+/** The sentence of the log: `n2 restarted with its disk intact`. */
+export function faultSentence(event: Intervention): string {
+  switch (event.type) {
+    case 'start':
+      return `${nameOf(event.node)} ${event.disk === 'new' ? 'started' : `restarted ${diskTexts[event.disk]}`}`;
+    case 'added':
+    case 'removed':
+      return nodeChanges[event.type](event.node);
+    case 'powerCut':
+      return `${nameOf(event.node)} lost power`;
+    case 'stopping':
+      return `${nameOf(event.node)} began to shut down`;
+    case 'crash':
+      if (event.point === 'orderly') return nodeChanges.stopped(event.node);
+      return event.error === ''
+        ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
+        : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
+    case 'partition':
+      if (event.groups.length === 1)
+        return usesReleasedWording() ? 'the network is whole again' : 'the partition ended';
+      return `the network is partitioned: ${event.groups.map((group) => nodeList(group)).join(' | ')}`;
+    case 'network':
+      return 'the network was changed';
+    case 'link':
+      return event.settings === null
+        ? `the link ${directionText(event)} was reset to the network settings`
+        : `the link ${directionText(event)} was changed`;
+    case 'cut':
+      return `cut: ${linkList(event.links)}`;
+    case 'mend':
+      return `${usesReleasedWording() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
+    case 'fault':
+      return `${nameOf(event.node)} ${nodeFaultNamed(event.fault)?.describe(event.settings) ?? `has the fault ${event.fault}`}`;
+    case 'hold':
+      return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
+    case 'byHand':
+      return event.on ? 'By hand: time stands still, and every message waits' : 'the cluster runs by itself again';
+    case 'client':
+      return event.settings.enabled
+        ? `the client proposes about every ${latencyText(event.settings.interval)}`
+        : 'the client stopped proposing';
+    case 'configure':
+      return 'the protocol was reconfigured';
+    case 'tcpEnded':
+      return 'the network no longer uses TCP';
+  }
+}
+
+/** The sentence without its details, for a mark on the timeline: `n2 restarted`. */
+export function briefFaultSentence(event: Intervention): string {
+  switch (event.type) {
+    case 'start':
+      return nodeChanges.restarted(event.node);
+    case 'crash':
+      return event.point === 'orderly' ? nodeChanges.stopped(event.node) : nodeChanges.crashed(event.node, event.error);
+    case 'partition':
+      return event.groups.length > 1
+        ? `the network is partitioned into ${event.groups.length} groups`
+        : faultSentence(event);
+    case 'cut':
+    case 'mend': {
+      const { length } = event.links;
+      return `${length === 1 ? 'one link direction was' : `${length} link directions were`} ${event.type === 'cut' ? 'cut' : 'healed'}`;
+    }
+    default:
+      return faultSentence(event);
+  }
+}
+
+/** A label on an axis of time: `n2 restarts`. */
+export function faultLabel(event: EventOf<'crash' | 'start' | 'partition' | 'cut' | 'mend'>): string {
+  switch (event.type) {
+    case 'crash':
+      return `${nameOf(event.node)} down`;
+    case 'start':
+      return `${nameOf(event.node)} restarts`;
+    case 'partition':
+      return event.groups.length === 1 ? 'healed' : faultState(event);
+    case 'cut':
+      return 'links cut';
+    case 'mend':
+      return 'healed';
+  }
+}
+
+/** The state that a fault begins, for a span of time: `n2 is down`. */
+export function faultState(event: EventOf<'crash' | 'partition' | 'fault'>): string {
+  if (event.type === 'crash') return `${nameOf(event.node)} is down`;
+  return event.type === 'fault'
+    ? faultSentence(event)
+    : event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
+}
+
+export function bridgeText({ shared }: Bridge): string {
+  const servers = serversAmong(shared);
+  return `${nodeList(servers)} ${servers.length === 1 ? 'is' : 'are'} a bridge`;
+}
+
+export function directionText({ from, to }: Direction): string {
+  return `${nameOf(from)} → ${nameOf(to)}`;
+}
+
+export function linkList(links: readonly Direction[]): string {
+  const has = (a: NodeId, b: NodeId): boolean => links.some(({ from, to }) => from === a && to === b);
+  return links
+    .filter(({ from, to }) => from < to || !has(to, from))
+    .map(({ from, to }) => `${nameOf(from)} ${has(to, from) ? '↔' : '→'} ${nameOf(to)}`)
+    .join(', ');
+}

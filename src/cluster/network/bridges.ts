@@ -1,0 +1,103 @@
+/**
+ * Finds the cuts that amount to a bridge: two sides that reach each other only by way of shared nodes. The stage draws
+ * a bridge as two islands that overlap, so a list of *islands*, unlike a partition, can have a node twice.
+ */
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import { directionKey, directionsWhere, linkedGroups, type Direction, type Groups } from './topology.ts';
+
+/** What closes links: the partition, and the cut directions by `directionKey`. */
+export interface Topology {
+  readonly groups: Groups;
+  readonly cuts: ReadonlySet<number>;
+}
+
+/** Each list is ascending, and has at least one server. */
+export interface Bridge {
+  readonly sides: readonly [readonly NodeId[], readonly NodeId[]];
+  readonly shared: readonly NodeId[];
+}
+
+/** Returns the topology after a partition, or after directions were cut or healed. */
+export function topologyAfter(
+  { groups, cuts }: Topology,
+  change:
+    | { readonly type: 'partition'; readonly groups: Groups }
+    | { readonly type: 'cut' | 'mend'; readonly links: readonly Direction[] },
+): Topology {
+  if (change.type === 'partition') return { groups: change.groups, cuts };
+  const next = new Set(cuts);
+  for (const { from, to } of change.links) next[change.type === 'cut' ? 'add' : 'delete'](directionKey(from, to));
+  return { groups, cuts: next };
+}
+
+export function bridgesOf({ groups, cuts }: Topology): Bridge[] {
+  return cuts.size === 0 ? [] : groups.flatMap((group) => bridgeIn(group, cuts) ?? []);
+}
+
+function bridgeIn(group: readonly NodeId[], cuts: Topology['cuts']): Bridge | null {
+  const isCut = (from: NodeId, to: NodeId): boolean => cuts.has(directionKey(from, to));
+  const servers = group.filter((node) => !isClient(node));
+  const others = servers.filter((node) => servers.some((other) => isCut(node, other) || isCut(other, node)));
+  // Where most servers reach everyone, a few cut links are the better picture.
+  if (others.length === servers.length || 2 * others.length <= servers.length) return null;
+  const parts = linkedGroups(others, (from, to) => !isCut(from, to));
+  if (parts.length !== 2) return null;
+  const lacks = (node: NodeId, side: number): boolean =>
+    parts[side]!.every((other) => isCut(node, other) && isCut(other, node));
+  const sideOf = (side: number): NodeId[] =>
+    group.filter((node) =>
+      isClient(node) ? lacks(node, 1 - side) && !lacks(node, side) : parts[side]!.includes(node),
+    );
+  const sides = [sideOf(0), sideOf(1)] as const;
+  return { sides, shared: group.filter((node) => !sides.some((side) => side.includes(node))) };
+}
+
+/** Returns the islands to draw: the partition's groups, with two that overlap in place of each bridge. */
+export function shownIslands(topology: Topology): Groups {
+  const bridges = bridgesOf(topology);
+  if (bridges.length === 0) return topology.groups;
+  return tidyIslands(
+    topology.groups.flatMap((group) => {
+      const bridge = bridges.find(({ shared }) => group.includes(shared[0]!));
+      return bridge?.sides.map((side) => [...side, ...bridge.shared]) ?? [group];
+    }),
+  );
+}
+
+/** Sorts islands, and leaves out those that lie within another. */
+export function tidyIslands(islands: Groups): Groups {
+  const isWithin = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.every((node) => b.includes(node));
+  return islands
+    .filter((a, i) => !islands.some((b, j) => j !== i && isWithin(a, b) && (j < i || a.length < b.length)))
+    .map((nodes) => nodes.toSorted((a, b) => a - b))
+    .sort((a, b) => a.reduce((order, node, i) => order || node - b[i]!, 0));
+}
+
+/** Returns the other island that shares nodes with this one. */
+export function partnerOf(islands: Groups, nodes: readonly NodeId[]): readonly NodeId[] | undefined {
+  return islands.find((other) => other.some((node) => nodes.includes(node)) && other.join() !== nodes.join());
+}
+
+/** Returns the partition behind the islands, in which two that overlap are one group. */
+export function groupsBehind(islands: Groups): Groups {
+  return tidyIslands(islands.map((nodes) => [...new Set([...nodes, ...(partnerOf(islands, nodes) ?? [])])]));
+}
+
+export function isShared(islands: Groups, node: NodeId): boolean {
+  return islands.filter((nodes) => nodes.includes(node)).length > 1;
+}
+
+export function shareIsland(islands: Groups, a: NodeId, b: NodeId): boolean {
+  return islands.some((nodes) => nodes.includes(a) && nodes.includes(b));
+}
+
+/** Returns the directions between the two sides of each bridge. Clients have no links to each other. */
+export function directionsAcross(islands: Groups): Direction[] {
+  return groupsBehind(islands).flatMap((group) =>
+    directionsWhere(group, (from, to) => !(isClient(from) && isClient(to)) && !shareIsland(islands, from, to)),
+  );
+}
+
+export function serversAmong(nodes: readonly NodeId[]): NodeId[] {
+  return nodes.filter((node) => !isClient(node));
+}

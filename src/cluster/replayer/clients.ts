@@ -1,0 +1,103 @@
+import type { Incident } from '../checks/incident/incident.ts';
+import { noServiceIn } from '../checks/incident/no-service.ts';
+import { Trail } from '../checks/incident/trail.ts';
+import { wrongReplyIn } from '../checks/incident/wrong-reply.ts';
+import { countAnswers } from '../checks/linearizability/answered.ts';
+import { checkHistorySteps, type LinearizabilityVerdict } from '../checks/linearizability/check.ts';
+import { faultsOf, isFaultEvent, type FaultEvent } from '../checks/linearizability/faults.ts';
+import { historyBefore, HistoryRecorder } from '../checks/linearizability/history.ts';
+import type { Linearization } from '../checks/linearizability/linearization.ts';
+import type { RunEvent } from '../events/events.ts';
+import type { RunPlace } from '../run.ts';
+import { withDurations } from '#util/format.ts';
+
+/** Only the earliest fault events are kept. */
+const FAULTS_MAX = 10_000;
+
+export interface LinearizeQuery {
+  /** Check the run's first `seq` events. */
+  readonly seq: number;
+  /** Also return the faults, and the operations changed since this `seq`; `null` for neither. */
+  readonly since: number | null;
+  /** The search's limit on states, raised by one for each operation. */
+  readonly states: number;
+}
+
+export class ClientHistoryChecker {
+  readonly #recorder = new HistoryRecorder();
+  #faults: FaultEvent[] = [];
+  /** The known violation. It is reused, because extending a non-linearizable history cannot repair it. */
+  #violation: { readonly seq: number; readonly verdict: LinearizabilityVerdict } | null = null;
+  readonly #trail: Trail | null;
+  #wrongReply: Incident | null = null;
+
+  /** @param isProgram only a user's program gets incidents: built-in protocols have checks that explain more */
+  constructor(isProgram = false) {
+    this.#trail = isProgram ? new Trail() : null;
+  }
+
+  take(event: RunEvent): void {
+    this.#trail?.take(event);
+    this.#recorder.take(event);
+    if (isFaultEvent(event) && this.#faults.length < FAULTS_MAX) this.#faults.push(event);
+  }
+
+  forget(seq: number): void {
+    this.#recorder.forget(seq);
+    this.#trail?.forget(seq);
+    this.#faults = this.#faults.filter((event) => event.seq < seq);
+    if (this.#violation !== null && this.#violation.seq > seq) this.#violation = this.#wrongReply = null;
+  }
+
+  /**
+   * Checks the client history for linearizability, yielding periodically.
+   * @param run the run's number
+   * @param head the run's current end
+   */
+  *linearize(run: number, head: RunPlace, { seq, since, states }: LinearizeQuery): Generator<number, Linearization> {
+    const now = historyBefore(this.#recorder.history(), head.seq);
+    const history = historyBefore(now, seq);
+    const changed = since === null ? [] : this.#recorder.since(since).filter(({ call }) => call.invoked < head.seq);
+    const spans = since === null ? [] : faultsOf(this.#faults.filter((event) => event.seq < head.seq));
+    const faults = spans.map((span) => ({ ...span, text: withDurations(span.text) }));
+    const full = this.#recorder.full;
+    const verdict = this.#known(seq) ?? (yield* this.#search(history, seq, states));
+    const calls = changed.map(({ index }) => ({ index, call: now.calls[index]! }));
+    const answered = countAnswers(history.calls);
+    const trail = this.#trail;
+    if (trail && verdict.type === 'violation') this.#wrongReply ??= wrongReplyIn(history.calls, verdict.failure, trail);
+    const incident = this.#wrongReply ?? (trail && !full ? noServiceIn(now.calls, trail, head) : null);
+    return {
+      run,
+      seq,
+      checked: answered.invoked,
+      verdict,
+      answered,
+      head: head.seq,
+      at: head.at,
+      calls,
+      faults,
+      full: full && history.calls.length === now.calls.length,
+      ...(incident && { incident }),
+    };
+  }
+
+  #known(seq: number): LinearizabilityVerdict | null {
+    return this.#violation !== null && this.#violation.seq <= seq ? this.#violation.verdict : null;
+  }
+
+  *#search(
+    history: ReturnType<typeof historyBefore>,
+    seq: number,
+    states: number,
+  ): Generator<number, LinearizabilityVerdict> {
+    const steps = checkHistorySteps(history, { statesMax: states + history.calls.length });
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done !== true) yield 0;
+      else {
+        if (step.value.type === 'violation') this.#violation = { seq, verdict: step.value };
+        return step.value;
+      }
+    }
+  }
+}

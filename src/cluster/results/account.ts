@@ -1,0 +1,280 @@
+/** Divides a run into periods, and counts what happened on each island of each. docs/reference/results.md has the rules. */
+import type { RunHeader } from '../run.ts';
+import { bridgesOf } from '../network/bridges.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { withNames } from '#util/names.ts';
+import { actText } from './act-text.ts';
+import { PARTITION, undoes, type Change } from './changes.ts';
+import { GivenUpWrites } from './given-up.ts';
+import { IslandTally, type EndRecord } from './island-tally.ts';
+import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
+import type { CatchUp, FailedCheck, IslandRow, Period } from './period.ts';
+
+/** Acts this close together are one, if the cluster did nothing between them. */
+const QUIET_US = 2_000_000;
+/** A setting that lasts less than this long, and for fewer requests, is taken for a passing position of a slider. */
+const SLIDER_US = 500_000;
+const SLIDER_REQUESTS = 20;
+
+type Act = Extract<ServiceRecord, { type: 'act' }>;
+
+interface OpenPeriod {
+  readonly from: number;
+  readonly seq: number;
+  readonly before: Situation;
+  readonly changes: Map<string, Change>;
+  last: Act;
+  tallies: IslandTally[];
+  /** Whether a request, campaign or decision has happened in it. */
+  isBusy: boolean;
+  askedSinceAct: number;
+  /** What was counted before the period got busy. Until then, another act may redraw its islands. */
+  readonly early: { readonly node: NodeId; readonly count: (tally: IslandTally) => void }[];
+  readonly catchUps: Map<NodeId, CatchUp>;
+  readonly incumbents: Map<NodeId, number | null>;
+  readonly counts: { dropped: number };
+  readonly violations: FailedCheck[];
+}
+
+export class Account {
+  readonly #names: RunHeader['names'];
+  readonly #closed: Period[] = [];
+  /** A log's first record opens the first period. */
+  #open!: OpenPeriod;
+  /** Each waiting request, with the index of its period. */
+  readonly #waiting = new Map<ServiceRequest, number>();
+  /** Each participant's open doubt, with whether it has timed out. */
+  readonly #doubts = new Map<Doubt, boolean>();
+  readonly #lags = new Map<NodeId, number>();
+  readonly #leading = new Set<NodeId>();
+  readonly #givenUp = new GivenUpWrites();
+
+  constructor({ names }: Pick<RunHeader, 'names'>) {
+    this.#names = names;
+  }
+
+  /** Returns the periods up to `now` (µs), without the first `skip`. Only the last can still change. */
+  periods(now: number, skip = 0): Period[] {
+    return skip > this.#closed.length ? [] : [...this.#closed.slice(skip), this.#periodUntil(now)];
+  }
+
+  /** Must be called for every record of a `ServiceLog`, in order. */
+  add(record: ServiceRecord): void {
+    const open = this.#open;
+    switch (record.type) {
+      case 'act':
+        return this.#addAct(record);
+      case 'asked':
+        this.#waiting.set(record.request, this.#closed.length);
+        this.#busyAt(record.request.node).counts.asked++;
+        open.askedSinceAct++;
+        this.#givenUp.addAsked(record.request, this.#tallyAt(record.request.node).island);
+        return;
+      case 'answered':
+      case 'abandoned':
+      case 'refused':
+      case 'rejected':
+        return this.#addEnd(record);
+      case 'decided':
+        return record.origin !== 'votes' ? undefined : this.#addChosen(record.node, record.count, record.value);
+      case 'conflict':
+        return this.#addChosen(record.node, 1, record.value);
+      case 'aborted':
+        this.#busyAt(record.node).counts.aborts += record.count;
+        return;
+      case 'campaign':
+      case 'pre-vote': {
+        const tally = this.#busyAt(record.node);
+        tally.counts[record.type === 'campaign' ? 'campaigns' : 'preVotes']++;
+        if (record.type === 'campaign') tally.candidates.add(record.node);
+        return;
+      }
+      case 'promised': {
+        const tally = this.#tallyAt(record.node);
+        if (record.since >= open.seq) tally.promisesMax = Math.max(tally.promisesMax, record.count);
+        return;
+      }
+      case 'elected': {
+        const tally = this.#busyAt(record.node);
+        tally.counts.won++;
+        tally.winners.add(record.node);
+        tally.lastElected = { node: record.node, us: record.at - open.from };
+        this.#leading.add(record.node);
+        return;
+      }
+      case 'resigned':
+        this.#leading.delete(record.node);
+        if (open.incumbents.get(record.node) === null) open.incumbents.set(record.node, record.at - open.from);
+        return;
+      case 'learned': {
+        const { node, learned } = open.catchUps.get(record.node)!;
+        open.catchUps.set(node, {
+          node,
+          learned: learned + record.count,
+          left: record.left,
+          us: record.at - open.from,
+        });
+        return;
+      }
+      case 'behind':
+        return void open.catchUps.set(record.node, { ...open.catchUps.get(record.node)!, left: record.count });
+      case 'lags':
+        return void this.#lags.set(record.node, record.count);
+      case 'up to date': {
+        const catchUp = open.catchUps.get(record.node)!;
+        if (catchUp.learned === 0) open.catchUps.delete(record.node);
+        else open.catchUps.set(record.node, { ...catchUp, left: 0 });
+        return;
+      }
+      case 'discarded':
+        return this.#countAt(record.node, (tally) => tally.addDiscarded(record));
+      case 'doubt':
+        return void this.#doubts.set(record.doubt, record.isOverdue);
+      case 'resolved':
+        if (record.hasLearned && this.#doubts.get(record.doubt))
+          this.#countAt(record.doubt.node, (tally) => tally.unblocked.add(record.doubt, record.at));
+        return void this.#doubts.delete(record.doubt);
+      case 'dropped':
+        open.counts.dropped++;
+        return;
+      case 'violation':
+        if (open.violations.every(({ check }) => check !== record.found.check)) open.violations.push(record.found);
+    }
+  }
+
+  #addEnd(record: EndRecord): void {
+    const period = this.#waiting.get(record.request);
+    if (period === undefined) return;
+    const isEarlier = period !== this.#closed.length;
+    this.#countAt(record.request.node, (tally) => tally.addEnd(record, isEarlier));
+    this.#waiting.delete(record.request);
+    this.#givenUp.addEnd(record);
+  }
+
+  /** Counts something that does not keep two acts apart. */
+  #countAt(node: NodeId, count: (tally: IslandTally) => void): void {
+    count(this.#tallyAt(node));
+    if (!this.#open.isBusy) this.#open.early.push({ node, count });
+  }
+
+  #addChosen(node: NodeId, count: number, value: string | undefined): void {
+    const isOwn = value !== undefined && [...this.#waiting.keys()].some((one) => one.isOwn && one.value === value);
+    this.#busyAt(node).addChosen(count, value === undefined ? undefined : { value, isOwn });
+  }
+
+  #addAct(act: Act): void {
+    if (this.#open === undefined || !continues(this.#open, act)) this.#begin(act);
+    const open = this.#open;
+    for (const change of act.changes)
+      open.changes.set(change.key, { ...change, before: (open.changes.get(change.key) ?? change).before });
+    open.last = act;
+    open.askedSinceAct = 0;
+    for (const node of act.islands.flatMap(({ down }) => down)) {
+      this.#leading.delete(node);
+      open.incumbents.delete(node);
+    }
+    for (const { node, count } of act.behind)
+      open.catchUps.set(node, { node, learned: 0, us: 0, ...open.catchUps.get(node), left: count });
+    if (open.isBusy) return;
+    open.tallies = act.islands.map((island) => new IslandTally(island));
+    for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);
+  }
+
+  #begin(act: Act): void {
+    // A request that is lost in the crash that ends its period has failed, and does not wait.
+    for (const [request, period] of this.#waiting)
+      if (period === this.#closed.length && request.node === act.crashed)
+        this.#addEnd({ type: 'abandoned', seq: act.seq, at: act.at, request });
+    if (this.#open !== undefined) this.#closed.push(this.#periodUntil(act.at));
+    for (const { island } of this.#open?.tallies ?? []) this.#givenUp.forgetTold(island);
+    this.#open = {
+      from: act.at,
+      seq: Math.max(0, act.seq),
+      before: this.#open?.last ?? act,
+      changes: new Map(),
+      last: act,
+      tallies: [],
+      isBusy: false,
+      askedSinceAct: 0,
+      early: [],
+      catchUps: new Map(),
+      incumbents: new Map([...this.#leading].map((node) => [node, null])),
+      counts: { dropped: 0 },
+      violations: [],
+    };
+  }
+
+  #tallyAt(node: NodeId): IslandTally {
+    return this.#open.tallies.find((tally) => tally.has(node))!;
+  }
+
+  #busyAt(node: NodeId): IslandTally {
+    this.#open.isBusy = true;
+    return this.#tallyAt(node);
+  }
+
+  #periodUntil(to: number): Period {
+    const { from, seq, last, before, tallies, counts } = this.#open;
+    const changes = [...this.#open.changes.values()];
+    return {
+      from,
+      to,
+      seq,
+      actEnd: last.seq + 1,
+      act: withNames(this.#names, () => actText(changes, before, last)),
+      kind: kindOf(changes, last),
+      isByHand: last.isByHand,
+      dropped: counts.dropped,
+      violations: [...this.#open.violations],
+      islands: tallies.map((tally) => this.#rowOf(tally, to)),
+    };
+  }
+
+  #rowOf(tally: IslandTally, now: number): IslandRow {
+    const { catchUps, incumbents, last } = this.#open;
+    const [own, earlier]: [ServiceRequest[], ServiceRequest[]] = [[], []];
+    for (const [request, period] of this.#waiting)
+      if (tally.has(request.node)) (period === this.#closed.length ? own : earlier).push(request);
+    const isRunning = (node: NodeId): boolean => tally.has(node) && !tally.island.down.includes(node);
+    const doubts = [...this.#doubts].flatMap(([doubt, isOverdue]) =>
+      isRunning(doubt.node) && (isOverdue || !isRunning(doubt.coordinator)) ? doubt : [],
+    );
+    return {
+      ...tally.row(own, earlier, doubts, now),
+      givenUp: this.#givenUp.toldOn(tally.island),
+      promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
+      catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),
+      behind: [...this.#lags]
+        .filter(([node, count]) => count > 0 && tally.island.quorum && isRunning(node) && !catchUps.get(node)?.left)
+        .map(([node, count]) => ({ node, count }))
+        .sort((a, b) => a.node - b.node),
+      incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),
+    };
+  }
+}
+
+function kindOf(changes: readonly Change[], { topology }: Situation): Period['kind'] {
+  // Joining two islands by a bridge ends a partition, but repairs little.
+  if (changes.some(({ key }) => key === PARTITION) && bridgesOf(topology).length > 0) return 'fault';
+  return (['fault', 'repair', 'setting'] as const).find((kind) => changes.some((one) => one.kind === kind)) ?? 'start';
+}
+
+/** Whether an act is part of the one that began the period. */
+function continues({ changes, last, isBusy, askedSinceAct }: OpenPeriod, act: Act): boolean {
+  const gap = act.at - last.at;
+  if (changes.size === 0) return gap === 0 && !isBusy;
+  if (act.changes.some((change) => changes.has(change.key) && undoes(change, changes.get(change.key)!))) return false;
+  if (!isBusy && gap <= QUIET_US) return true;
+  const isSameSlider = act.changes.every(({ key, isGradual }) => isGradual && changes.has(key));
+  return isSameSlider && gap < SLIDER_US && askedSinceAct < SLIDER_REQUESTS && hasSameQuorums(last, act);
+}
+
+function hasSameQuorums(a: Situation, b: Situation): boolean {
+  return a.needed === b.needed && JSON.stringify(a.islands) === JSON.stringify(b.islands);
+}
+
+export function periodsOf(header: Pick<RunHeader, 'names'>, records: readonly ServiceRecord[], now: number): Period[] {
+  const account = new Account(header);
+  for (const record of records) account.add(record);
+  return account.periods(now);
+}

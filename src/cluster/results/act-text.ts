@@ -1,0 +1,84 @@
+/** Names a period by what changed. */
+import { bridgeText, linkList } from '../events/fault-text.ts';
+import { bridgesOf } from '../network/bridges.ts';
+import { connected, type Direction } from '../network/topology.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { capital } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
+import { CUT, HEALED, PARTITION, type Change } from './changes.ts';
+import type { Island } from './period.ts';
+import type { Situation } from './records.ts';
+
+const LINKS_NAMED_MAX = 4;
+const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+export function actText(changes: readonly Change[], before: Situation, { islands, topology }: Situation): string {
+  const servers = islands.flatMap(({ nodes }) => nodes);
+  if (changes.length === 0) return startText(servers);
+  const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === HEALED;
+  const isPartition = changes.some(({ key }) => key === PARTITION);
+  const isRewired = isPartition || changes.some(isCutOrMend);
+  const isSplitByCuts = isRewired && islands.length > before.islands.length && !isPartition;
+  const isWhole = isRewired && topology.groups.length === 1 && topology.cuts.size === 0;
+  const bridges = isRewired && !sameJson(bridgesOf(topology), bridgesOf(before.topology)) ? bridgesOf(topology) : [];
+  const parts = bridges.map(bridgeText);
+  if (islands.length > 1 && (isPartition || isSplitByCuts)) parts.unshift(splitText(islands));
+  else if (parts.length === 0 && (isPartition || isWhole)) parts.push(HEALED);
+  const isImplied = ({ link }: Change): boolean =>
+    isSplitByCuts ||
+    isWhole ||
+    bridges.length > 0 ||
+    (isPartition && !connected(topology.groups, link!.from, link!.to));
+  const alike = new Map<string, Change[]>();
+  for (const change of changes) {
+    if (change.key === PARTITION || (isCutOrMend(change) && isImplied(change))) continue;
+    const key = `${change.link !== undefined} ${change.text}`;
+    alike.set(key, [...(alike.get(key) ?? []), change]);
+  }
+  for (const group of alike.values()) {
+    const { text, node, link, isSingular } = group[0]!;
+    const links =
+      link &&
+      linksText(
+        group.map((change) => change.link!),
+        servers,
+      );
+    if (links !== undefined) parts.push(isCutOrMend(group[0]!) ? `${text} ${links}` : `${text} on ${links}`);
+    else if (isSingular && group.length > 1)
+      parts.push(`${nameOf(node!)} ${text} (also ${nodeList(group.slice(1).map((change) => change.node!))})`);
+    else parts.push(node === undefined ? text : `${nodeList(group.map((change) => change.node!))} ${text}`);
+  }
+  return capital(parts.join('; '));
+}
+
+function startText(servers: readonly NodeId[]): string {
+  if (servers.length === 1) return `${nameOf(servers[0]!)} alone`;
+  return servers.length === 2 ? 'Both together' : `All ${NUMBERS[servers.length - 3] ?? servers.length} together`;
+}
+
+/** Clients are named unless all of them are with the quorum. */
+function splitText(islands: readonly Island[]): string {
+  const areServed = islands.every(({ clients, quorum }, index) => clients.length === 0 || (quorum && index === 0));
+  return islands
+    .map(({ nodes, clients }) => (areServed ? nodes : [...nodes, ...clients]))
+    .sort((a, b) => a[0]! - b[0]!)
+    .map((nodes) => nodes.map(nameOf).join(' '))
+    .join(' | ');
+}
+
+function linksText(links: readonly Direction[], servers: readonly NodeId[]): string {
+  const has = (a: NodeId, b: NodeId): boolean => a === b || links.some(({ from, to }) => from === a && to === b);
+  const pairs = links.filter(({ from, to }) => from < to || !has(to, from)).length;
+  if (pairs === 1) return linkList(links);
+  const senders = servers.filter((node) => servers.every((other) => has(node, other)));
+  const receivers = servers.filter((node) => servers.every((other) => has(other, node)));
+  const both = senders.filter((node) => receivers.includes(node));
+  if (both.length === servers.length && servers.length > 1) return 'all links between servers';
+  if (links.every(({ from, to }) => both.includes(from) || both.includes(to))) return `the links of ${nodeList(both)}`;
+  if (links.every(({ from }) => senders.includes(from))) return `the links from ${nodeList(senders)}`;
+  if (links.every(({ to }) => receivers.includes(to))) return `the links to ${nodeList(receivers)}`;
+  if (pairs <= LINKS_NAMED_MAX) return linkList(links);
+  const hub = servers.find((node) => links.every(({ from, to }) => from === node || to === node));
+  return `${pairs} links${hub === undefined ? '' : ` of ${nameOf(hub)}`}`;
+}

@@ -1,0 +1,185 @@
+import type { RunEvent } from '../events/events.ts';
+import { leaderOf } from '../world/leader.ts';
+import type { World } from '../world/world.ts';
+import { connected } from '../network/topology.ts';
+import { learns } from '#protocols/kit/face/face.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { canReachEachOther } from './leadership.ts';
+import type { Island } from './period.ts';
+import type { AddRecord, Situation } from './records.ts';
+
+/** Slots as ranges with both ends, so that a long absence takes no more room than a short one. Immutable. */
+type Slots = readonly (readonly [first: number, last: number])[];
+
+/** A server lags once it has lacked a decision for this long, µs, and lacks several or is out of the leader's reach. */
+const LAG_US = 5_000_000;
+const LAG_SLOTS = 2;
+
+interface Learner {
+  /** The decided slots that it has never learned. */
+  missing: Slots;
+  /** Those of them that it lacked at the last act, if it was away. */
+  owed: Slots;
+  /** Whether it lacks a slot because it was down or out of reach, and not just because messages take time. */
+  wasAway: boolean;
+  /** How many it lacks, as last reported; 0 unless it lags. */
+  lag: number;
+}
+
+/** Follows which decisions each server has missed, and reports when it learns them. */
+export class CatchUpWatch {
+  readonly #protocol: AnyProtocol;
+  readonly #add: AddRecord;
+  readonly #learners = new Map<NodeId, Learner>();
+  #highest = 0;
+
+  constructor(protocol: AnyProtocol, add: AddRecord, from?: CatchUpWatch) {
+    this.#protocol = protocol;
+    this.#add = add;
+    if (from === undefined) return;
+    for (const [node, learner] of from.#learners) this.#learners.set(node, { ...learner });
+    this.#highest = from.#highest;
+  }
+
+  /**
+   * Call it before `take`, for each slot that an event at the node `by` has decided.
+   * @param by `null` if the run starts with the decision, which nobody has missed then
+   */
+  decided(slot: number, by: NodeId | null, world: World): void {
+    this.#highest = Math.max(this.#highest, slot);
+    if (by === null) return;
+    // A follower learns from its leader, whoever cast the deciding vote.
+    const source = this.#coordinatorIn(world) ?? leaderOf(world)?.node ?? by;
+    for (const { node, up, incarnation } of world.nodes.values()) {
+      if (isClient(node)) continue;
+      let learner = this.#learners.get(node);
+      if (learner === undefined)
+        this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false, lag: 0 }));
+      learner.missing = withSlot(learner.missing, slot);
+      learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, source, node));
+      if (learner.owed.length > 0) this.#add({ type: 'behind', node, count: sizeOf(learner.missing) });
+      const isPresent = up && connected(world.groups, source, node) && this.#isMeantToLearn(node, world);
+      this.#setLag(node, learner, isPresent ? lagOf(learner, world) : 0);
+    }
+  }
+
+  take(event: RunEvent, world: World): void {
+    // A server that learns a second value of a slot never catches up.
+    if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node))
+      return this.#forget(event.node);
+    const isLog = this.#protocol.leaders;
+    if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
+    else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
+    else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
+    else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
+    else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased')) {
+      const { lag = 0 } = this.#learners.get(event.node) ?? {};
+      this.#learners.set(event.node, {
+        missing: this.#highest ? [[1, this.#highest]] : [],
+        owed: [],
+        wasAway: true,
+        lag,
+      });
+    } else return;
+    const learner = this.#learners.get(event.node);
+    if (learner?.lag) this.#setLag(event.node, learner, lagOf(learner, world));
+  }
+
+  /** Starts counting anew at an act, and returns who has to catch up. */
+  atAct(world: World, islands: readonly Island[]): Situation['behind'] {
+    const face = faceOf(this.#protocol);
+    // A program that decides values need not tell a node what it has missed.
+    const isLearner = (node: NodeId): boolean =>
+      this.#protocol.leaders || (!face.isOpaque && learns(face, face.rolesAt(world.config, node - 1)));
+    const coordinator = this.#coordinatorIn(world);
+    return islands.flatMap(({ nodes, down, quorum }) =>
+      nodes.flatMap((node) => {
+        const learner = this.#learners.get(node);
+        if (learner === undefined) return [];
+        const isDown = down.includes(node);
+        learner.owed = learner.wasAway && !isDown && isLearner(node) ? learner.missing : [];
+        // An outcome reaches a participant even if its island has too few servers to commit.
+        const isCutOff =
+          coordinator === undefined
+            ? !quorum
+            : down.includes(coordinator) || !canReachEachOther(world, coordinator, node);
+        learner.wasAway = learner.missing.length > 0 && (learner.wasAway || isDown || isCutOff);
+        return learner.owed.length === 0 ? [] : { node, count: sizeOf(learner.owed) };
+      }),
+    );
+  }
+
+  #coordinatorIn(world: World): NodeId | undefined {
+    return faceOf(this.#protocol).outcome ? world.founders[0] : undefined;
+  }
+
+  /** The election rule lets only a server win whose log already has every chosen entry. */
+  #onElected(node: NodeId): void {
+    if (this.#learners.get(node)?.owed.length) this.#add({ type: 'up to date', node });
+    this.#forget(node);
+  }
+
+  #forget(node: NodeId): void {
+    const learner = this.#learners.get(node);
+    if (learner !== undefined) this.#setLag(node, learner, 0);
+    this.#learners.delete(node);
+  }
+
+  /** A participant that waits is told as blocked, and a program need not report what each server knows. */
+  #isMeantToLearn(node: NodeId, { config, members }: World): boolean {
+    const face = faceOf(this.#protocol);
+    if (face.outcome || face.isOpaque) return false;
+    return this.#protocol.leaders
+      ? (members?.members.includes(node) ?? true)
+      : learns(face, face.rolesAt(config, node - 1));
+  }
+
+  #setLag(node: NodeId, learner: Learner, count: number): void {
+    if (count !== learner.lag) this.#add({ type: 'lags', node, count });
+    learner.lag = count;
+  }
+
+  #learn(node: NodeId, first: number, last: number): void {
+    const learner = this.#learners.get(node);
+    if (learner === undefined || learner.missing.length === 0) return;
+    const lacked = sizeOf(learner.missing);
+    learner.missing = without(learner.missing, first, last);
+    if (learner.missing.length === 0) learner.wasAway = false;
+    if (learner.owed.length === 0) return;
+    const before = sizeOf(learner.owed);
+    learner.owed = without(learner.owed, first, last);
+    const count = before - sizeOf(learner.owed);
+    const left = learner.owed.length === 0 ? 0 : sizeOf(learner.missing);
+    if (count > 0) this.#add({ type: 'learned', node, count, left });
+    else if (left !== lacked) this.#add({ type: 'behind', node, count: left });
+    if (learner.owed.length === 0) learner.wasAway = false;
+  }
+}
+
+function lagOf({ missing, wasAway }: Learner, { chosen, at }: World): number {
+  const count = sizeOf(missing);
+  if (count < (wasAway ? 1 : LAG_SLOTS)) return 0;
+  // The world forgets only old decisions.
+  const since = chosen.get(Math.min(...missing.map(([first]) => first)))?.at ?? -Infinity;
+  return at - since >= LAG_US ? count : 0;
+}
+
+function withSlot(slots: Slots, slot: number): Slots {
+  const below = slots.find(([, last]) => last === slot - 1);
+  const above = slots.find(([first]) => first === slot + 1);
+  return [...slots.filter((range) => range !== below && range !== above), [below?.[0] ?? slot, above?.[1] ?? slot]];
+}
+
+function without(slots: Slots, from: number, to: number): Slots {
+  const rest: Slots[number][] = [];
+  for (const [first, last] of slots) {
+    if (first < from) rest.push([first, Math.min(last, from - 1)]);
+    if (last > to) rest.push([Math.max(first, to + 1), last]);
+  }
+  return rest;
+}
+
+function sizeOf(slots: Slots): number {
+  return slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+}

@@ -1,0 +1,179 @@
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { Latencies } from './latencies.ts';
+import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
+import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
+
+/** A sentence names no more values than this. */
+const SAMPLE_MAX = 6;
+export const NONE: Sample<never> = { count: 0, some: [] };
+const DISCARD_STEPS_MAX = 30;
+
+export type EndRecord = Exclude<Extract<ServiceRecord, { request: ServiceRequest }>, { type: 'asked' }>;
+
+/** Sums up the waits of blocked participants. */
+class BlockedTally {
+  readonly #nodes = new Set<NodeId>();
+  readonly #slots = new Set<number>();
+  #transactions: Blocked['transactions'] = NONE;
+  #least = Infinity;
+  #most = 0;
+
+  add({ node, slot, value, at }: Doubt, now: number): void {
+    if (!this.#slots.has(slot)) this.#transactions = withItem(this.#transactions, { value, isOwn: false });
+    this.#slots.add(slot);
+    this.#nodes.add(node);
+    this.#least = Math.min(this.#least, now - at);
+    this.#most = Math.max(this.#most, now - at);
+  }
+
+  blocked(): Blocked {
+    const nodes = [...this.#nodes].sort((a, b) => a - b);
+    return { nodes, transactions: this.#transactions, least: Math.min(this.#least, this.#most), most: this.#most };
+  }
+}
+
+/** Counts what happens on one island during one period. */
+export class IslandTally {
+  readonly island: Island;
+  readonly counts = {
+    asked: 0,
+    answered: 0,
+    lost: 0,
+    failed: 0,
+    rejected: 0,
+    refused: 0,
+    campaigns: 0,
+    preVotes: 0,
+    won: 0,
+    aborts: 0,
+  };
+  readonly candidates = new Set<NodeId>();
+  readonly winners = new Set<NodeId>();
+  readonly unblocked = new BlockedTally();
+  lastElected: IslandRow['lastElected'] = null;
+  promisesMax = 0;
+  readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
+  readonly #latencies = new Latencies();
+  readonly #failures: { [fate in Fate]?: number } = {};
+  readonly #discards = new Map<NodeId, Discards>();
+  #latestDiscards: readonly DiscardStep[] = [];
+  #slowestRead = 0;
+  #chosen: IslandRow['chosen'] = NONE;
+  #losers: IslandRow['losers'] = NONE;
+  #lateWinners: IslandRow['lateWinners'] = NONE;
+  #own: IslandRow['own'] = NONE;
+
+  constructor(island: Island) {
+    this.island = island;
+  }
+
+  has(node: NodeId): boolean {
+    return this.island.nodes.includes(node) || this.island.clients.includes(node);
+  }
+
+  /** @param told absent where values are too many to name */
+  addChosen(count: number, told?: ToldValue): void {
+    const { some } = told === undefined ? this.#chosen : withItem(this.#chosen, told);
+    this.#chosen = { count: this.#chosen.count + count, some };
+  }
+
+  addDiscarded({ seq, at, node, entries, operations: told }: Extract<ServiceRecord, { type: 'discarded' }>): void {
+    const before = this.#discards.get(node);
+    const operations = told.reduce(withItem, before?.operations ?? NONE);
+    const count = entries.length;
+    const wasChosen = before?.wasChosen === true || entries.some((entry) => entry.wasChosen);
+    this.#discards.set(node, { node, count: (before?.count ?? 0) + count, wasChosen, operations });
+    const ends = entries.filter((_, i) => i === 0 || i === count - 1);
+    this.#latestDiscards = [...this.#latestDiscards, { seq, at, node, count, ends }].slice(-DISCARD_STEPS_MAX);
+  }
+
+  /** @param isEarlier whether the request was made in an earlier period */
+  addEnd(record: EndRecord, isEarlier: boolean): void {
+    const { request } = record;
+    const us = record.at - request.at;
+    const counts = isEarlier ? this.#earlier : this.counts;
+    const isTimed = !isEarlier && !request.isRead;
+    const isProposal = request.slot !== undefined;
+    if (request.isOwn && !(isProposal && record.type === 'answered'))
+      this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
+    if (record.type !== 'answered') {
+      counts.failed++;
+      if (!isEarlier && record.type !== 'abandoned') this.counts[record.type]++;
+      if (!request.isOwn) this.#failures[fateOf(record)] = (this.#failures[fateOf(record)] ?? 0) + 1;
+      if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
+      return;
+    }
+    counts.answered++;
+    if (isTimed) this.#latencies.add(us);
+    else if (!isEarlier) this.#slowestRead = Math.max(this.#slowestRead, us);
+    if (isEarlier) this.#earlier.longest = Math.max(this.#earlier.longest ?? 0, us);
+    if (record.winner !== undefined) {
+      counts.lost++;
+      this.#losers = withItem(this.#losers, { winner: record.winner, ...toldOf(request) });
+    } else if (isEarlier && isProposal) this.#lateWinners = withItem(this.#lateWinners, { us, ...toldOf(request) });
+  }
+
+  /**
+   * @param own the requests of this period that wait here at `now`, and `earlier` those of earlier periods
+   * @param doubts those that block a participant here at `now`
+   */
+  row(
+    own: readonly ServiceRequest[],
+    earlier: readonly ServiceRequest[],
+    doubts: readonly Doubt[],
+    now: number,
+  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'promises' | 'givenUp'> {
+    const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
+    const median = this.#latencies.estimate(0.5, waits);
+    let pending: IslandRow['pending'] = NONE;
+    let operations = this.#own;
+    for (const request of [...earlier, ...own]) {
+      if (request.slot !== undefined) pending = withItem(pending, toldOf(request));
+      else if (request.isOwn)
+        operations = withItem(operations, {
+          node: request.node,
+          fate: 'waiting',
+          us: now - request.at,
+          ...toldOf(request),
+        });
+    }
+    const blocked = new BlockedTally();
+    for (const doubt of doubts) blocked.add(doubt, now);
+    return {
+      ...this.island,
+      ...this.counts,
+      waiting: own.length,
+      latency: median && { median, worst: this.#latencies.estimate(1, waits)! },
+      earlier: { ...this.#earlier, waiting: earlier.length },
+      slowestRead: this.#slowestRead,
+      failures: { ...this.#failures },
+      discards: [...this.#discards.values()].sort((a, b) => a.node - b.node),
+      latestDiscards: this.#latestDiscards,
+      blocked: blocked.blocked(),
+      unblocked: this.unblocked.blocked(),
+      chosen: this.#chosen,
+      losers: this.#losers,
+      lateWinners: this.#lateWinners,
+      pending,
+      own: operations,
+      candidates: [...this.candidates].sort((a, b) => a - b),
+      winners: [...this.winners].sort((a, b) => a - b),
+      lastElected: this.lastElected,
+    };
+  }
+}
+
+function toldOf({ value = '', isOwn = false }: ServiceRequest): ToldValue {
+  return { value, isOwn };
+}
+
+function fateOf(record: EndRecord): Fate {
+  if (record.type === 'abandoned') return record.hasFailed ? 'given up' : 'lost in a crash';
+  return record.type === 'rejected' ? 'aborted' : record.type;
+}
+
+export function withItem<Item extends ToldValue>({ count, some }: Sample<Item>, item: Item): Sample<Item> {
+  if (some.length < SAMPLE_MAX) return { count: count + 1, some: [...some, item] };
+  const routine = item.isOwn ? some.findLastIndex(({ isOwn }) => !isOwn) : -1;
+  return { count: count + 1, some: routine < 0 ? some : [...some.toSpliced(routine, 1), item] };
+}

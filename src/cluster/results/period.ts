@@ -1,0 +1,167 @@
+/** The account of a run as plain data: a period for each act, and in it a row for each island. Times are virtual µs. */
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Estimate } from './latencies.ts';
+
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+  /** The act's first event, and the place just after its last. Both are 0 for a start without an act. */
+  readonly seq: number;
+  readonly actEnd: number;
+  /** What changed, with the new value: `Loss 40 %`, `n1 n2 | n3 n4 n5`. It has the user's names. */
+  readonly act: string;
+  readonly kind: 'start' | ActKind;
+  /** Time stands still, so no duration means anything. */
+  readonly isByHand: boolean;
+  /** Messages that the user or the scenario dropped. */
+  readonly dropped: number;
+  /** The first violation of each check that failed in this period. */
+  readonly violations: readonly FailedCheck[];
+  /** Those with a quorum come first. */
+  readonly islands: readonly IslandRow[];
+}
+
+export type ActKind = 'fault' | 'repair' | 'setting';
+
+export interface Island {
+  /** Its servers, running or not. Empty if clients are cut off from every server. */
+  readonly nodes: readonly NodeId[];
+  readonly down: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  readonly quorum: boolean;
+}
+
+/** What happened on one island within one period. `asked` is the sum of `answered`, `waiting` and `failed`. */
+export interface IslandRow extends Island {
+  readonly asked: number;
+  readonly answered: number;
+  /** The answers that another value was chosen. */
+  readonly lost: number;
+  readonly waiting: number;
+  /** Refused, aborted, given up, or lost in a crash. */
+  readonly failed: number;
+  /** The failed ones that were aborted, and those that were refused. Neither has a time. */
+  readonly rejected: number;
+  readonly refused: number;
+  /** Of writes and proposals; `null` if none has a time. */
+  readonly latency: { readonly median: Estimate; readonly worst: Estimate } | null;
+  /** The longest time to answer one of the row's reads; 0 if none was answered. */
+  readonly slowestRead: number;
+  /** The requests, of any period, that failed here and are not the user's own, by cause. */
+  readonly failures: { readonly [fate in Fate]?: number };
+  /** Ballots or campaigns begun. Pre-votes are not among them. */
+  readonly campaigns: number;
+  readonly preVotes: number;
+  /** Elections won, whenever they began. */
+  readonly won: number;
+  readonly aborts: number;
+  readonly earlier: EarlierRequests;
+  readonly catchUps: readonly CatchUp[];
+  /** The other servers that lag at the end, as behind a bridge or a slow link, and how many decisions they lack. */
+  readonly behind: readonly { readonly node: NodeId; readonly count: number }[];
+  /** For each server that gave up entries of its log for those of another leader: how many, and their commands. */
+  readonly discards: readonly Discards[];
+  /** The latest saves in which they did so. */
+  readonly latestDiscards: readonly DiscardStep[];
+  readonly givenUp: GivenUp;
+  /** The participants that are blocked at the end, and those that were until they learned the outcome here. */
+  readonly blocked: Blocked;
+  readonly unblocked: Blocked;
+  /** Clients' values whose deciding vote was cast here. A retry that enters a log again does not count. */
+  readonly chosen: Sample<ToldValue>;
+  /** Proposals, of any period, that were told here that another value was chosen. */
+  readonly losers: Sample<ToldValue & { readonly winner: string }>;
+  /** Proposals of earlier periods that were told here that they won. */
+  readonly lateWinners: Sample<ToldValue & { readonly us: number }>;
+  /** Proposals, of any period, that wait at the end. */
+  readonly pending: Sample<ToldValue>;
+  /** The operations and failed proposals of the user or the scenario, which no other list names. */
+  readonly own: Sample<ToldValue & { readonly node: NodeId; readonly fate: Fate | 'waiting'; readonly us: number }>;
+  readonly candidates: readonly NodeId[];
+  /** The most promises that any of the row's ballots received; `null` unless a fixed number makes a quorum. */
+  readonly promises: { readonly most: number; readonly needed: number } | null;
+  readonly winners: readonly NodeId[];
+  /** `us` counts from the start of the period. */
+  readonly lastElected: { readonly node: NodeId; readonly us: number } | null;
+  /** Who believed that it led when the period began, and for how long; `us` is `null` if it still does. */
+  readonly incumbents: readonly { readonly node: NodeId; readonly us: number | null }[];
+}
+
+export type Fate = 'answered' | 'refused' | 'aborted' | 'given up' | 'lost in a crash';
+
+/** What became of the requests that were waiting when the period began. */
+export interface EarlierRequests {
+  readonly answered: number;
+  readonly lost: number;
+  readonly failed: number;
+  readonly waiting: number;
+  /** The longest time to answer among `answered`. */
+  readonly longest: number | null;
+}
+
+/** A server that began the period without decisions that it had missed. */
+export interface CatchUp {
+  readonly node: NodeId;
+  readonly learned: number;
+  /** All that it lacks, later decisions included; 0 once it has those that it began without. */
+  readonly left: number;
+  /** From the start of the period to the last one learned. */
+  readonly us: number;
+}
+
+export interface Discards {
+  readonly node: NodeId;
+  readonly count: number;
+  /** Whether any of them had been chosen. */
+  readonly wasChosen: boolean;
+  /** The clients' operations among them. One that a save discards several times counts once. */
+  readonly operations: Sample<ToldValue>;
+}
+
+/** The writes that a program's clients sent without a majority and gave up. They are told once there is one again. */
+export interface GivenUp {
+  /** Those whose value an answer to some client has shown, and the others. */
+  readonly read: Sample<ToldValue>;
+  readonly unread: Sample<ToldValue>;
+}
+
+export interface DiscardedEntry {
+  readonly slot: number;
+  /** As the protocol's `chosen` event would have it. */
+  readonly value: string;
+  /** A correct protocol discards a chosen entry only on a server that has not heard of the latest leader. */
+  readonly wasChosen: boolean;
+}
+
+export interface DiscardStep {
+  readonly seq: number;
+  readonly at: number;
+  readonly node: NodeId;
+  readonly count: number;
+  /** The first entry and, if there are more, the last. */
+  readonly ends: readonly DiscardedEntry[];
+}
+
+/** Participants that have said yes, and have timed out or have no coordinator on their island. */
+export interface Blocked {
+  readonly nodes: readonly NodeId[];
+  readonly transactions: Sample<ToldValue>;
+  /** The shortest and the longest time since a yes. */
+  readonly least: number;
+  readonly most: number;
+}
+
+/** A count, with a few of the counted items for sentences. The user's own are preferred. */
+export interface Sample<Item> {
+  readonly count: number;
+  readonly some: readonly Item[];
+}
+
+export interface ToldValue {
+  readonly value: string;
+  /** Asked for by the user or the scenario, not by a built-in client. */
+  readonly isOwn: boolean;
+}
+
+export type FailedCheck = Pick<Violation, 'check' | 'slot' | 'text'>;

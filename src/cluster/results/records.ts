@@ -1,0 +1,102 @@
+/** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
+import type { Topology } from '../network/bridges.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
+import type { Change } from './changes.ts';
+import type { DiscardedEntry, FailedCheck, Island, ToldValue } from './period.ts';
+
+export interface ServiceRequest {
+  /** The client or, in a protocol without clients, the server that was asked. */
+  readonly node: NodeId;
+  readonly at: number;
+  readonly isRead: boolean;
+  /** The proposed value, or the text of an operation that the user or the scenario sent. */
+  readonly value?: string;
+  /** Only for a proposal. */
+  readonly slot?: number;
+  /** Whether the user or the scenario made it, and not a built-in client. */
+  readonly isOwn?: boolean;
+  /** Only for a program, whose clients never send an operation again. */
+  readonly operation?: Operation;
+}
+
+export type RequestEnd =
+  /** `winner` is the value that was chosen instead of the proposed one, and `found` what a program had under the key. */
+  | { readonly type: 'answered'; readonly timedOut: boolean; readonly winner?: string; readonly found?: string }
+  /** The requesting node crashed or, if `hasFailed` is set, gave up. An answer would have taken longer. */
+  | { readonly type: 'abandoned'; readonly hasFailed?: true }
+  /** The server would not take the request, or a program replied with an error. */
+  | { readonly type: 'refused' }
+  /** The request's transaction was aborted: it is over, but it was not served. */
+  | { readonly type: 'rejected' };
+
+interface Decision {
+  readonly count: number;
+  /** The server that cast the deciding vote. */
+  readonly node: NodeId;
+  /** Omitted in a replicated log, whose commands are too many to name. */
+  readonly value: string | undefined;
+  /** A value can be chosen on the disks that a run is given, and a mutant's learner can report a mere belief. */
+  readonly origin: 'votes' | 'given' | 'belief';
+}
+
+/** A participant has said yes at the time `at`, and can neither commit nor abort by itself. */
+export interface Doubt {
+  readonly node: NodeId;
+  readonly coordinator: NodeId;
+  readonly at: number;
+  readonly slot: number;
+  readonly value: string;
+}
+
+export type RecordBody =
+  | ({ readonly request: ServiceRequest } & ({ readonly type: 'asked' } | RequestEnd))
+  | ({ readonly type: 'decided' } & Decision)
+  | ({ readonly type: 'aborted' } & Decision)
+  /** A second value was chosen in a slot. */
+  | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined }
+  /** A change of the leader that can reach a quorum. */
+  | { readonly type: 'leader'; readonly leader: NodeId | null }
+  /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */
+  | { readonly type: 'fault'; readonly nodes: readonly NodeId[] }
+  /** A `campaign` is a ballot, or a candidacy in an election. */
+  | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId }
+  /** The ballot that began at event `since` has received another promise. */
+  | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
+  /** A server has learned `count` of the decisions that it lacked at the last act. `left` is as in `CatchUp`. */
+  | { readonly type: 'learned'; readonly node: NodeId; readonly count: number; readonly left: number }
+  /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */
+  | { readonly type: 'behind'; readonly node: NodeId; readonly count: number }
+  /** A server has fallen `count` decisions behind although it is on the island that makes them; 0 when that ends. */
+  | { readonly type: 'lags'; readonly node: NodeId; readonly count: number }
+  /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
+  | { readonly type: 'up to date'; readonly node: NodeId }
+  | {
+      readonly type: 'discarded';
+      readonly node: NodeId;
+      readonly entries: readonly DiscardedEntry[];
+      readonly operations: readonly ToldValue[];
+    }
+  /** `isOverdue` is set each time that the participant times out. */
+  | { readonly type: 'doubt'; readonly doubt: Doubt; readonly isOverdue: boolean }
+  /** The participant has learned the outcome, or lost its disk. */
+  | { readonly type: 'resolved'; readonly doubt: Doubt; readonly hasLearned: boolean }
+  | { readonly type: 'dropped' }
+  | { readonly type: 'violation'; readonly found: FailedCheck }
+  | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
+
+/** The cluster as an act has left it. */
+export interface Situation {
+  readonly islands: readonly Island[];
+  readonly topology: Topology;
+  readonly isByHand: boolean;
+  /** The promises that make a quorum; `null` if no fixed number does. */
+  readonly needed: number | null;
+  /** The running servers that have missed decisions, and how many. */
+  readonly behind: readonly { readonly node: NodeId; readonly count: number }[];
+}
+
+/** `seq` is the number of the event that caused the record. Times are virtual µs. */
+export type ServiceRecord = { readonly seq: number; readonly at: number } & RecordBody;
+
+export type AddRecord = (body: RecordBody) => void;

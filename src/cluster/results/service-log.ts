@@ -1,0 +1,202 @@
+import type { EventPlace, RunEvent } from '../events/events.ts';
+import type { ChosenWorld, World } from '../world/world.ts';
+import { isAborted } from '#protocols/kit/face/face.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { operationIn } from '#protocols/log-service/command.ts';
+import { partitionPoint } from '#util/bisect.ts';
+import { withNames } from '#util/names.ts';
+import { CampaignWatch } from './campaigns.ts';
+import { CatchUpWatch } from './catch-up.ts';
+import { changesOf, conditionsIn, mayBeAct, type Change, type Conditions } from './changes.ts';
+import { DiscardWatch } from './discards.ts';
+import { DoubtWatch } from './doubts.ts';
+import { struckBy } from './faults.ts';
+import { islandsIn, promisesNeeded } from './islands.ts';
+import { leadershipIn, type ErasedServers, type Leadership } from './leadership.ts';
+import type { RecordBody, ServiceRecord } from './records.ts';
+import { RequestWatch } from './requests.ts';
+import { stallsAfter, type Stalls } from './stalls.ts';
+
+export type { ServiceRecord, ServiceRequest } from './records.ts';
+
+const ABOUT_LEADERS: ReadonlySet<RunEvent['type']> = new Set([
+  'lead', 'crash', 'start', 'partition', 'cut', 'mend', 'members', 'configure', 'added', 'removed', 'fault',
+  'network', 'link', 'stopping',
+]); // prettier-ignore
+
+/** Reduces a run's events to the records from which its account, totals and charts are computed. */
+export class ServiceLog {
+  private readonly protocol: AnyProtocol;
+  private readonly requests: RequestWatch;
+  private readonly campaigns: CampaignWatch;
+  private readonly catchUps: CatchUpWatch;
+  private readonly discards: DiscardWatch | undefined;
+  private readonly doubts: DoubtWatch | undefined;
+  /** The latest operation of each client's session that is in the log. */
+  private readonly sequences: Map<string, number>;
+  private conditions: Conditions;
+  /** The event that is being read. The first record, which describes the start, precedes all events. */
+  private place: EventPlace = { seq: -1, at: 0 };
+  /** Copies of this log share one array of records. Only the first `count` records belong to this copy. */
+  private shared: ServiceRecord[] = [];
+  private count = 0;
+  private leadership: Leadership = { leader: null, until: Infinity };
+  private erased: ErasedServers = new Map();
+  private stalls: Stalls = new Map();
+  /**
+   * The stalls as of the last complete instant. Within an instant, one sync ends before the next starts, and a save
+   * comes before the event that moves its sync to the background.
+   */
+  private settledStalls = this.stalls;
+  /** The leadership that takes over from `at` on, once that instant is complete. */
+  private afterStalls: { readonly at: number; readonly leadership: Leadership } | null = null;
+  private chosenCount = 0;
+
+  /** @param from the world before the first event, or a log to copy */
+  constructor(from: World | ServiceLog) {
+    const isCopy = from instanceof ServiceLog;
+    const log = isCopy ? from : undefined;
+    Object.assign(this, log);
+    this.protocol = isCopy ? from.protocol : protocolNamed(from.protocol);
+    this.conditions = isCopy ? from.conditions : conditionsIn(from);
+    const record = this.record.bind(this);
+    this.requests = new RequestWatch(this.protocol, record, log?.requests);
+    this.campaigns = new CampaignWatch(this.protocol, record, log?.campaigns);
+    this.catchUps = new CatchUpWatch(this.protocol, record, log?.catchUps);
+    if (this.protocol.leaders && this.protocol.votes)
+      this.discards = new DiscardWatch(this.protocol, record, log?.discards);
+    if (faceOf(this.protocol).doubtIn) this.doubts = new DoubtWatch(this.protocol, record, log?.doubts);
+    this.sequences = new Map(log?.sequences);
+    if (!isCopy) this.recordAct([], from);
+  }
+
+  copy(): ServiceLog {
+    return new ServiceLog(this);
+  }
+
+  records(events = Infinity): ServiceRecord[] {
+    return this.since(0, this.countBefore(events));
+  }
+
+  /** Counts the records of the first `events` events. */
+  countBefore(events: number): number {
+    return partitionPoint(0, this.count, (index) => this.shared[index]!.seq < events);
+  }
+
+  since(count: number, end = this.count): ServiceRecord[] {
+    return this.shared.slice(count, end);
+  }
+
+  /** Returns and discards the records. */
+  drain(): ServiceRecord[] {
+    const records = this.since(0);
+    [this.shared, this.count] = [[], 0];
+    return records;
+  }
+
+  /**
+   * Must be called for every event, in order.
+   * @param world the state after the event
+   * @param chosen the values that the event chose
+   */
+  take(event: RunEvent, world: World, chosen: readonly ChosenWorld[]): void {
+    const { seq, at } = event;
+    this.place = { seq, at };
+    if (this.afterStalls !== null && this.afterStalls.at < at) {
+      this.setLeadership(seq, this.afterStalls.at, this.afterStalls.leadership);
+      [this.settledStalls, this.afterStalls] = [this.stalls, null];
+    }
+    if (this.leadership.until <= at) this.findLeader(seq, { ...world, at: this.leadership.until });
+    if (event.type === 'start' && event.disk === 'erased' && this.protocol.membership)
+      this.erased = new Map(this.erased).set(event.node, world.members?.slot ?? 0);
+    if (world.chosenCount > this.chosenCount || chosen.length > 0) this.followDecisions(event, world, chosen);
+    this.catchUps.take(event, world);
+    // The act comes first, so that older requests that a crash loses are told in the crash's period.
+    if (mayBeAct(event)) this.followActs(event, world);
+    else if (event.type === 'violation')
+      this.record({ type: 'violation', found: { check: event.check, slot: event.slot, text: event.text } });
+    else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
+      this.record({ type: 'dropped' });
+    this.requests.take(event, world);
+    this.campaigns.take(event);
+    this.discards?.take(event, world, chosen);
+    this.doubts?.take(event);
+    if (this.protocol.leaders) this.followLeaders(event, world);
+  }
+
+  private followDecisions(event: RunEvent, world: World, chosen: readonly ChosenWorld[]): void {
+    const { node } = event as { readonly node: NodeId };
+    const face = faceOf(this.protocol);
+    const isReported = event.type === 'chosen' || event.type === 'decided';
+    const origin = event.type === 'given' ? 'given' : isReported && world.votes !== null ? 'belief' : 'votes';
+    this.chosenCount = world.chosenCount;
+    for (const { slot, value, sort, conflict } of isReported ? [world.chosen.get(event.slot)!] : chosen) {
+      if (conflict === null) this.catchUps.decided(slot, origin === 'given' ? null : node, world);
+      if (sort !== 'command' || (conflict === null && this.isRetry(value))) continue;
+      const told = this.protocol.leaders ? undefined : (conflict?.value ?? face.outcome?.(value).value ?? value);
+      if (conflict !== null) this.record({ type: 'conflict', node, value: told });
+      else this.record({ type: isAborted(face, value) ? 'aborted' : 'decided', count: 1, node, value: told, origin });
+    }
+  }
+
+  /** A client's retry can enter the log again. It takes no effect, and is no new decision. */
+  private isRetry(value: string): boolean {
+    const operation = this.protocol.leaders ? operationIn(value) : null;
+    if (operation === null) return false;
+    const { session, sequence } = operation;
+    if (sequence <= (this.sequences.get(session) ?? -1)) return true;
+    this.sequences.set(session, sequence);
+    return false;
+  }
+
+  private followActs(event: RunEvent, world: World): void {
+    const nodes = struckBy(event);
+    if (nodes !== null) this.record({ type: 'fault', nodes });
+    const changes = withNames(world.names, () => changesOf(this.conditions, event, world));
+    this.conditions = conditionsIn(world, this.conditions, event);
+    if (changes.length > 0) this.recordAct(changes, world, event.type === 'crash' ? event.node : null);
+  }
+
+  private recordAct(changes: readonly Change[], world: World, crashed: NodeId | null = null): void {
+    const islands = islandsIn(world, this.conditions.down, this.erased);
+    const needed = this.protocol.leaders ? null : promisesNeeded(world);
+    const behind = this.catchUps.atAct(world, islands);
+    const topology = { groups: world.groups, cuts: new Set(world.cuts) };
+    this.record({ type: 'act', changes, crashed, islands, topology, isByHand: world.byHand, needed, behind });
+  }
+
+  private followLeaders(event: RunEvent, world: World): void {
+    const changedAt = world.members?.slot ?? 0;
+    // A membership change takes effect once all earlier slots are applied.
+    if (ABOUT_LEADERS.has(event.type) || (event.type === 'apply' && event.from <= changedAt))
+      this.findLeader(event.seq, world);
+    this.stalls = stallsAfter(this.stalls, event, world, this.protocol);
+    if (this.stalls !== this.settledStalls)
+      this.afterStalls = { at: event.at, leadership: this.servingIn(world, this.stalls) };
+  }
+
+  private findLeader(seq: number, world: World): void {
+    this.setLeadership(seq, world.at, this.servingIn(world, this.settledStalls));
+  }
+
+  private servingIn(world: World, stalls: Stalls): Leadership {
+    const leadership = leadershipIn(world, this.erased, stalls);
+    // A leader takes no writes while it hands over, so the failover counts from the orderly stop.
+    return world.nodes.get(leadership.leader ?? 0)?.isStopped ? { ...leadership, leader: null } : leadership;
+  }
+
+  private setLeadership(seq: number, at: number, leadership: Leadership): void {
+    if (leadership.leader !== this.leadership.leader) this.add({ type: 'leader', seq, at, leader: leadership.leader });
+    this.leadership = leadership;
+  }
+
+  private record(body: RecordBody): void {
+    this.add({ seq: this.place.seq, at: this.place.at, ...body });
+  }
+
+  private add(record: ServiceRecord): void {
+    if (this.shared.length !== this.count) this.shared = this.shared.slice(0, this.count);
+    this.count = this.shared.push(record);
+  }
+}

@@ -1,0 +1,27 @@
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Circumstance } from '#protocols/kit/system.ts';
+import type { FaultSettings } from '../network/faults/fault.ts';
+import type { NetworkSettings } from '../network/settings.ts';
+
+/** A fault or a repair. */
+export interface Disturbance {
+  readonly at: number;
+  /** Follows the roles of `nodes`, as in `leader killed`. */
+  readonly what: string;
+  /** Empty for a change of the links. */
+  readonly nodes: readonly NodeId[];
+  readonly leader: NodeId | null;
+  readonly fault?: { readonly name: string; readonly settings: FaultSettings };
+}
+
+/** What a run has been through. Immutable, so that worlds at different moments can share it. */
+export interface Exposure {
+  readonly disturbances: readonly Disturbance[];
+  /** The settings in force from each time on, µs. */
+  readonly settings: readonly { readonly at: number; readonly config: unknown; readonly network: NetworkSettings }[];
+  /** Anything else that happened, as noun phrases. */
+  readonly traits: readonly string[];
+  readonly circumstances: readonly Circumstance[];
+  /** Whether a client has waited its whole timeout. */
+  readonly hasTimedOut: boolean;
+}

@@ -1,0 +1,27 @@
+import { WINDOW_COMMAND } from '#session/launch/command-names.ts';
+import { FILE_HELP, FILE_NOTE, launchConflict, launchOptions } from '#session/launch/options.mjs';
+import { allStoryNames } from '#session/launch/stories.ts';
+import { path, text } from '#session/terminal/options/values.ts';
+import { option, type RequestOf } from '#session/terminal/options/declare.ts';
+import { clusterOptions, programOptions, refuseProblem } from '#session/terminal/options/shared.ts';
+import { rolesProblem } from '#scenario/default-run.ts';
+import { declareCommand } from '#session/terminal/options/parser.ts';
+
+const { userDataDir } = launchOptions;
+
+export const appCommand = declareCommand(
+  {
+    name: WINDOW_COMMAND,
+    summary: 'Open the window',
+    details: `The first start fetches Electron. ${FILE_NOTE}`,
+    operand: { syntax: '[FILE]', value: { ...path, words: allStoryNames }, help: FILE_HELP },
+    options: { ...clusterOptions, ...programOptions, userDataDir: option(text(userDataDir.label), userDataDir.help) },
+    examples: ['synod app figure-8', 'synod app --nodes 7 --seed 1', 'synod app --roles separate'],
+  },
+  (values, files) => {
+    refuseProblem(launchConflict(values, files) ?? rolesProblem(values));
+    return { type: 'app', file: files[0], values };
+  },
+);
+
+export type AppOptions = RequestOf<typeof appCommand>;

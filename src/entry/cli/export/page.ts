@@ -1,0 +1,65 @@
+import { livePage, spoilerWarnings } from '#session/files/live-page.ts';
+import type { SourceFile } from '#session/run/run-start.ts';
+import { parseSource } from '#session/run/runs.ts';
+import { readRun } from '#session/terminal/files/clusters.ts';
+import { inputName, readInput } from '#session/terminal/files/input.ts';
+import { STDIO, UsageError } from '#session/terminal/options/values.ts';
+import { readPageTemplate } from '#session/files/page-template.ts';
+import { checkTarget } from '#util/system/write-file.ts';
+import { EXIT_OK } from '#session/launch/exit-codes.ts';
+import { findStory } from '#session/launch/file-or-story.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
+import { printWarnings, saveOutput } from '#session/terminal/files/files.ts';
+import type { PageOptions } from './options.ts';
+import { impossibleStepWarnings } from '#session/terminal/files/played-run.ts';
+import { isHandCommand } from '#cluster/commands/commands.ts';
+import type { RunHeader } from '#cluster/run.ts';
+
+/** @throws Refusal if the page could not open the file; WriteError */
+export async function exportPage({ file, cluster, out }: PageOptions): Promise<number> {
+  const source = file === null ? null : await sourceOf(file, cluster);
+  const { title, remarks } = source === null ? { title: '', remarks: [] } : tryOut(source);
+  if (out !== null) await checkTarget(out);
+  printWarnings(remarks);
+  const template = await readPageTemplate();
+  await saveOutput(out ?? STDIO, source === null ? template : livePage(template, source, title));
+  return EXIT_OK;
+}
+
+async function sourceOf(file: string, cluster: string | null): Promise<SourceFile> {
+  const story = file === STDIO ? null : findStory(file);
+  const text = await (cluster === null ? readInput(file, 'scenario') : readRun(file, cluster));
+  return { name: story ?? inputName(file), text, seed: null, ...(story !== null && { lessonId: story }) };
+}
+
+/** Opens the file as the page will, so that the teacher learns of a mistake before the class does. */
+function tryOut(source: SourceFile): { readonly title: string; readonly remarks: readonly string[] } {
+  const { name } = source;
+  const opened = parseSource(source);
+  if (opened.type === 'history') throw new UsageError(`${name} is a history; to check it: synod check ${name}`);
+  if (opened.type === 'program')
+    throw new UsageError(
+      `${name} runs a program, which a page cannot; save its run first: synod run ${name} --out my.synod`,
+    );
+  if (opened.type === 'lesson' || opened.type === 'comparison') return opened.start;
+  if (opened.type === 'scenario') {
+    const { title, remarks = [], header } = opened.start;
+    return { title, remarks: [...remarks, ...traceWarnings(header, name), ...spoilerWarnings(source, header, [])] };
+  }
+  const { title, run, end, judge } = opened.earlier;
+  const cluster = new InlineCluster(run.header);
+  const divergence = finish(replayTo(cluster, run.journal, end));
+  const { seq, digest, marks } = cluster.scheduler.log;
+  const { readOnly } = judge({ seq, at: cluster.now, digest, marks, divergence });
+  if (readOnly !== '') throw new UsageError(`${name} cannot be exported. ${readOnly}`);
+  return { title, remarks: spoilerWarnings(source, run.header, run.journal) };
+}
+
+function traceWarnings(header: RunHeader, name: string): string[] {
+  const times = (header.script ?? []).flatMap((one) => ('at' in one && isHandCommand(one.command) ? one.at : []));
+  if (times.length === 0) return [];
+  const cluster = new InlineCluster(header);
+  cluster.runUntil(times.reduce((a, b) => Math.max(a, b)) + 1);
+  return impossibleStepWarnings({ run: cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } }, name);
+}

@@ -1,0 +1,41 @@
+#!/usr/bin/env node
+/** synod: the same engine as in the app, without a window. Bundled to out/cli/cli.cjs. */
+import { writeSync } from 'node:fs';
+import manifest from '#package.json' with { type: 'json' };
+import { computerFailure } from '#util/system/computer-failures.ts';
+import { EXIT_FAILED, EXIT_OK } from '#session/launch/exit-codes.ts';
+import { exitCode, watchOutput, write } from '#session/terminal/output.ts';
+
+/** The commands whose exit code is a verdict. */
+const JUDGING = ['test', 'fuzz', 'explore', 'spec', 'check', 'grade', 'replay'];
+const STDERR = 2;
+
+/** Once `finished` has resolved: the arguments for Electron, or null if no window should open. */
+export let windowArguments: readonly string[] | null = null;
+
+/** Resolves to the exit code. The installed app awaits this, because it loads the CLI in-process. */
+export const finished: Promise<number> = start(process.argv.slice(2))
+  .catch(reportStartFailure)
+  .then((code) => (process.exitCode = exitCode(code, JUDGING.includes(process.argv[2]!))));
+
+async function start(args: readonly string[]): Promise<number> {
+  watchOutput();
+  // Parsing any other command line needs the protocols, whose names and settings the options list.
+  if (args.length === 1 && ['--version', '-V'].includes(args[0]!)) {
+    write(`${manifest.version}\n`);
+    return EXIT_OK;
+  }
+  const cli = await import('./main.ts');
+  const code = await cli.main(args);
+  windowArguments = cli.windowArguments;
+  return code;
+}
+
+/** `main` reports its own errors, but the computer can fail before `main` is loaded. */
+function reportStartFailure(error: unknown): number {
+  const failure = computerFailure(error, 'cannot start', 'read');
+  if (failure === null) throw error;
+  // Creating `process.stderr` can need another file descriptor.
+  writeSync(STDERR, `synod: ${failure.message}\n`);
+  return EXIT_FAILED;
+}

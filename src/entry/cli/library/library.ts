@@ -1,0 +1,45 @@
+import { comparisonStories } from '#features/experiments/atlas/stories.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { exercises } from '#scenario/exercises.ts';
+import { library, libraryFile } from '#scenario/library.ts';
+import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { clustersIn } from '#features/experiments/compare/clusters.ts';
+
+/** Lists the stories, filtered by `story` and `protocol` unless those are null. */
+export function listStories(story: string | null, protocol: string | null, json: boolean): string {
+  const comparisons = Object.entries(comparisonStories).map(([name, text]) => {
+    const { title, compared } = parseComparison(text, libraryFile(name));
+    return {
+      name,
+      title,
+      description: compared[0]!.scenario.about,
+      group: 'Comparisons',
+      protocol: null,
+      kind: 'comparison',
+    };
+  });
+  const sweeps = Object.entries(experiments).map(([name, text]) => {
+    const { title, compared } = clustersIn(text, libraryFile(name));
+    return {
+      name,
+      title,
+      description: compared[0]!.scenario.about,
+      group: 'Experiments',
+      protocol: null,
+      kind: 'experiment',
+    };
+  });
+  const entries = [
+    ...library().map((entry) => ({ ...entry, kind: 'story' })),
+    ...comparisons,
+    ...sweeps,
+    ...exercises(),
+  ].filter((entry) => (story === null || entry.name === story) && (protocol === null || entry.protocol === protocol));
+  if (json) return entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
+  const width = Math.max(...entries.map(({ name }) => name.length));
+  const lines = entries.map(
+    ({ name, title, group }, index) =>
+      `${group === entries[index - 1]?.group ? '' : `\n${group}\n`}  ${name.padEnd(width)}  ${title}\n`,
+  );
+  return `Play a story with synod run NAME or synod app NAME, a comparison with synod compare NAME.\nTake a lesson or a challenge with synod app NAME.\nRun an experiment with synod sweep NAME or synod app NAME.\n${lines.join('')}`;
+}

@@ -1,0 +1,27 @@
+import { allStoryNames, storyText } from '#session/launch/stories.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
+import { listStories } from './library.ts';
+import { text, UsageError } from '#session/terminal/options/values.ts';
+import { flag, option } from '#session/terminal/options/declare.ts';
+import { outFile, protocolValue } from '#session/terminal/options/shared.ts';
+import { declareCommand } from '#session/terminal/options/parser.ts';
+
+export const libraryCommand = declareCommand(
+  {
+    name: 'library',
+    summary: 'List the stories that come with Synod',
+    details: "A story's name works in place of a file.",
+    operand: { syntax: '[STORY]', value: text('NAME', allStoryNames), help: 'print the scenario of this story' },
+    options: {
+      protocol: option(protocolValue, 'list only the stories of this protocol'),
+      json: flag('print one line of JSON per story'),
+      out: outFile,
+    },
+    examples: ['synod library', 'synod library figure-8 --out my.yaml'],
+  },
+  ({ protocol, json, out }, [given]) => {
+    const name = given === undefined ? null : matchName(given, allStoryNames);
+    if (name === undefined) throw new UsageError(`there is no story ${given}${didYouMean(given!, allStoryNames)}`);
+    return { type: 'library', out, text: name === null || json ? listStories(name, protocol, json) : storyText(name) };
+  },
+);

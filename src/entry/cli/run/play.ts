@@ -1,0 +1,92 @@
+import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { join } from 'node:path';
+import { solvesItself } from '#features/teaching/challenge/grade.ts';
+import { makeWorkFolder } from '#util/system/work-folder.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
+import { STDIO } from '#session/terminal/options/values.ts';
+import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { DigestWatch } from '#scenario/digest-watch.ts';
+import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#session/launch/exit-codes.ts';
+import { reportWriterFor, saveOutput } from '#session/terminal/files/files.ts';
+import { drained, isOutputClosed, warn } from '#session/terminal/output.ts';
+import { saveStderr } from '#features/programs/cli/stderr.ts';
+import { RunReport } from '#session/terminal/run/report.ts';
+import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
+import { withNetwork } from '#session/terminal/run/plan.ts';
+import { savedRunText } from '#session/terminal/run/save.ts';
+import { printedParts } from '#session/terminal/run/printed-parts.ts';
+import { followRunNames } from '#session/terminal/names.ts';
+
+export interface PlayOptions extends ParsedRunOptions {
+  /** The warnings that went to standard error before the run began. */
+  readonly warned: readonly string[];
+}
+
+/** @param started false for a program that never answered `init` */
+export async function play(
+  given: ScenarioRun,
+  options: PlayOptions,
+  signal: AbortSignal,
+  drive: (drive: DriveRequest) => Promise<DriveResult>,
+  started = true,
+): Promise<number> {
+  const scenario = withNetwork(given, options);
+  const { header, title, expected } = scenario;
+  const { json, out, stderr } = options;
+  followRunNames(header, json);
+  const watch = new DigestWatch();
+  const until = options.until ?? scenario.until ?? Infinity;
+  const speed = options.speed ?? (until === Infinity ? 1 : 'max');
+  const stream = out === STDIO ? process.stderr : process.stdout;
+  const only = printedParts(options, { header, journal: [] }, stream);
+  const isWatched = speed !== 'max' || until === Infinity;
+  const report = new RunReport(header, {
+    title,
+    json,
+    only,
+    isWatched,
+    isTerminal: stream.isTTY,
+    expected,
+    write: reportWriterFor(out),
+  });
+  report.begin(started);
+  report.warned(options.warned);
+  for (const remark of scenario.remarks) report.problem('Please check', remark);
+  for (const advice of warningsBeforeRun(expected?.list)) report.advise('Please check', advice);
+  const driven = await drive({
+    header,
+    until,
+    speed,
+    signal,
+    listener: {
+      events(packed) {
+        watch.take(packed);
+        report.events(packed);
+      },
+      ready: drained,
+      problem: (about, detail) => report.problem(about, detail),
+    },
+  });
+  if (solvesItself(driven))
+    report.problem('Goal reached', 'the commands in this file solve the challenge by themselves');
+  const ending = endingOf(report, driven, options);
+  const { program } = ending;
+  // If the program runs on the wall clock, its failure cannot be reproduced from the seed, so save the run even without
+  // --out.
+  const hasFailed = report.violated || program?.verdict === 'violation' || Boolean(program?.failures.length);
+  const isUnique = program?.mode === 'wall-clock' && hasFailed && driven.end.at > 0;
+  let file = options.out;
+  try {
+    if (isUnique) file ??= join(await makeWorkFolder(), 'failed.synod');
+    if (file !== null) await saveOutput(file, savedRunText(driven, scenario, watch));
+  } catch (error) {
+    report.problem('The run could not be saved', error instanceof Error ? error.message : String(error));
+    conclude(report, ending);
+    return EXIT_FAILED;
+  }
+  const code = conclude(report, file === null ? ending : { ...ending, file }, options.strict);
+  if (stderr !== null && stderr !== STDIO) await saveStderr(stderr, driven.run, warn);
+  // Closing the output is a normal way to end an endless run, however little it has shown.
+  return code === EXIT_UNKNOWN && until === Infinity && !options.strict && isOutputClosed() ? EXIT_OK : code;
+}

@@ -1,0 +1,57 @@
+import { randomInt } from 'node:crypto';
+import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
+import { withUntil } from '#scenario/trace.ts';
+import { STDIO } from '#session/terminal/options/values.ts';
+import { interruptSignal, UNSEEN_MS } from '#session/terminal/command.ts';
+import { printWarnings, warnAboutYaml } from '#session/terminal/files/files.ts';
+import { driveInline } from '#session/terminal/drive/inline.ts';
+import { assertFileKind } from '#session/terminal/files/file-kind.ts';
+import { guardOutputs } from '#session/terminal/files/output-guard.ts';
+import { consentedLaunch } from '#features/programs/cli/consent.ts';
+import { driveThreads } from '#session/terminal/drive/threads.ts';
+import { runLesson } from '#features/teaching/cli/lesson.ts';
+import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
+import { play } from './play.ts';
+import { runProgram } from '#features/programs/cli/run.ts';
+import { inputName, readInput } from '#session/terminal/files/input.ts';
+import { SEED_COUNT, builtInRun, otherPartWarnings } from '#session/terminal/run/plan.ts';
+import { checkWritable } from '#session/terminal/run/save.ts';
+
+/** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
+export async function run(given: ParsedRunOptions): Promise<number> {
+  const read = given.file === null ? null : await readScenario(given.file, given);
+  const options = { ...given, warned: read?.warned ?? [] };
+  if (read?.lesson !== undefined) {
+    printWarnings(read.remarks);
+    return runLesson(read.title, read.lesson, inputName(options.file!), {
+      ...options,
+      warned: [...read.warned, ...read.remarks],
+    });
+  }
+  if (options.out !== null && options.out !== STDIO) await checkWritable(options.out);
+  const seed = options.seed ?? randomInt(SEED_COUNT);
+  const launch = await consentedLaunch(options.program, read?.program, options.file);
+  if (launch !== null) {
+    guardOutputs(given, launch);
+    return runProgram(launch, read && withUntil(read, options.until), seed, options);
+  }
+  const scenario = builtInRun(read && withUntil(read, options.until), seed, options);
+  const mayFail = read !== null || scenario.header.mutant !== undefined;
+  const signal = interruptSignal((options.until ?? scenario.until) === null ? 0 : mayFail ? Infinity : UNSEEN_MS);
+  return play(scenario, options, signal, options.host === 'inline' ? driveInline : driveThreads);
+}
+
+/** `warned` is what has gone to standard error. */
+async function readScenario(
+  file: string,
+  { program, seed, transport, until }: ParsedRunOptions,
+): Promise<ReadScenario & { readonly warned: readonly string[] }> {
+  const text = await readInput(file, 'scenario');
+  assertFileKind(['scenario'], file, text);
+  const scenario = parseScenario(text, inputName(file), program, transport === null ? {} : { transport }, until);
+  const remarks = warnAboutYaml(text, file, scenario.remarks);
+  const others = otherPartWarnings(scenario, text, inputName(file));
+  printWarnings(others);
+  const warned = [...scenario.remarks.filter((remark) => !remarks.includes(remark)), ...others];
+  return { ...scenario, remarks, warned, ...(seed !== null && { seed }) };
+}

@@ -1,0 +1,109 @@
+import { randomInt } from 'node:crypto';
+import { resolve } from 'node:path';
+import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts';
+import { driveInline } from '#session/terminal/drive/inline.ts';
+import { guardOutputs } from '#session/terminal/files/output-guard.ts';
+import { saveStderr } from '#features/programs/cli/stderr.ts';
+import { withProgram, typedLaunch, type ProgramLaunch } from '#features/programs/cli/launch.ts';
+import { driveProgram, failedStart } from '#features/programs/cli/drive.ts';
+import { withNetwork, builtInRun, SEED_COUNT, programPlan } from '#session/terminal/run/plan.ts';
+import { checkWritable } from '#session/terminal/run/save.ts';
+import { driveThreads } from '#session/terminal/drive/threads.ts';
+import { makeFolder } from '#util/system/make-folder.ts';
+import { StartFailure } from '#features/programs/processes/probe.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
+import { withUntil } from '#scenario/trace.ts';
+import { Refusal } from '#util/refusal.ts';
+import { runDefinition, type ParsedRunOptions as RunRequest } from '#session/terminal/run/definition.ts';
+import { optionsOf, signalOf, parseOptions, typedOptions } from './options.ts';
+import { publicError } from './refusals.ts';
+import { RunRecorder } from './run-recorder.ts';
+import { pathOf, readScenario } from './source.ts';
+import type { RunOptions, RunResult, Source } from './types.ts';
+
+const OPTIONS = [...optionsOf(runDefinition), 'cwd', 'onEvent', 'signal'];
+
+/**
+ * Runs a scenario to its end and judges it, as `synod run` does.
+ * @param scenario `null` runs the cluster that the options describe, like `synod run` without a file
+ * @throws SynodError if the scenario or an option is wrong, or the run cannot be saved
+ */
+export async function runScenario(scenario: Source | null, options: RunOptions = {}): Promise<RunResult> {
+  try {
+    return await run(scenario, options);
+  } catch (error) {
+    throw publicError(error, 'runScenario');
+  }
+}
+
+async function run(source: Source | null, options: RunOptions): Promise<RunResult> {
+  const operands = source === null ? [] : ['scenario'];
+  const file = source === null ? null : pathOf(source);
+  const request = { ...parseOptions(runDefinition, typedOptions(options, OPTIONS), operands), file };
+  const signal = signalOf(options);
+  const read = source === null ? null : withUntil(await readScenario(source, request), request.until);
+  const { out, stderr } = request;
+  const until = request.until ?? read?.until ?? null;
+  if (until === null) throw new Refusal('the run has no end: set until in the scenario or the options, such as "30 s"');
+  const launch = launchOf(request, read?.program, options.cwd);
+  guardOutputs(request, launch ?? undefined);
+  if (out !== null) await checkWritable(out);
+  const seed = request.seed ?? randomInt(SEED_COUNT);
+  const remarks = [...(read?.remarks ?? [])];
+
+  const play = async (
+    given: ScenarioRun,
+    speed: RunRequest['speed'],
+    drive: (request: DriveRequest) => Promise<DriveResult>,
+  ) => {
+    const scenario = withNetwork(given, request);
+    const listener = new RunRecorder(scenario, request, options.onEvent);
+    const driven = await drive({ header: scenario.header, until, speed: speed ?? 'max', signal, listener });
+    signal.throwIfAborted();
+    if (out !== null) await listener.save(out, driven);
+    const result = listener.result(driven, remarks);
+    const warnings = [...result.warnings];
+    if (stderr !== null) await saveStderr(stderr, driven.run, (warning) => warnings.push(warning));
+    return { ...result, warnings };
+  };
+
+  if (launch === null) {
+    const hasThreads = options.host !== undefined && request.host === 'threads';
+    return play(builtInRun(read, seed, request), request.speed, hasThreads ? driveThreads : driveInline);
+  }
+
+  const plan = programPlan(launch, read, seed, request);
+  if (stderr !== null) await makeFolder(stderr);
+  try {
+    return await withProgram(
+      launch,
+      { ...plan.cluster, signal },
+      ({ traits, start }) => {
+        const { scenario, speed } = plan.started(traits);
+        return play(scenario, speed, (drive) => driveProgram(drive, start));
+      },
+      { warn: (warning) => remarks.push(warning) },
+    );
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof StartFailure)) throw error;
+    remarks.push(error.message);
+    return play(plan.unstarted(), 1, async (drive) => failedStart(drive, error.reason));
+  }
+}
+
+/** @param written the scenario's own program, which is never started unasked */
+function launchOf(
+  { program, file }: RunRequest,
+  written: string | undefined,
+  cwd: string | undefined,
+): ProgramLaunch | null {
+  if (program !== null)
+    return cwd === undefined ? typedLaunch(program, written, file) : { command: program, cwd: resolve(cwd) };
+  if (written !== undefined)
+    throw new Refusal(
+      `the scenario wants to run ${JSON.stringify(written)}. If you trust it, pass it as the option program`,
+    );
+  if (cwd !== undefined) throw new Refusal('cwd needs program');
+  return null;
+}

@@ -1,4 +1,0 @@
-import type { StartCluster } from './trial.ts';
-import { InlineCluster } from '#simulator/inline.ts';
-
-export const startInline: StartCluster = (header, checks) => new InlineCluster(header, { checks });

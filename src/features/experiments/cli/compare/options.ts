@@ -1,0 +1,71 @@
+import { comparisonStories } from '#features/experiments/atlas/stories.ts';
+import { columnNamed, measureAlias, savedColumns } from '#features/experiments/compare/columns.ts';
+import { SEEDS_MAX } from '#scenario/sweep.ts';
+import { choice, count, duration, folder, path, UsageError } from '#session/terminal/options/values.ts';
+import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';
+import { seedValue, strict, threadsOf, comparedOptions } from '#session/terminal/options/shared.ts';
+import { declareCommand } from '#session/terminal/options/parser.ts';
+import { checkOperands, checkShard, jobOptions } from '#session/terminal/jobs/options.ts';
+
+export const compareCommand = declareCommand(
+  {
+    name: 'compare',
+    summary: 'Run several protocols under the same faults',
+    details: 'It prints a table with a row for each.',
+    operand: {
+      syntax: '<FILE...>',
+      value: { ...path, words: Object.keys(comparisonStories) },
+      help: `a scenario with "compare", a saved comparison, - for standard input, or a story: ${Object.keys(comparisonStories).join(', ')}; with --merge: results of shards`,
+    },
+    options: {
+      ...comparedOptions,
+      seed: option(seedValue, 'seed of all runs; by default that of FILE, or random'),
+      seeds: option(count(2, SEEDS_MAX), 'repeat with N seeds, and print medians and quartiles'),
+      until: option(duration, 'virtual time at which the runs end; by default that of FILE, or 60'),
+      sort: option(
+        choice(
+          savedColumns(true).map(({ id }) => id),
+          measureAlias,
+        ),
+        'sort by this column, best first',
+      ),
+      csv: flag('print the table as CSV, with times in µs'),
+      json: flag('print one line per run or seed, then the summary'),
+      svg: option(path, 'save a picture of the table; - is standard output'),
+      out: option(folder, 'save each run in DIR; not with --seeds'),
+      strict: { ...strict, help: `${strict.help}; not with --seeds` },
+      ...jobOptions,
+    },
+    examples: ['synod compare blocked', 'synod compare my.yaml --seeds 200 --csv'],
+  },
+  ({ json, csv, seeds, sort, ...values }, files, isGiven) => {
+    checkOperands(
+      values.merge,
+      files,
+      ['like', 'transport', 'seed', 'seeds', 'until', 'out', 'shard', 'resume'],
+      isGiven,
+    );
+    const needsSeeds = (['shard', 'resume'] as const).find(isGiven);
+    if (seeds === null && needsSeeds !== undefined) throw new UsageError(`--${needsSeeds} needs --seeds`);
+    checkShard(values.shard, seeds ?? 1, 'seeds');
+    if (values.strict && (seeds !== null || values.merge))
+      throw new UsageError('--strict judges a single run of each cluster: leave out --seeds and --merge');
+    if (json && csv) throw new UsageError('--json and --csv cannot be given together');
+    if (seeds !== null && values.out !== null)
+      throw new UsageError(
+        '--out cannot be given together with --seeds: run the seed that you want by itself, or save the table with --csv > FILE or --svg FILE',
+      );
+    return {
+      type: 'compare',
+      file: files[0]!,
+      files,
+      ...values,
+      seeds: seeds ?? 1,
+      sort: sort === null ? null : columnNamed(sort)!,
+      format: json ? 'json' : csv ? 'csv' : 'text',
+      threads: threadsOf(values.threads),
+    };
+  },
+);
+
+export type CompareOptions = RequestOf<typeof compareCommand>;

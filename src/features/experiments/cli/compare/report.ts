@@ -1,0 +1,187 @@
+import { periodsJson } from '#cluster/results/period-json.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { ExpectationState } from '#cluster/timeline.ts';
+import {
+  columnNamed,
+  countsAborts,
+  decided,
+  savedColumns,
+  sorted,
+  sortedBy,
+  type MeasureColumn,
+  type TitledMeasurement,
+} from '#features/experiments/compare/columns.ts';
+import type { ComparedStart } from '#features/experiments/compare/run/cluster.ts';
+import type { ComparisonStart } from '#features/experiments/compare/run/start.ts';
+import {
+  medianText,
+  rangeText,
+  WINNER_SEEDS_MIN,
+  type SeedResult,
+  type Spread,
+  type Spreads,
+} from '#features/experiments/compare/spread.ts';
+import { figureAt, QUARTILES } from '#features/experiments/compare/ranking.ts';
+import { paddedTitles, tableCsv, tableText } from '#features/experiments/compare/table.ts';
+import { resultsLines } from '#session/terminal/run/results-table.ts';
+import { ignoresExpect } from '#scenario/judge/run-judge.ts';
+import { csvOf } from '#util/csv.ts';
+import { latencyText } from '#util/format.ts';
+import { targetCounts } from '#features/experiments/compare/caveats.ts';
+import { printableLine } from '#util/printable.ts';
+import { singleRunNotes, type RepeatSummary } from '#features/experiments/compare/summary.ts';
+
+export interface FinishedComparedRun extends TitledMeasurement {
+  readonly start: ComparedStart;
+  readonly periods: readonly Period[];
+  readonly digest: string;
+  readonly expectations: readonly ExpectationState[];
+  readonly warnings: readonly string[];
+  readonly exitCode: number;
+  readonly file: string | null;
+}
+
+export function subjectText({ title, seed }: Pick<ComparisonStart, 'title' | 'seed'>, until: number): string {
+  return `${title}: ${latencyText(until)} of virtual time, seed ${seed}`;
+}
+
+export function runsText(about: string, runs: readonly FinishedComparedRun[], sort: MeasureColumn | null): string {
+  const broken = runs.flatMap(({ title, expectations }) => {
+    return expectations
+      .filter(({ state }) => state !== 'met')
+      .map(
+        ({ text, state, why }) => `${title}: expected ${text}: ${state.toUpperCase()}${why === '' ? '' : `, ${why}`}\n`,
+      );
+  });
+  const violated = runs
+    .filter(({ measured }) => measured.violations > 0)
+    .map(({ title, measured }) => `${title}: checks found ${measured.violations} violations\n`);
+  const notes = [
+    ...singleRunNotes(
+      runs.map(({ start }) => start),
+      runs,
+    ),
+    'One run names no winner: --seeds 200 shows what is typical.',
+  ];
+  return `${about}\n\n${tableText(sorted(runs, sort))}\n${sorted(runs, sort).map(periodsText).join('')}${linesOf(notes)}${broken.join('')}${violated.join('')}`;
+}
+
+/** A single row would only repeat the totals. */
+function periodsText({ title, start, periods }: FinishedComparedRun): string {
+  if (periods.flatMap(({ islands }) => islands).length < 2) return '';
+  return `${linesOf([`${title}, by period`, ...resultsLines(periods, protocolOf(start.header))])}\n`;
+}
+
+function linesOf(sentences: readonly string[]): string {
+  return sentences.map((text) => `${printableLine(text)}\n`).join('');
+}
+
+export function runsCsv(runs: readonly FinishedComparedRun[], sort: MeasureColumn | null): string {
+  return tableCsv(sorted(runs, sort));
+}
+
+export function runsJson(
+  { title, seed, starts }: ComparisonStart,
+  until: number,
+  runs: readonly FinishedComparedRun[],
+  sort: MeasureColumn | null,
+): string {
+  const columns = savedColumns(countsAborts(runs));
+  const lines = sorted(runs, sort).map(
+    ({ title: own, start, measured, periods, digest, expectations, warnings, file }) => {
+      const { protocol, mutant = null } = start.header;
+      return {
+        type: 'run',
+        title: own,
+        protocol,
+        mutant,
+        columns: Object.fromEntries(columns.map((column) => [column.id, column.value(measured)])),
+        ...measured,
+        periods: periodsJson(periods, protocolOf(start.header)),
+        digest,
+        expectations,
+        warnings,
+        file,
+      };
+    },
+  );
+  return [...lines, { type: 'summary', title, seed, until, runs: runs.length, notes: singleRunNotes(starts, runs) }]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
+}
+
+export function seedJson({ seed, measured }: SeedResult, titles: readonly string[]): string {
+  return `${JSON.stringify({ type: 'seed', seed, runs: measured.map((one, i) => ({ title: titles[i], ...one })) })}\n`;
+}
+
+export function spreadsText(
+  about: string,
+  titles: readonly string[],
+  seeds: number,
+  { columns, spreads, wins, isContested, notes }: RepeatSummary,
+  sort: MeasureColumn | null,
+): string {
+  const rows = sortedBy([...paddedTitles(titles).entries()], sort, ([i]) => {
+    const spread = spreads[i]![sort!.id];
+    return spread ? figureAt(spread, 'median') : null;
+  });
+  const parts = columns.flatMap((id) => {
+    const column = columnNamed(id)!;
+    if (spreads.every((one) => one[column.id] === null)) return [];
+    const medians = spreads.map((one) => (one[id] ? medianText(column, one[id]) : '–'));
+    const width = Math.max(9, ...medians.map(({ length }) => length));
+    const lines = rows.map(([i, title]) => {
+      const mark = wins[i]!.includes(column.id) ? '*' : ' ';
+      return `${mark} ${title}  ${medians[i]!.padStart(width)}${spreadText(column, spreads[i]![column.id] ?? null, seeds)}\n`;
+    });
+    return [`\n${column.title}\n${lines.join('')}`];
+  });
+  const rule = `A star marks a winner: the middle half of its seeds overlaps no other's. That takes ${WINNER_SEEDS_MIN} seeds.`;
+  return `${about}\n${parts.join('')}\n${linesOf(isContested ? [...notes, rule] : notes)}`;
+}
+
+function spreadText(column: MeasureColumn, spread: Spread | null, seeds: number): string {
+  if (spread === null) return '';
+  const { of, open, median } = spread;
+  if (column.isShare) return `   ${Math.round(median * of)} of ${of} seeds`;
+  const ranges = `half of the seeds: ${rangeText(column, spread)}, all: ${rangeText(column, spread, 'min', 'max')}`;
+  const some = of < seeds ? `; ${of} of ${seeds} seeds have a value` : '';
+  return `   ${ranges}${some}${open > 0 ? `; unfinished in ${open}` : ''}`;
+}
+
+export function repeatWarnings(starts: readonly ComparedStart[]): string[] {
+  return starts.some(({ expected }) => expected) ? [ignoresExpect('A comparison over several seeds')] : [];
+}
+
+export function spreadsJson(
+  { title, seed, starts }: ComparisonStart,
+  until: number,
+  results: readonly SeedResult[],
+  { spreads, wins, unfair, reality, notes }: RepeatSummary,
+  titles: readonly string[],
+  complete: boolean,
+): string {
+  const runs = spreads.map((columnsOf, i) => ({
+    title: titles[i],
+    columns: columnsOf,
+    wins: wins[i],
+    reality: reality[i],
+    targets: targetCounts(results.map(({ measured }) => measured[i]!)),
+  }));
+  return `${JSON.stringify({ type: 'summary', title, seed, seeds: results.length, until, complete, runs, unfair, notes, warnings: repeatWarnings(starts) })}\n`;
+}
+
+export function spreadsCsv(titles: readonly string[], spreads: readonly Spreads[]): string {
+  // Old shards do not know all their bounds, and merge to the table that they always gave.
+  const hasBounds = spreads.some((one) => one[decided.id]);
+  const rows = titles.flatMap((title, i) =>
+    savedColumns(true).flatMap(({ id }) => {
+      const spread = spreads[i]![id];
+      if (spread == null) return [];
+      const bounds = hasBounds ? [spread.bounds.join(' ')] : [];
+      return [[title, id, spread.of, ...QUARTILES.map((name) => spread[name]), spread.open, ...bounds]];
+    }),
+  );
+  return csvOf([['title', 'column', 'seeds', ...QUARTILES, 'open', ...(hasBounds ? ['bounds'] : [])], ...rows]);
+}

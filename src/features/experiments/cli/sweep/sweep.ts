@@ -1,0 +1,152 @@
+import { columnNamed } from '#features/experiments/compare/columns.ts';
+import type { RecordedSeedRun, RecordPiece } from '#features/experiments/compare/run/repeat.ts';
+import { fileName } from '#util/system/file-name.ts';
+import { ListPlan } from '#util/list-plan.ts';
+import { checkTarget } from '#util/system/write-file.ts';
+import { defaultChart } from '#features/experiments/sweep/chart/option.ts';
+import { sweepCsv, measuresWith } from '#features/experiments/sweep/csv.ts';
+import { sweepIn, type FileSweep } from '#features/experiments/sweep/read.ts';
+import { recordPiece, runCount, sweepPlan, SweepResults, type SweepRow } from '#features/experiments/sweep/results.ts';
+import type { Sweep, SweepReport } from '#features/experiments/sweep/sweep.ts';
+import manifest from '#package.json' with { type: 'json' };
+import { STDIO } from '#session/terminal/options/values.ts';
+import { interruptSignal } from '#session/terminal/command.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '#session/terminal/files/files.ts';
+import { loadResume, startForResume } from '#session/terminal/jobs/resume.ts';
+import { runBatch, showCount } from '#session/terminal/jobs/run.ts';
+import { runsShardFormat, runsShardJson } from '#session/terminal/jobs/runs-shard.ts';
+import { rangeOf, readShards } from '#session/terminal/jobs/shards.ts';
+import { assertFileKind } from '#session/terminal/files/file-kind.ts';
+import { printable } from '#util/printable.ts';
+import { kindOf } from '#cluster/run-file/kind.ts';
+import { runResult, saveResults } from '#session/terminal/files/result-files.ts';
+import { checkShard } from '#session/terminal/jobs/options.ts';
+import type { SweepOptions } from './options.ts';
+import { sweepJson, sweepText } from './report.ts';
+import { inputName, readInput } from '#session/terminal/files/input.ts';
+import { warn } from '#session/terminal/output.ts';
+
+/** The measures to print if the user names none. The chart shows the first of them that has a value. */
+const DEFAULT_MEASURES = ['latency', 'decisions', 'outage'];
+
+interface SweepOutcome {
+  readonly job: FileSweep;
+  readonly engine: number;
+  readonly results: SweepResults;
+  /** The per-run results, which only a shard keeps. */
+  readonly rows: SweepRow[];
+  readonly complete: boolean;
+  readonly signal: AbortSignal;
+}
+
+export async function sweep(options: SweepOptions): Promise<number> {
+  const { format, shard, svg, out } = options;
+  if (svg !== null && svg !== STDIO) await checkTarget(svg);
+  const { job, engine, results, rows, complete, signal } = await (options.merge ? merge(options) : play(options));
+  const reports = (job.measure === null ? DEFAULT_MEASURES : [job.measure]).map((id) =>
+    results.report(columnNamed(id)!, columnNamed(job.beside ?? '')),
+  );
+  const main = reports.find(({ points }) => points.some(({ statistics }) => statistics !== null)) ?? reports[0]!;
+  const measures =
+    options.measure === null
+      ? measuresWith(results, job.measure, job.beside)
+      : [...new Set([options.measure, options.beside ?? options.measure])].map((id) => columnNamed(id)!);
+  // Print first, so that the result survives a failure to write a file.
+  const print = reportWriterFor(svg);
+  if (format === 'text') print(sweepText(reports));
+  else if (format === 'csv') print(sweepCsv(results, measures));
+  else if (shard === null) print(sweepJson(results, measures, main.warnings));
+  else print(runsShardJson('sweep', engine, { shard, complete, job, results: rows }));
+  if (format === 'csv')
+    for (const warning of main.warnings) process.stderr.write(`synod: warning: ${printable(warning)}\n`);
+  if (svg !== null) {
+    const { sweepSvg } = await import('#features/experiments/sweep/chart/svg.ts');
+    await saveOutput(svg, sweepSvg(main, job.chart ?? defaultChart(job)));
+  }
+  const done =
+    complete && (out === null || shard !== null || (await saveRuns(job, main, out, options.threads, signal)));
+  if (main.points.some(({ violated }) => violated.runs > 0)) return EXIT_VIOLATION;
+  return done ? EXIT_OK : EXIT_INTERRUPTED;
+}
+
+function withChoices(job: FileSweep, { measure, beside, chart }: SweepOptions): FileSweep {
+  return { ...job, measure: measure ?? job.measure, chart: chart ?? job.chart, ...(beside !== null && { beside }) };
+}
+
+async function play(options: SweepOptions): Promise<SweepOutcome> {
+  const { file, shard } = options;
+  const text = await readInput(file, 'scenario');
+  assertFileKind(['scenario', 'comparison'], file, text);
+  const resume = await loadResume(options.resume);
+  const { misread = [], ...read } = sweepIn(text, inputName(file), { ...options, engine: resume.engine });
+  printWarnings(misread);
+  const warnings = kindOf(text) === 'comparison' ? read.warnings : warnAboutYaml(text, file, read.warnings);
+  const asked = withChoices({ ...read, warnings }, options);
+  checkShard(shard, runCount(asked), 'runs');
+  const job = { ...asked, cells: asked.cells.map((cell) => ({ ...cell, start: startForResume(resume, cell.start) })) };
+  const range = rangeOf(runCount(job), shard);
+  const results = new SweepResults(job);
+  const rows: SweepRow[] = [];
+  const signal = interruptSignal();
+  const batch = { ...options, resume };
+  const { outcome: complete } = await runBatch(sweepPlan(job, range), batch, signal, ({ index, result }) => {
+    const row = results.addMeasured(index, result.measured[0]!);
+    if (shard !== null) rows.push(row);
+    showCount(results.runs, range.to - range.from, 'runs');
+  });
+  return { job, engine: resume.engine, results, rows, complete, signal };
+}
+
+async function merge(options: SweepOptions): Promise<SweepOutcome> {
+  const shards = await readShards(runsShardFormat<FileSweep, SweepRow>('sweep'), options.files);
+  const {
+    engine,
+    content: { job },
+  } = shards[0]!;
+  const results = new SweepResults(job);
+  shards.flatMap(({ content }) => content.results).forEach((row, run) => results.add(run, row));
+  return {
+    job: withChoices(job, options),
+    engine: engine!,
+    results,
+    rows: [],
+    complete: true,
+    signal: interruptSignal(),
+  };
+}
+
+/** Returns false if interrupted. */
+async function saveRuns(
+  job: Sweep,
+  { points }: SweepReport,
+  out: string,
+  threads: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const wanted = points.flatMap(({ statistics, violated, missing, unanswered }, point) => {
+    const empty = missing.runs > 0 ? missing : unanswered;
+    const runs = { typical: statistics?.typical, worst: statistics?.worst, violation: violated, 'no-value': empty };
+    return Object.entries(runs).flatMap(([kind, run]) =>
+      run?.seed == null
+        ? []
+        : [
+            {
+              piece: recordPiece(job, point, run.seed),
+              stem: `${point + 1}-${fileName(job.cells[point]!.start.title)}-${kind}`,
+            },
+          ],
+    );
+  });
+  const recorded: RecordedSeedRun[] = [];
+  const plan = new ListPlan<RecordPiece, RecordedSeedRun>({ from: 0, to: wanted.length }, (i) => wanted[i]!.piece);
+  const { outcome } = await runBatch(plan, { type: 'sweep', threads }, signal, ({ result }) =>
+    showCount(recorded.push(result), wanted.length, 'runs to save'),
+  );
+  await saveResults(
+    out,
+    recorded.map((run, i) => runResult(wanted[i]!.stem, { ...run, app: manifest.version })),
+    warn,
+  );
+  return outcome;
+}

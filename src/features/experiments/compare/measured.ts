@@ -1,0 +1,60 @@
+import type { Estimate } from '#cluster/results/latencies.ts';
+import type { Service } from '#cluster/results/summary.ts';
+import type { FaultTarget, RegionHit } from './targets.ts';
+import type { Reality } from '#cluster/checks/reality/verdict.ts';
+
+/** A period in which no leader could reach a quorum, µs. `until` is null while it lasts. */
+export interface LeaderlessGap {
+  readonly from: number;
+  readonly until: number | null;
+}
+
+/** Circumstances that make a run's numbers look better or worse than its protocol is. caveats.ts explains each. */
+export const BIASES = ['clients-down', 'closed-connections', 'no-load', 'no-clients'] as const;
+export type Bias = (typeof BIASES)[number];
+
+export interface Measured {
+  /** Virtual time up to which the run was measured, µs. */
+  readonly at: number;
+  readonly events: number;
+  /** Client values that were chosen, excluding the protocol's own entries and aborts. */
+  readonly decisions: number;
+  /** Aborted transactions. Absent if the protocol never aborts, and in place of 0 in runs before engine 9. */
+  readonly aborts?: number;
+  /** Messages between servers, and the bytes in them. */
+  readonly messages: number;
+  readonly bytes: number;
+  /**
+   * The writes and proposals that were requested. Absent in shards and resume folders up to 1.2, whose figures leave
+   * unanswered requests out.
+   */
+  readonly asked?: number;
+  /** Ballots or election campaigns begun. Null if the protocol has neither, and absent where `asked` is. */
+  readonly campaigns?: number | null;
+  /** The estimates of `service.latency`, for exported files. This p99 is given however few writes there are. */
+  readonly median: Estimate | null;
+  readonly p99: Estimate | null;
+  /**
+   * Time without a leader that could reach a quorum (µs), and the number of elections won. Null for leaderless
+   * protocols.
+   */
+  readonly leaderless: number | null;
+  readonly elections: number | null;
+  /** Null if the protocol has no reads. */
+  readonly staleReads: number | null;
+  readonly violations: number;
+  readonly service: Service;
+  readonly targets: readonly FaultTarget[];
+  /** Absent without regions, and in results of engine 5. */
+  readonly regionsHit?: readonly RegionHit[];
+  /** Absent for leaderless protocols, and in runs of engine 5. */
+  readonly needlessElections?: number;
+  readonly biases: readonly Bias[];
+  /** Absent without `like`, and in runs of engine 6. */
+  readonly reality?: Reality;
+}
+
+/** Whether the run was asked for a write, and answered none. */
+export function isUnanswered({ asked = 0, service }: Measured): boolean {
+  return asked > 0 && !service.latency?.samples;
+}

@@ -1,0 +1,124 @@
+import { AccountCursor } from '#cluster/results/account-cursor.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { ServiceLog, type ServiceRecord } from '#cluster/results/service-log.ts';
+import { ServiceTally } from '#cluster/results/summary.ts';
+import type { JournalEntry } from '#cluster/commands/commands.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { applyEvent, createWorld, forkWorld, type World } from '#cluster/world/world.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { hasCampaigns } from './columns.ts';
+import type { Bias, LeaderlessGap, Measured } from './measured.ts';
+import { ReadWatch } from './reads.ts';
+import { targetsOf, regionsHitIn } from './targets.ts';
+import { NeedlessElections } from './needless-elections.ts';
+import { ENGINE_COUNTED_ABORTS, ENGINE_PRESETS, ENGINE_MEASURED } from '#protocols/kit/engine.ts';
+import { realityOf } from '#cluster/checks/reality/verdict.ts';
+
+export class Measures {
+  readonly world: World;
+  readonly service: ServiceLog;
+  private readonly header: RunHeader;
+  private readonly protocol: AnyProtocol;
+  private readonly reads: ReadWatch;
+  private readonly needless: NeedlessElections;
+  private readonly counts: { messages: number; bytes: number; elections: number };
+  private readonly biases: Set<Bias>;
+  /**
+   * The totals of the service log's first `tallied` records. A copy of this object recomputes them on demand, since
+   * most copies are never read.
+   */
+  private readonly tally = new ServiceTally();
+  private readonly leadersAndFaults: ServiceRecord[] = [];
+  private tallied = 0;
+  private account: AccountCursor | null = null;
+
+  constructor(header: RunHeader, from?: Measures) {
+    this.header = header;
+    this.protocol = protocolNamed(header.protocol);
+    this.world = from === undefined ? createWorld(header) : forkWorld(from.world);
+    this.reads = new ReadWatch(this.protocol, from?.reads);
+    this.needless = new NeedlessElections(from?.needless);
+    this.service = from?.service.copy() ?? new ServiceLog(this.world);
+    this.counts = { messages: 0, bytes: 0, elections: 0, ...from?.counts };
+    this.biases = new Set<Bias>(from?.biases ?? (this.protocol.clients === 0 ? ['no-clients'] : []));
+  }
+
+  copy(): Measures {
+    return new Measures(this.header, this);
+  }
+
+  /** Every event of the run must be passed, in order. */
+  take(event: RunEvent): void {
+    const { world, counts } = this;
+    if (this.protocol.clients > 0) this.reads.take(world, event);
+    if (event.type === 'crash') this.beforeCrash(event.node, event.point === 'orderly');
+    this.service.take(event, world, applyEvent(world, event));
+    this.needless.take(world, event);
+    if (event.type === 'lead' && event.on) counts.elections++;
+    if (event.type !== 'send' || event.to === event.node || isClient(event.node) || isClient(event.to)) return;
+    counts.messages++;
+    counts.bytes += event.body.length;
+  }
+
+  /** Returns the measurements at time `at` (µs), which must not precede the last event. */
+  measured(at: number, journal: readonly JournalEntry[]): Measured {
+    const { header, protocol, world, counts } = this;
+    const tally = this.catchUp();
+    const service = tally.service(at);
+    const reality = header.engine >= ENGINE_MEASURED && realityOf(header, world.exposure);
+    const canAbort = header.engine >= ENGINE_COUNTED_ABORTS && faceOf(protocol).outcome !== undefined;
+    return {
+      at,
+      events: world.seq,
+      decisions: tally.decisions,
+      ...((canAbort || tally.aborts > 0) && { aborts: tally.aborts }),
+      messages: counts.messages,
+      bytes: counts.bytes,
+      asked: tally.writes,
+      campaigns: hasCampaigns(protocol) ? tally.campaigns : null,
+      median: tally.latency(0.5, at),
+      p99: tally.latency(0.99, at),
+      leaderless: protocol.leaders ? tally.leaderless(at) : null,
+      elections: protocol.leaders ? counts.elections : null,
+      staleReads: protocol.clients > 0 ? this.reads.count(world) : null,
+      violations: world.violations.length,
+      service,
+      targets: targetsOf({ header, journal }, this.leadersAndFaults),
+      ...(header.regions && { regionsHit: regionsHitIn({ header, journal }, this.leadersAndFaults, world.regions) }),
+      ...(protocol.leaders && header.engine >= ENGINE_PRESETS && { needlessElections: this.needless.count(at) }),
+      biases:
+        service.answered + tally.aborts + service.unfinished === 0 ? [...this.biases, 'no-load'] : [...this.biases],
+      ...(reality && { reality }),
+    };
+  }
+
+  /** Returns the account at time `at` (µs), which must not precede the last event. */
+  periods(at: number): Period[] {
+    return (this.account ??= new AccountCursor(this.header, this.service)).periods({ seq: Infinity, at });
+  }
+
+  get gaps(): readonly LeaderlessGap[] {
+    const spans = this.catchUp().gaps(this.world.at);
+    return spans.map(({ from, us, open }) => ({ from, until: open ? null : from + us }));
+  }
+
+  private catchUp(): ServiceTally {
+    for (const record of this.service.since(this.tallied)) {
+      this.tally.add(record);
+      if (record.type === 'leader' || record.type === 'fault') this.leadersAndFaults.push(record);
+      this.tallied++;
+    }
+    return this.tally;
+  }
+
+  private beforeCrash(node: NodeId, isOrderly: boolean): void {
+    const { nodes, terms } = this.world;
+    if (isClient(node) && ![...nodes.values()].some((other) => isClient(other.node) && other.node !== node && other.up))
+      this.biases.add('clients-down');
+    if (isOrderly || nodes.get(node)?.isUnpowered) return;
+    if (this.protocol.channels === 'ordered' && terms.some((term) => term.node === node && term.until === null))
+      this.biases.add('closed-connections');
+  }
+}

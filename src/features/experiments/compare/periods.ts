@@ -1,0 +1,28 @@
+import { momentTexts, periodColumns, periodLines } from '#cluster/results/period-table.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import type { TitledHeader } from './fairness.ts';
+
+/** Merges the clusters' tables of periods by time, so that the results of one fault stand together. */
+export function mergedPeriods(clusters: readonly TitledHeader[], periods: readonly (readonly Period[])[]) {
+  const tables = clusters.map(({ title, header }, i) => {
+    const protocol = protocolOf(header);
+    return { title, protocol, columns: periodColumns(periods.flat(), protocol), own: periods[i] ?? [] };
+  });
+  const heads = [...new Map(tables.flatMap(({ columns }) => columns.map((one) => [one.title, one] as const))).values()];
+  const all = tables
+    .flatMap((table) => table.own.map((period) => ({ ...table, period })))
+    .sort((a, b) => a.period.from - b.period.from);
+  const moments = momentTexts(
+    all.map(({ period }) => period),
+    1,
+  );
+  const groups = all.map(({ title, protocol, columns, period }, i) =>
+    periodLines(period, moments[i]!, columns, protocol).map((line) => ({
+      ...line,
+      cluster: title,
+      cells: heads.map((head) => line.cells[columns.findIndex((one) => one.title === head.title)] ?? '–'),
+    })),
+  );
+  return { columns: heads, groups };
+}

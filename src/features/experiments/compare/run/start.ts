@@ -1,0 +1,97 @@
+import type { RunNote } from '#cluster/run-file/notes.ts';
+import type { Run } from '#cluster/run.ts';
+import type { ReadComparison } from '#scenario/comparison.ts';
+import { expectedOfSession } from '#scenario/run-file.ts';
+import { isHandCommand } from '#cluster/commands/commands.ts';
+import { Refusal } from '#util/refusal.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import type { SweepSpec } from '#scenario/sweep.ts';
+import type { ComparedStart } from './cluster.ts';
+import type { ComparisonFile } from './file.ts';
+import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
+
+export interface ComparisonStart {
+  readonly title: string;
+  readonly about: string;
+  readonly starts: readonly ComparedStart[];
+  readonly sweep?: SweepSpec;
+  readonly notes?: readonly RunNote[];
+  /**
+   * The saved runs to continue from.
+   * @default start at time 0
+   */
+  readonly saved?: Pick<ComparisonFile, 'clusters' | 'shown'>;
+  /** The playback speed that suits the shortest timers. @default 1 */
+  readonly speed?: number;
+  readonly seed: number;
+  /** End time of the runs, µs; null if the file gives none. */
+  readonly until: number | null;
+  readonly remarks: readonly string[];
+}
+
+/**
+ * @param given overrides the file's seed unless null
+ * @param drawn the seed to use if the file has none
+ */
+export function comparisonStartOf(
+  { title, compared }: ReadComparison,
+  given: number | null,
+  sampled: number,
+): ComparisonStart {
+  const runs = compared.map(({ title: own, scenario }) => ({
+    own,
+    run: scenarioRun(given === null ? scenario : { ...scenario, seed: given }, sampled),
+  }));
+  if (runs.some(({ run }) => run.header.script?.some(({ command }) => isHandCommand(command))))
+    throw new Refusal(`“${title}” is played By hand, so it cannot be compared or swept. Use synod run or synod app`);
+  const [{ run: first }] = runs as [(typeof runs)[number]];
+  const { sweep } = compared[0]!.scenario;
+  return {
+    title,
+    about: compared[0]!.scenario.about,
+    starts: runs.map(({ own, run: { header, expected } }) => ({ title: own, header, expected })),
+    notes: first.notes,
+    ...(sweep && { sweep }),
+    seed: first.header.seed,
+    speed: Math.min(...compared.map(({ scenario }) => scenario.speed ?? 1)),
+    until: first.until,
+    remarks: [...new Set(runs.flatMap(({ run }) => run.remarks))],
+  };
+}
+
+/** @param name of the file, for messages. @throws RunFileError when an expectation cannot be read. */
+export function startOfSaved({ app: _, clusters, shown, ...rest }: ComparisonFile, name: string): ComparisonStart {
+  const starts = clusters.map(({ title, run: { header }, expect }) => ({
+    title,
+    header,
+    expected: expectedOfSession(expect ?? undefined, header, name),
+  }));
+  const { run, end } = clusters[0]!;
+  return {
+    ...rest,
+    starts,
+    saved: { clusters, shown },
+    seed: run.header.seed,
+    until: rest.until ?? end.at,
+    remarks: [],
+  };
+}
+
+/** Returns a header whose script includes the run's manual commands, so that other seeds get them at the same times. */
+export function headerWithScript({ run: { header, journal } }: { readonly run: Run }): ComparedStart['header'] {
+  // Skip packet commands, because packet numbers depend on the seed.
+  const done = journalWithLeaderPlaceholders({ header, journal }).filter(
+    ({ command, scripted: index, refused }) =>
+      index === undefined && refused === undefined && command.type !== 'packet',
+  );
+  const script = [...(header.script ?? []), ...done.map(({ at, command }) => ({ at, command }))];
+  return { ...header, ...(script.length > 0 && { script }) };
+}
+
+export function reseeded({ saved, ...start }: ComparisonStart, seed: number): ComparisonStart {
+  const starts = start.starts.map((one, i) => ({
+    ...one,
+    header: { ...(saved ? headerWithScript(saved.clusters[i]!) : one.header), seed },
+  }));
+  return { ...start, starts, seed };
+}

@@ -1,0 +1,108 @@
+import { lackNotes, repeatNotes, runCaveats } from './caveats.ts';
+import { isUnanswered } from './measured.ts';
+import { decided, tableColumns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
+import { unchosenSettings, unfairness, type TitledHeader } from './fairness.ts';
+import { modelLine, setupNotes } from './model-notes.ts';
+import { spreadsOf, winnerOf, type SeedResult, type Spreads } from './spread.ts';
+import { mergedReality, realityOf, vouchesFor, type Reality, errorFactors } from '#cluster/checks/reality/verdict.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { realityNotes } from '#cluster/checks/reality/text.ts';
+
+/** The outcome of a comparison over many seeds, as every table, picture and file shows it. */
+export interface RepeatSummary {
+  /** The IDs of the table's columns. */
+  readonly columns: readonly string[];
+  readonly spreads: readonly Spreads[];
+  /** For each cluster, the IDs of the columns that it wins. */
+  readonly wins: readonly (readonly string[])[];
+  /** Why no winner is named; empty for a fair comparison. */
+  readonly unfair: readonly string[];
+  /** For each cluster with `like`, the verdict on all its seeds. */
+  readonly reality: readonly (Reality | undefined)[];
+  /** Whether any column may have a winner. */
+  readonly isContested: boolean;
+  /** Everything to read below the table, including `unfair`. */
+  readonly notes: readonly string[];
+}
+
+export function summariseRepeats(clusters: readonly TitledHeader[], results: readonly SeedResult[]): RepeatSummary {
+  const spreads = spreadsOf(results, clusters.length);
+  const columns = [
+    decided,
+    ...tableColumns(results.flatMap((seed) => seed.measured.map((measured) => ({ measured })))),
+  ];
+  const neverAnswered = clusters.map((_, i) => results.every(({ measured }) => isUnanswered(measured[i]!)));
+  const losersIn = ({ needsAnswer, lacks }: MeasureColumn): boolean[] =>
+    clusters.map(({ header }, i) => needsAnswer === true && neverAnswered[i]! && !lacks?.(protocolOf(header)));
+  const unfair = unfairness(
+    clusters,
+    clusters.map((_, i) => results.map(({ measured }) => measured[i]!)),
+  );
+  const verdicts = clusters.map(({ header }, i) =>
+    results.map(({ measured }) => measured[i]!.reality ?? realityOf(header)),
+  );
+  const reality = verdicts.map(mergedReality);
+  // Beating an unmeasured figure proves as little as winning with one.
+  const vouched = columns.filter(({ id }) => verdicts.every((seeds) => seeds.every((one) => vouchesFor(one, id))));
+  const widened = spreads.map((own, i) => withErrors(own, reality[i]));
+  const contested = unfair.length === 0 ? vouched : [];
+  return {
+    columns: columns.map(({ id }) => id),
+    spreads,
+    wins: clusters.map((_, i) =>
+      contested.filter((column) => winnerOf(column, widened, losersIn(column)) === i).map(({ id }) => id),
+    ),
+    unfair,
+    reality,
+    isContested: contested.length > 0,
+    notes: [
+      ...(unfair.length === 0 ? [] : ['No winner is named: the clusters differ in something that you did not choose.']),
+      ...unfair,
+      ...clusters.flatMap(({ title }, i) => realityNotes(title, reality[i])),
+      ...(unfair.length > 0 || vouched.length === columns.length
+        ? []
+        : [
+            `${vouched.length === 0 ? 'No winner is named: only' : 'Only'} figures that were compared with real servers can win, and only by more than their error.`,
+          ]),
+      ...repeatNotes(
+        results,
+        clusters.map(({ title }) => title),
+      ),
+      ...lackNotes(clusters, columns),
+      ...setupNotes(clusters),
+      modelLine(clusters),
+    ],
+  };
+}
+
+/** Widens each middle half by the errors on the bench, so that a lead within those errors wins nothing. */
+function withErrors(spreads: Spreads, reality: Reality | undefined): Spreads {
+  return Object.fromEntries(
+    Object.entries(spreads).map(([id, spread]) => {
+      const [low, high] = errorFactors(reality, id);
+      return [id, spread && { ...spread, p25: low * spread.p25, p75: high * spread.p75 }];
+    }),
+  );
+}
+
+/** Says for each cluster with `like` whether its run has been measured. */
+export function runRealityNotes(clusters: readonly TitledHeader[], runs: readonly TitledMeasurement[]): string[] {
+  return runs.flatMap((run) => realityNotes(run.title, runReality(clusters, run)));
+}
+
+function runReality(clusters: readonly TitledHeader[], { title, measured }: TitledMeasurement): Reality | undefined {
+  const header = clusters.find((one) => one.title === title)?.header;
+  return measured.reality ?? (header && realityOf(header));
+}
+
+/** Returns everything to read below the table of a single seed. */
+export function singleRunNotes(clusters: readonly TitledHeader[], runs: readonly TitledMeasurement[]): string[] {
+  return [
+    ...runRealityNotes(clusters, runs),
+    ...runCaveats(runs),
+    ...lackNotes(clusters, tableColumns(runs)),
+    ...unchosenSettings(clusters),
+    ...setupNotes(clusters),
+    modelLine(clusters),
+  ];
+}

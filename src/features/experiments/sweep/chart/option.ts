@@ -1,0 +1,338 @@
+import type { EChartsOption, LineSeriesOption } from 'echarts';
+import { figureText, type Figure, type MeasureColumn } from '../../compare/columns.ts';
+import { figureAt } from '../../compare/ranking.ts';
+import { textWidth } from '#view/picture/shapes.ts';
+import { FONT } from '#view/picture/svg.ts';
+import type { ChartKind } from '#scenario/sweep.ts';
+import type { Axis, SweepOutline, SweepPoint, Sample, SweepReport } from '../sweep.ts';
+import { measureOf, typicalWord, worstWord } from '../text.ts';
+
+export interface ChartMark {
+  readonly point: number;
+  readonly seed: number;
+  readonly text: string;
+}
+
+export interface ChartFrame {
+  readonly ink: (token: string) => string;
+  readonly width: number;
+  /** Height reserved for a title above the chart and for notes below it, px. */
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** Ordered so that neighbours differ in both themes. Red comes last, since it marks a violation. */
+export const COLOURS = [3, 5, 7, 6, 4, 16, 8, 9, 11, 2, 17, 1].map((node) => `--node-${node}`);
+export const SYMBOLS = ['circle', 'rect', 'diamond', 'roundRect'];
+const DASHES = [[], [7, 4], [2, 3], [9, 3, 2, 3]];
+/** A scale is logarithmic if its largest value is this many times its smallest. */
+const LOG_RATIO = { setting: 16, measure: 100 };
+const ROW_HEIGHT = 24;
+
+export const defaultChart = ({ axes }: SweepOutline): ChartKind => (axes.length > 1 ? 'heat-map' : 'lines');
+
+const isPartial = ({ statistics, missing }: SweepPoint): boolean => statistics !== null && missing.runs > 0;
+
+/** A point at which no run answered has no statistics, but must not vanish from a chart. */
+function sampleOf({ statistics, unanswered, runs }: SweepPoint, which: 'typical' | 'worst'): Sample | undefined {
+  if (statistics !== null || unanswered.seed === null || unanswered.runs < runs) return statistics?.[which];
+  return { value: 0, open: true, unknown: true, seed: unanswered.seed };
+}
+
+export function keyText(report: SweepReport, kind: ChartKind): string {
+  const star = kind !== 'distribution' && report.points.some(isPartial) ? ' Star: some runs had no value.' : '';
+  const red = report.points.some(({ violated }) => violated.runs > 0) ? ' Red: a check was violated.' : '';
+  return `${marksText(report, kind)}${star}${red}`;
+}
+
+function marksText(report: SweepReport, kind: ChartKind): string {
+  if (measureOf(report).isShare && kind !== 'distribution')
+    return report.beside ? marksText(report.beside, kind) : 'Each figure is a share of all seeds.';
+  if (kind === 'heat-map') return 'Each cell is the median over the seeds.';
+  if (kind === 'distribution')
+    return 'Each curve is the share of runs at or below a value. It stops short where values are missing or only lower bounds.';
+  return `Line: median. Bar: middle half of the runs. Whisker: all runs. Triangle: ${worstWord(measureOf(report)).toLowerCase()} run.`;
+}
+
+/** The minimum readable height, px. */
+export function chartHeight(report: SweepReport, kind: ChartKind, width: number): number {
+  const names = [...groupsOf(report, kind).keys()];
+  return kind === 'heat-map' ? 110 + Math.max(4, names.length) * ROW_HEIGHT : 220 + legendHeight(names, width);
+}
+
+export function chartOption(report: SweepReport, kind: ChartKind, frame: ChartFrame): EChartsOption {
+  const { ink, width, top, bottom } = frame;
+  const groups = groupsOf(report, kind);
+  const names = [...groups.keys()];
+  const isHeat = kind === 'heat-map';
+  return {
+    animation: false,
+    textStyle: textStyle(frame),
+    legend: {
+      show: !isHeat,
+      data: names,
+      top,
+      left: 'center',
+      itemGap: 12,
+      textStyle: { color: ink('--text') },
+      inactiveColor: ink('--line-strong'),
+    },
+    grid: {
+      left: 20,
+      right: 28,
+      top: top + 14 + (isHeat ? 30 : legendHeight(names, width)),
+      bottom: bottom + 8,
+      outerBoundsMode: 'same',
+      outerBoundsContain: 'all',
+    },
+    ...(isHeat ? heatMap : kind === 'lines' ? lines : distribution)(report, groups, frame),
+  };
+}
+
+type PointGroups = ReadonlyMap<string, readonly SweepPoint[]>;
+
+function groupsOf({ clusters, axes, points }: SweepReport, kind: ChartKind): PointGroups {
+  const groups = new Map<string, SweepPoint[]>();
+  for (const point of points) {
+    const values = axes
+      .map(({ label, values: all }, i) => `${axes.length > 1 ? `${label} ` : ''}${all[point.at[i]!]!.label}`)
+      .slice(kind === 'distribution' ? 0 : 1);
+    const name = [...(clusters.length > 1 || values.length === 0 ? [clusters[point.cluster]] : []), ...values].join(
+      ', ',
+    );
+    groups.set(name, [...(groups.get(name) ?? []), point]);
+  }
+  return groups;
+}
+
+function legendHeight(names: readonly string[], width: number): number {
+  const widest = Math.max(...names.map((name) => textWidth(name, 12))) + 46;
+  return Math.ceil(names.length / Math.max(1, Math.floor(width / widest))) * (ROW_HEIGHT + 2);
+}
+
+function markOf(report: SweepReport, point: SweepPoint, what: string, sample: Sample): ChartMark {
+  return {
+    point: report.points.indexOf(point),
+    seed: sample.seed,
+    text: `${what}: ${figureText(measureOf(report), sample)}`,
+  };
+}
+
+export const textStyle = ({ ink }: ChartFrame) => ({ fontFamily: `Inter Variable, ${FONT}`, color: ink('--text-2') });
+
+export function axisStyle(name: string, { ink }: ChartFrame) {
+  return {
+    name,
+    nameLocation: 'middle',
+    nameGap: 32,
+    nameTextStyle: { color: ink('--text'), fontWeight: 600 },
+    axisLine: { onZero: false, lineStyle: { color: ink('--line-strong') } },
+    axisTick: { show: false },
+    axisLabel: { color: ink('--text-2'), hideOverlap: true },
+    splitLine: { lineStyle: { color: ink('--line') } },
+  } as const;
+}
+
+const spans = (values: readonly number[], ratio: number): boolean =>
+  Math.min(...values) > 0 && Math.max(...values) >= ratio * Math.min(...values);
+
+function measureAxis(report: SweepReport, frame: ChartFrame) {
+  const column: MeasureColumn = measureOf(report);
+  const values = report.points.flatMap(({ statistics }) => (statistics ? [statistics.min, statistics.max] : []));
+  const isLog = !column.isShare && spans(values, LOG_RATIO.measure);
+  const style = axisStyle(`${column.title}${isLog ? ' (log scale)' : ''}`, frame);
+  const axisLabel = { ...style.axisLabel, formatter: (value: number) => (value === 0 ? '0' : column.text(value)) };
+  // The cast of `type` below is safe, because logarithmic and linear axes take the same options.
+  return {
+    ...style,
+    axisLabel,
+    type: (isLog ? 'log' : 'value') as 'value',
+    ...(column.isShare && { min: 0, max: 1 }),
+    minInterval: Number(values.every(Number.isInteger)),
+  };
+}
+
+/** Places the values of a setting from 0 to 1: numbers to scale, and names evenly. */
+function placesOf({ values }: Axis): { places: number[]; isLog: boolean } {
+  const isNumeric = values.every(({ number }) => number !== null);
+  const numbers = values.map(({ number }, i) => (isNumeric ? number! : i));
+  const isLog = spans(numbers, LOG_RATIO.setting);
+  const scaled = isLog ? numbers.map(Math.log) : numbers;
+  const [low, high] = [scaled[0]!, scaled.at(-1)!];
+  return { isLog, places: scaled.map((value) => (high === low ? 0.5 : (value - low) / (high - low))) };
+}
+
+function lines(report: SweepReport, groups: PointGroups, frame: ChartFrame): EChartsOption {
+  const { ink, width } = frame;
+  const axis = report.axes[0]!;
+  const { places, isLog } = placesOf(axis);
+  const column = measureOf(report);
+  // A run without an answer is worse than the runs of every point.
+  const highest = Math.max(0, ...report.points.map(({ statistics }) => statistics?.max ?? 0));
+  const heightOf = ({ value, unknown }: Figure): number => (unknown ? highest : value);
+  const series = [...groups].flatMap(([name, points], index): LineSeriesOption[] => {
+    const color = ink(COLOURS[index % COLOURS.length]!);
+    // Shift the series sideways, so that equal values do not overlap.
+    const shift = (index - (groups.size - 1) / 2) * Math.min(13 / width, 0.08 / groups.size);
+    const x = ({ at }: SweepPoint): number => places[at[0]!]! + shift;
+    const line = { type: 'line', name, color, emphasis: { scale: 1.4 }, labelLayout: { hideOverlap: true } } as const;
+    const bars = (low: 'min' | 'p25', high: 'max' | 'p75', thickness: number, opacity: number): LineSeriesOption => ({
+      ...line,
+      silent: true,
+      symbol: 'none',
+      lineStyle: { width: thickness, opacity },
+      data: points.flatMap((point) =>
+        [low, high, null].map((end) => [
+          x(point),
+          end && point.statistics ? heightOf(figureAt(point.statistics, end)) : '-',
+        ]),
+      ),
+    });
+    const marks = (which: 'typical' | 'worst', what: string) =>
+      points.map((point) => {
+        const sample = which === 'worst' && column.isShare ? undefined : sampleOf(point, which);
+        if (sample === undefined) return { value: [x(point), '-'] };
+        const partial = which === 'typical' && isPartial(point) ? '*' : '';
+        const note = `${sample.open ? figureText(column, sample) : ''}${partial}`;
+        return {
+          value: [x(point), heightOf(sample)],
+          mark: markOf(report, point, what, sample),
+          label: { show: note !== '', formatter: note, position: 'top' as const, color: ink('--text-2') },
+          ...(point.violated.runs > 0 && { itemStyle: { color: ink('--danger') } }),
+        };
+      });
+    return [
+      {
+        ...line,
+        z: 5,
+        symbol: SYMBOLS[index % SYMBOLS.length]!,
+        symbolSize: 10,
+        data: marks('typical', typicalWord(column)),
+      },
+      {
+        ...line,
+        z: 4,
+        symbol: 'triangle',
+        symbolSize: 9,
+        symbolRotate: measureOf(report).best === 'highest' ? 180 : 0,
+        lineStyle: { width: 0 },
+        data: marks('worst', worstWord(measureOf(report))),
+      },
+      bars('min', 'max', 1, 0.7),
+      bars('p25', 'p75', 9, 0.3),
+    ];
+  });
+  const style = axisStyle(`${axis.label}${isLog ? ' (log scale)' : ''}`, frame);
+  const formatter = (place: number): string => axis.values[places.indexOf(place)]?.label ?? '';
+  return {
+    xAxis: {
+      ...style,
+      type: 'value',
+      min: -0.06,
+      max: 1.06,
+      splitLine: { show: false },
+      axisLabel: { ...style.axisLabel, customValues: places, formatter },
+    },
+    yAxis: { ...measureAxis(report, frame), nameGap: 60 },
+    series,
+  };
+}
+
+function distribution(report: SweepReport, groups: PointGroups, frame: ChartFrame): EChartsOption {
+  const perCluster = report.points.length / report.clusters.length;
+  const series = [...groups].map(([name, points], index): LineSeriesOption => {
+    const point = points[0]!;
+    const steps = point.statistics?.steps ?? [];
+    return {
+      type: 'line',
+      name,
+      color: frame.ink(COLOURS[(index % perCluster) % COLOURS.length]!),
+      step: 'end',
+      symbol: SYMBOLS[point.cluster % SYMBOLS.length]!,
+      symbolSize: 5,
+      emphasis: { scale: 2.2 },
+      lineStyle: { width: 1.5, type: DASHES[point.cluster % DASHES.length]! },
+      ...(point.violated.runs > 0 && { itemStyle: { borderColor: frame.ink('--danger'), borderWidth: 2 } }),
+      data: [
+        ...steps.slice(0, 1).map(({ value }) => ({ value: [value, 0], symbol: 'none' })),
+        ...steps
+
+          .map((step) => ({
+            value: [step.value, 100 * step.share],
+            mark: markOf(report, point, `Percentile ${Math.round(100 * step.share)}`, step),
+          })),
+      ],
+    };
+  });
+  const style = axisStyle('Share of runs', frame);
+  return {
+    xAxis: measureAxis(report, frame),
+    yAxis: {
+      ...style,
+      nameGap: 52,
+      type: 'value',
+      min: 0,
+      max: 100,
+      axisLabel: { ...style.axisLabel, formatter: '{value} %' },
+    },
+    series,
+  };
+}
+
+function heatMap(report: SweepReport, groups: PointGroups, frame: ChartFrame): EChartsOption {
+  const { ink, width, top } = frame;
+  const [column, axis] = [measureOf(report), report.axes[0]!];
+  const medians = report.points.flatMap(({ statistics }) => statistics?.median ?? []);
+  const [min, max] = medians.length === 0 ? [0, 0] : [Math.min(...medians), Math.max(...medians)];
+  const data = [...groups.values()].flatMap((points, row) =>
+    points
+      .filter(({ runs }) => runs > 0)
+      .map((point) => {
+        const sample = sampleOf(point, 'typical');
+        return {
+          // A bound must not look better than a figure.
+          value: [point.at[0]!, row, sample?.open && column.needsAnswer ? max : (sample?.value ?? min)],
+          mark: sample
+            ? markOf(report, point, typicalWord(column), sample)
+            : { point: report.points.indexOf(point), seed: point.missing.seed!, text: 'No value' },
+          label: {
+            formatter: sample ? `${figureText(column, sample)}${isPartial(point) ? ' *' : ''}` : 'no value',
+            ...(point.violated.runs > 0 && { color: ink('--on-node'), backgroundColor: ink('--danger'), show: true }),
+          },
+          itemStyle: sample ? {} : { color: ink('--surface') },
+        };
+      }),
+  );
+  return {
+    xAxis: { ...axisStyle(axis.label, frame), type: 'category', data: axis.values.map(({ label }) => label) },
+    yAxis: { ...axisStyle('', frame), type: 'category', inverse: true, data: [...groups.keys()] },
+    visualMap: {
+      show: max > min,
+      min,
+      max: max > min ? max : min + 1,
+      orient: 'horizontal',
+      left: 'center',
+      top,
+      padding: 6,
+      itemWidth: 12,
+      hoverLink: false,
+      text: [column.text(max), `${column.title}: ${column.text(min)}`],
+      textStyle: { color: ink('--text') },
+      inRange: { color: [ink('--frost-soft'), ink('--node-3')] },
+    },
+    series: [
+      {
+        type: 'heatmap',
+        data,
+        label: {
+          show: (width - 200) / axis.values.length > 52,
+          color: ink('--text'),
+          backgroundColor: ink('--surface'),
+          padding: [3, 5],
+          borderRadius: 4,
+        },
+        itemStyle: { borderColor: ink('--surface'), borderWidth: 2 },
+      },
+    ],
+  };
+}

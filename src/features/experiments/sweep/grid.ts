@@ -1,0 +1,220 @@
+/** The whole grid of a sweep is validated here, before any run starts. */
+import { changedPaths } from '#protocols/kit/config/change.ts';
+import { foundersOf } from '#cluster/deployment.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import { quorumsIn } from '#protocols/kit/votes/quorum.ts';
+import { protocolOf } from '#protocols/kits.ts';
+import { timeText } from '#scenario/quantity.ts';
+import type { SweepSpec, SweepValue } from '#scenario/sweep.ts';
+import { isPlain } from '#scenario/units.ts';
+import { withUnits } from '#scenario/source-text.ts';
+import { sameJson } from '#util/json.ts';
+import { Refusal } from '#util/refusal.ts';
+import { didYouMean, matchName } from '#util/spelling.ts';
+import { AXES_MAX, POINTS_MAX, RUNS_MAX, VALUES_MAX } from './limits.ts';
+import { PROPOSERS, SERVERS, variablesOf, type Variable } from './settings.ts';
+import type { Axis, SweepOutline, SweepStart, Sweep } from './sweep.ts';
+import { countText, positionText, singleLine } from './text.ts';
+import { mixedUnits, type VariedValue } from './values.ts';
+import { ENGINE_PRESETS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { refitted } from '#cluster/presets.ts';
+import { pointWarnings } from './point-warnings.ts';
+
+export class SweepError extends Refusal {
+  /** The key of `vary` that is at fault, if a single one is. */
+  readonly axis: string | null;
+  constructor(message: string, axis: string | null = null) {
+    super(message);
+    this.axis = axis;
+  }
+}
+
+interface SettingChange {
+  readonly name: string;
+  readonly value: VariedValue;
+}
+
+type ReadAxis = Axis & { readonly changes: readonly (readonly SettingChange[])[] };
+
+const ALIASES = new Map([
+  ['nodes', SERVERS],
+  ['rivals', PROPOSERS],
+  ['timeout', 'election-timeout'],
+]);
+
+/** @throws SweepError for an unknown setting, a value that a cluster cannot have, or a grid past the limits. */
+export function gridOf(
+  {
+    title,
+    starts,
+    seed,
+    seeds,
+    until,
+  }: Pick<SweepOutline, 'title' | 'seed' | 'seeds' | 'until'> & { readonly starts: readonly SweepStart[] },
+  vary: SweepSpec['vary'],
+  engine = ENGINE_VERSION,
+): Sweep {
+  checkSize(vary, starts.length, seeds);
+  const variables = starts.map(({ header }) => variablesOf(header));
+  const read = Object.entries(vary).map(([name, values]) =>
+    withErrorContext('', name, () => readAxis(name, values, variables.flat())),
+  );
+  const varied = read.flatMap(({ changes }) => [...new Set(changes.flat().map(({ name }) => name))]);
+  const twice = repeated(varied);
+  if (twice !== undefined) throw new SweepError(`${twice} is varied twice`);
+  const axes = read.map(({ changes: _, ...axis }) => axis);
+  const clusters = starts.map((start) => singleLine(start.title));
+  const combinations = axes.reduce<number[][]>(
+    (all, { values }) => all.flatMap((at) => values.map((_, i) => [...at, i])),
+    [[]],
+  );
+  const allChanges = read.flatMap(({ changes }) => changes.flat());
+  const misread = varied.flatMap((name) =>
+    mixedUnits(
+      name,
+      allChanges.filter((one) => one.name === name).map(({ value }) => value),
+    ),
+  );
+  const warnings = new Set(misread);
+  const cells = starts.flatMap(({ header: base }, cluster) => {
+    const own = new Map(variables[cluster]!.map((variable) => [variable.name, variable]));
+    for (const name of varied)
+      if (!own.has(name))
+        warnings.add(`${clusters[cluster]} has no setting ${name}, so its runs do not change with it.`);
+    if (varied.includes(PROPOSERS) && own.has(PROPOSERS) && base.client.enabled)
+      warnings.add('The automatic client proposes too, without rivals. Turn it off to measure only the rivals.');
+    if (base.script?.some((one) => 'at' in one && one.at >= until))
+      warnings.add(`The runs end at ${timeText(until)}, before some commands of the scenario.`);
+    return combinations.map((at) => {
+      const name = positionText({ clusters, axes }, { cluster, at });
+      const changes = at.flatMap((index, axis) => read[axis]!.changes[index]!);
+      const header = withErrorContext(`${name}: `, null, () => applyChanges(base, changes, own, engine));
+      const caution = protocolOf(header).caution?.(header.config);
+      if (caution != null) warnings.add(`${name}: ${caution.field} ${caution.text}.`);
+      for (const warning of overrides(base, applyInOrder(base, changes, own))) warnings.add(warning);
+      return { cluster, at, start: { title: name, header } };
+    });
+  });
+  const sweep = { title: singleLine(title), clusters, axes, seed, seeds, until, cells };
+  return { ...sweep, warnings: [...warnings, ...pointWarnings(sweep, starts)], ...(misread.length > 0 && { misread }) };
+}
+
+function checkSize(vary: SweepSpec['vary'], clusters: number, seeds: number): void {
+  const axes = Object.entries(vary);
+  if (axes.length < 1 || axes.length > AXES_MAX)
+    throw new SweepError(`a sweep varies one or two settings, not ${axes.length}`);
+  for (const [name, { length }] of axes)
+    if (length < 1 || length > VALUES_MAX)
+      throw new SweepError(`${name} needs 1 to ${VALUES_MAX} values, not ${length}`, name);
+  const points = axes.reduce((product, [, { length }]) => product * length, clusters);
+  if (points > POINTS_MAX)
+    throw new SweepError(`the grid has ${countText(points)} points, and the limit is ${POINTS_MAX}. Use fewer values`);
+  if (points * seeds > RUNS_MAX)
+    throw new SweepError(
+      `${points} points with ${countText(seeds)} seeds make ${countText(points * seeds)} runs, and the limit is ${countText(RUNS_MAX)}. Use fewer values or seeds`,
+    );
+}
+
+function withErrorContext<T>(prefix: string, axis: string | null, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof Refusal ? new SweepError(prefix + withUnits(error.message), axis) : error;
+  }
+}
+
+const repeated = (texts: readonly string[]): string | undefined => texts.find((text, i) => texts.indexOf(text) !== i);
+
+function variableNamed(given: string, variables: readonly Variable[]): Variable {
+  const names = [...new Set(variables.map(({ name }) => name))];
+  const short = given.replace(/^(?:config\.|network\.)?(?:quorum\.)?/i, '');
+  const name = matchName(ALIASES.get(short.toLowerCase()) ?? short, names);
+  if (name !== undefined) return variables.find((variable) => variable.name === name)!;
+  throw new Refusal(
+    `there is no setting ${JSON.stringify(given)} here${didYouMean(short, names) || '.'} You can vary ${names.join(', ')}`,
+  );
+}
+
+function readAxis(given: string, values: readonly SweepValue[], variables: readonly Variable[]): ReadAxis {
+  const changeOf = (setting: string, text: unknown): SettingChange => {
+    const { name, read } = variableNamed(setting, variables);
+    return { name, value: withErrorContext(`${name}: `, null, () => read(String(text))) };
+  };
+  const { name, label } = values.every(isPlain)
+    ? { name: given, label: singleLine(given) }
+    : variableNamed(given, variables);
+  const read = values.map((one) => {
+    if (typeof one !== 'object') {
+      const change = changeOf(given, one);
+      const { value, to } = change.value;
+      return {
+        label: change.value.label,
+        number: typeof value === 'number' && to === undefined ? value : null,
+        changes: [change],
+      };
+    }
+    const { name: title, ...settings } = one;
+    if (title === undefined)
+      throw new Refusal(`each group of settings in ${given} needs a name, as in { name: Slow, latency: 80 ms }`);
+    return {
+      label: singleLine(String(title)),
+      number: null,
+      changes: Object.entries(settings).map(([key, text]) => changeOf(key, text)),
+    };
+  });
+  const twice = repeated(read.map((one) => one.label));
+  if (twice !== undefined) throw new Refusal(`${name}: ${twice} is listed twice`);
+  if (read.every(({ number }) => number !== null)) read.sort((a, b) => a.number! - b.number!);
+  return {
+    name,
+    label,
+    values: read.map(({ changes: _, ...value }) => value),
+    changes: read.map(({ changes }) => changes),
+  };
+}
+
+function applyInOrder(
+  base: RunHeader,
+  changes: readonly SettingChange[],
+  variables: ReadonlyMap<string, Variable>,
+): RunHeader {
+  // Quorum sizes and rivals depend on the number of servers.
+  const ordered = changes.toSorted((a, b) => Number(b.name === SERVERS) - Number(a.name === SERVERS));
+  return ordered.reduce((before, { name, value }) => variables.get(name)?.apply(before, value) ?? before, base);
+}
+
+function applyChanges(
+  base: RunHeader,
+  changes: readonly SettingChange[],
+  variables: ReadonlyMap<string, Variable>,
+  engine: number,
+): RunHeader {
+  const changed = applyInOrder(base, changes, variables);
+  // Apply the changes again after refitting, since a varied value may happen to equal the preset's old one.
+  const header = engine < ENGINE_PRESETS ? changed : applyInOrder(refitted(base, changed), changes, variables);
+  if (
+    base.given !== undefined &&
+    !sameJson([base.nodes, quorumsIn(base.config)], [header.nodes, quorumsIn(header.config)])
+  )
+    throw new Refusal('the disks under "given" fit only the servers and quorums of the scenario. Vary another setting');
+  return { ...header, config: protocolOf(header).config(header.config, foundersOf(header)) };
+}
+
+function valueAt(settings: unknown, path: readonly string[]): unknown {
+  return path.reduce((inner, key) => (isPlain(inner) ? inner[key] : undefined), settings);
+}
+
+function overrides(base: RunHeader, header: RunHeader): string[] {
+  return (header.script ?? []).flatMap((one) => {
+    const { command } = one;
+    if (command.type !== 'network' && command.type !== 'link' && command.type !== 'configure') return [];
+    const [part, paths] =
+      command.type === 'configure'
+        ? (['config', changedPaths(protocolOf(header).settingTable, command.config)] as const)
+        : (['network', Object.keys(command.settings ?? {}).map((key) => [key])] as const);
+    const where = command.type === 'link' ? 'on some links' : 'at' in one ? `at ${timeText(one.at)}` : 'during the run';
+    return paths
+      .filter((path) => !sameJson(valueAt(base[part], path), valueAt(header[part], path)))
+      .map((path) => `The scenario sets ${path.join('.')} ${where}, which overrides the varied value.`);
+  });
+}

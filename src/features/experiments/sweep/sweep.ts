@@ -1,0 +1,95 @@
+import type { RunHeader } from '#cluster/run.ts';
+import type { Figure } from '../compare/columns.ts';
+import type { Quartiles } from '../compare/ranking.ts';
+import type { Reality } from '#cluster/checks/reality/verdict.ts';
+
+export interface SweepStart {
+  readonly title: string;
+  readonly header: RunHeader;
+}
+
+export interface Axis {
+  readonly name: string;
+  readonly label: string;
+  /** `number` is in the engine's units (µs, shares from 0 to 1), or null for a name or a range. */
+  readonly values: readonly { readonly label: string; readonly number: number | null }[];
+}
+
+export interface SweepOutline {
+  readonly title: string;
+  readonly clusters: readonly string[];
+  readonly axes: readonly Axis[];
+  /** Every point has `seeds` runs, with seeds that count up from `seed`. */
+  readonly seed: number;
+  readonly seeds: number;
+  /** When each run ends, µs. */
+  readonly until: number;
+  readonly warnings: readonly string[];
+}
+
+export interface GridPosition {
+  readonly cluster: number;
+  readonly at: readonly number[];
+}
+
+export interface Sweep extends SweepOutline {
+  readonly cells: readonly (GridPosition & { readonly start: SweepStart })[];
+  /** The warnings about how values were read, which should be seen before anything runs. */
+  readonly misread?: readonly string[];
+}
+
+export interface Sample extends Figure {
+  readonly seed: number;
+}
+
+/** A number of runs, and the seed of the first one. */
+export interface RunTally {
+  readonly runs: number;
+  readonly seed: number | null;
+}
+
+export interface Statistics extends Quartiles {
+  readonly mean: number;
+  /** The run with the median value. */
+  readonly typical: Sample;
+  readonly worst: Sample;
+  /** The cumulative distribution, in up to 100 steps. Shares are of all runs, with or without a value. */
+  readonly steps: readonly (Sample & { readonly share: number })[];
+}
+
+export interface SweepPoint extends GridPosition {
+  readonly runs: number;
+  /** Null if no run has a value. */
+  readonly statistics: Statistics | null;
+  readonly missing: RunTally;
+  readonly open: RunTally;
+  /** Runs that were asked and never answered, if that makes them the worst in this measure. */
+  readonly unanswered: RunTally;
+  readonly violated: RunTally;
+  /** Runs in which a command of the scenario could not be carried out. */
+  readonly skipped: RunTally;
+  /**
+   * `named` counts the runs with a fault aimed at specific servers or regions. `hitLeader` counts those in which such a
+   * fault hit the leader.
+   */
+  readonly named: RunTally;
+  readonly hitLeader: RunTally;
+  /** Requests that were still waiting or had failed, over all runs. */
+  readonly unfinished: number;
+  /** Runs in which a transaction was aborted. */
+  readonly aborted: RunTally;
+  /** Only with `like`: the verdict on all runs of the point. */
+  readonly reality?: Reality;
+}
+
+export interface SweepReport extends SweepOutline {
+  readonly measure: string;
+  /** What the model leaves out, in one line. */
+  readonly model: string;
+  /** Says which protocols lack the measure. These notes are among the warnings too. */
+  readonly lacking: readonly string[];
+  /** The same runs by a second measure. */
+  readonly beside?: SweepReport;
+  readonly runs: number;
+  readonly points: readonly SweepPoint[];
+}

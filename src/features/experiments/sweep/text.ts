@@ -1,0 +1,116 @@
+import { columnNamed, figureText, type MeasureColumn } from '../compare/columns.ts';
+import { rangeText } from '../compare/spread.ts';
+import { latencyText } from '#util/format.ts';
+import { plural } from '#util/plural.ts';
+import type { SweepOutline, SweepPoint, GridPosition, Statistics, SweepReport } from './sweep.ts';
+import { vouchesFor } from '#cluster/checks/reality/verdict.ts';
+import { STATUS_TEXTS } from '#cluster/checks/reality/text.ts';
+
+export const countText = (count: number): string => count.toLocaleString('en');
+export const singleLine = (text: string): string => text.replace(/[\s\p{Cc}\p{Bidi_Control}\uFFFE\uFFFF]+/gu, ' ');
+export const measureOf = ({ measure }: SweepReport): MeasureColumn => columnNamed(measure)!;
+export const typicalWord = ({ isShare }: MeasureColumn): string => (isShare ? 'Share' : 'Median');
+export const middleWord = ({ isShare }: MeasureColumn): string => (isShare ? 'Runs' : 'Middle half');
+export const worstWord = ({ best }: MeasureColumn): string => (best === null ? 'Highest' : 'Worst');
+
+export function positionText(
+  { clusters, axes }: Pick<SweepOutline, 'clusters' | 'axes'>,
+  { cluster, at }: GridPosition,
+): string {
+  return [clusters[cluster], ...axes.map(({ label, values }, i) => `${label} ${values[at[i]!]!.label}`)].join(', ');
+}
+
+export function sampleText(column: MeasureColumn, statistics: Statistics, which: 'typical' | 'worst'): string {
+  if (column.isShare && which === 'worst') return statistics.worst.value === 1 ? 'decided' : 'undecided';
+  return figureText(column, statistics[which]);
+}
+
+/** Formats a point without statistics. */
+export function blankText({ runs, unanswered }: SweepPoint, otherwise = '–'): string {
+  return runs > 0 && unanswered.runs === runs ? 'no answer' : otherwise;
+}
+
+/** Formats a point's median in the report's second measure. */
+export function besideText(beside: SweepReport, point: number): string {
+  const { statistics } = beside.points[point]!;
+  return statistics === null ? blankText(beside.points[point]!) : figureText(measureOf(beside), statistics.typical);
+}
+
+export function middleText(column: MeasureColumn, statistics: Statistics): string {
+  const { of, mean } = statistics;
+  return column.isShare ? `${Math.round(mean * of)} of ${of}` : rangeText(column, statistics);
+}
+
+/** Formats unfinished operations as a mean per run, like the other figures. */
+export function unfinishedText({ unfinished, runs }: SweepPoint): string {
+  return runs === 0 ? '–' : String(Number((unfinished / runs).toPrecision(unfinished < 10 * runs ? 2 : 3)));
+}
+
+export function scopeText({ seeds, seed, until, runs, points }: SweepReport): string {
+  const total = seeds * points.length;
+  const done =
+    runs === total
+      ? `${countText(runs)} ${runs === 1 ? 'run' : 'runs'}`
+      : `${countText(runs)} of ${countText(total)} runs`;
+  return `${done} of ${latencyText(until)}, ${plural(seeds, 'seed')} per point from seed ${seed}`;
+}
+
+const CAVEATS = [
+  { kind: 'violated', short: 'violated a check', long: 'violated a check' },
+  { kind: 'unanswered', short: 'answered no write', long: 'answered no write, and count as worse than all that did' },
+  { kind: 'missing', short: 'without a value', long: 'had no value for this measure; medians cover the others' },
+  { kind: 'open', short: 'ended too soon', long: 'ended too soon, which gives only a lower bound (“over”)' },
+  { kind: 'skipped', short: 'skipped a command', long: 'skipped a command that was not possible at its time' },
+  { kind: 'aborted', short: 'had aborts', long: 'had aborts, which are no decisions and end no outage' },
+] as const;
+
+/** Returns 0 if the caveat about unanswered runs already covers these runs. */
+function runsWith(point: SweepPoint, kind: (typeof CAVEATS)[number]['kind']): number {
+  const { runs } = point[kind];
+  return kind === (point.statistics === null ? 'missing' : 'open') && runs === point.unanswered.runs ? 0 : runs;
+}
+
+export function caveatsOf(point: SweepPoint) {
+  const { named, hitLeader, runs } = point;
+  const caveats = CAVEATS.filter(({ kind }) => runsWith(point, kind) > 0).map(({ kind, short }) => ({
+    kind,
+    seed: point[kind].seed!,
+    text: `${point[kind].runs} of ${runs} ${short}`,
+  }));
+  if (named.seed === null) return caveats;
+  return [
+    ...caveats,
+    { kind: 'named', seed: hitLeader.seed ?? named.seed, text: `${hitLeader.runs} of ${runs} hit the leader` },
+  ];
+}
+
+/** Says whether the report's figure was measured at a point; nothing without `like`. */
+export function pointRealityText({ measure }: SweepReport, { reality }: SweepPoint): string[] {
+  if (reality === undefined) return [];
+  return [STATUS_TEXTS[reality.status === 'measured' && !vouchesFor(reality, measure) ? 'unmeasured' : reality.status]];
+}
+
+export function notesOf(report: SweepReport, kinds = CAVEATS.map(({ kind }) => kind)): string[] {
+  const { points, runs, warnings } = report;
+  const counted = CAVEATS.flatMap(({ kind, long }) => {
+    const count = points.reduce((sum, point) => sum + runsWith(point, kind), 0);
+    return count === 0 || !kinds.includes(kind) ? [] : [`${countText(count)} of ${countText(runs)} runs ${long}.`];
+  });
+  const unfinished = points.reduce((sum, point) => sum + point.unfinished, 0);
+  if (unfinished > 0) counted.push(`Unfinished operations in all runs together: ${countText(unfinished)}.`);
+  return [...counted, ...leaderNotes(report), ...warnings];
+}
+
+/**
+ * Reports how often faults on named servers hit the leader. The rate differs between protocols and skews comparisons.
+ */
+function leaderNotes({ clusters, points }: SweepReport): string[] {
+  const parts = clusters.flatMap((title, index) => {
+    const own = points.filter(({ cluster }) => cluster === index);
+    if (own.every(({ named }) => named.runs === 0)) return [];
+    const total = (of: (point: SweepPoint) => number): string =>
+      countText(own.reduce((sum, point) => sum + of(point), 0));
+    return `${total(({ hitLeader }) => hitLeader.runs)} of ${total(({ runs }) => runs)} runs (${title})`;
+  });
+  return parts.length === 0 ? [] : [`A fault of named servers hit the leader in ${parts.join(', ')}.`];
+}

@@ -1,0 +1,401 @@
+/** Opens, closes and controls the window's comparison, without importing Electron. */
+import {
+  REPEAT_SEEDS,
+  type ComparisonDocument,
+  type ComparisonInfo,
+  type ComparisonStory,
+  type RepeatedComparison,
+} from './compare-contract.ts';
+import type { MainChannel, MainMessage, MainProblem, WindowOutput } from '#session/contract/contract.ts';
+import type { SessionInfo, Playback } from '#cluster/events/frames.ts';
+import { CommandError } from '#cluster/commands/command-error.ts';
+import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
+import type { StagePlaces } from '#cluster/run-file/stage.ts';
+import { createHeader } from '#cluster/run.ts';
+import { comparisonStories } from '../atlas/stories.ts';
+import type { LiveData } from './serve-comparison.ts';
+import type { ComparedCommandResult, ComparisonEdit, FrameNumber } from '../compare/live.ts';
+import type { ComparedStart } from '../compare/run/cluster.ts';
+import { headerWithScript, comparisonStartOf, type ComparisonStart } from '../compare/run/start.ts';
+import { repeatPlan } from '../compare/run/repeat.ts';
+import type { SeedResult } from '../compare/spread.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { comparisonText } from '#scenario/comparison-text.ts';
+import { titlesOf } from '#scenario/comparison.ts';
+import type { RunList } from '#session/jobs/run-list.ts';
+import { experiments } from '../sweep/experiments.ts';
+import { clustersIn } from '../compare/clusters.ts';
+import type { DocumentState } from '#session/files/document.ts';
+import type { Atlas } from './atlas.ts';
+import { BackgroundJob } from './background-job.ts';
+import { defaultRunLength, Sweeps, type SweepBase, type SweepStore } from './sweeps.ts';
+import type { ClusterService } from '#session/run/cluster-service.ts';
+import type { ComparisonThread, ComparisonListener } from './comparison-thread.ts';
+import { OpenComparison, type OpenComparisonOptions } from './open-comparison.ts';
+import { ResumingComparison } from './resuming-comparison.ts';
+import { Halt } from '#session/run/halt.ts';
+import { judgeReplay } from '#session/run/runs.ts';
+import { TaskCancelledError } from '#session/tasks.ts';
+import { deploymentFor } from '#cluster/deployment.ts';
+import { assertSupported } from '#session/run/recording.ts';
+import { applyPresets } from '#cluster/presets.ts';
+import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { summariseRepeats } from '../compare/summary.ts';
+import type { JournalStore } from '#session/files/journal-store.ts';
+import { isThreadFailure, threadFailure } from '#util/system/computer-failures.ts';
+
+export interface ComparisonDeps {
+  readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setPlayback' | 'document' | 'dialogHold'>;
+  readonly journals: JournalStore;
+  readonly version: string;
+  start(data: LiveData, listener: ComparisonListener): ComparisonThread;
+  readonly runList: RunList;
+  readonly sweepCache: SweepStore;
+  mayDiscard(): Promise<boolean>;
+  send<C extends MainChannel>(channel: C, message: MainMessage<C>): void;
+  report(error: unknown): void;
+}
+
+function threadLostProblem(cause: Error): MainProblem {
+  const why = isThreadFailure(cause) ? threadFailure('Its thread', cause).message : 'Its thread exited unexpectedly.';
+  return { title: 'The comparison has ended', detail: `${why} Restore it from Recent runs.` };
+}
+
+/** Cached, because *Find* asks whenever it opens, and listing parses every file. */
+let listedStories: readonly ComparisonStory[] | undefined;
+
+const LIBRARY = { ...experiments, ...comparisonStories };
+
+export class Comparisons {
+  readonly sweeps: Sweeps;
+  #atlas: Promise<Atlas> | undefined;
+  readonly #parts: ComparisonDeps;
+  #count = 0;
+  #closing: Promise<unknown> = Promise.resolve();
+  #open: OpenComparison | null = null;
+  #isShown = false;
+  /** Called when `shownState` may have changed. */
+  onShownState: () => void = () => {};
+  /** Called when a comparison or branch closes, which may change the recent runs. */
+  onEnd: () => void = () => {};
+
+  constructor(parts: ComparisonDeps) {
+    this.#parts = parts;
+    this.sweeps = new Sweeps(new BackgroundJob(parts, 'the sweep'), parts.sweepCache, () => this.#sweepBase());
+    this.sweeps.onStart = (sweep, until) => void this.#open?.setSweep({ sweep, until }).catch(parts.report);
+  }
+
+  /**
+   * Returns the atlas, which runs every protocol on a set of network graphs. It is loaded on demand, because listing
+   * those graphs would delay the start of the app.
+   */
+  atlas(): Promise<Atlas> {
+    return (this.#atlas ??= import('./atlas.ts').then(
+      (module) => new module.Atlas(new BackgroundJob(this.#parts, 'the atlas')),
+    ));
+  }
+
+  /**
+   * Opens a comparison and pauses the window's run. On failure, the previous comparison stays open.
+   * @throws TaskCancelledError if the user cancels; CommandError if a saved cluster does not replay.
+   */
+  async begin(begin: OpenComparisonOptions, paused = false): Promise<ComparisonInfo> {
+    const { service } = this.#parts;
+    await service.dialogHold.released();
+    await this.#confirmDiscard();
+    const open = this.#start(
+      begin,
+      !paused && begin.sweep === undefined && begin.saved === undefined && !begin.notes?.length,
+    );
+    try {
+      await service.tasks.run('Opening the comparison', (control) => open.load(control));
+      // A dialog may have opened during the load.
+      await service.dialogHold.released();
+    } catch (error) {
+      await Promise.all([open.interrupt(), open.thread.close()]);
+      throw error;
+    }
+    await service.setPlayback({ playing: false }).catch(() => undefined);
+    // Another comparison may open during the await.
+    while (this.#open !== null) await this.close();
+    this.#open = open;
+    this.#sendInfo();
+    await open.syncJournal();
+    return open.info;
+  }
+
+  #start(begin: OpenComparisonOptions, playing: boolean): OpenComparison {
+    const { service, journals, version, send, report } = this.#parts;
+    const comparison = ++this.#count;
+    const playback: Playback = { playing, speed: begin.speed ?? 1 };
+    const thread = new ResumingComparison(
+      this.#parts,
+      { comparison, starts: begin.starts, playback },
+      {
+        frames: ({ frames }) => send('compared-frames', { comparison, frames }),
+        news: ({ news }) => {
+          if (this.#open !== open) return;
+          send('compared', news);
+          open.journalSoon();
+        },
+        onLost: (reason) => {
+          report(reason);
+          if (this.#open !== open) return;
+          this.#open = null;
+          void this.sweeps.clear();
+          this.#sendInfo();
+          service.showProblem(threadLostProblem(reason));
+          void open.interrupt().then(this.onEnd);
+        },
+      },
+    );
+    const open: OpenComparison = new OpenComparison(begin, {
+      comparison,
+      playback,
+      thread,
+      journals,
+      version,
+      report,
+      onProblem: (problem) => service.showProblem(problem),
+      onChange: () => this.#open === open && this.#sendInfo(),
+    });
+    return open;
+  }
+
+  /** Opens a comparison with the window's run as its only cluster. @param shown the virtual time to show, µs */
+  async beginFromRun(shown: number | null, speed = 1): Promise<ComparisonInfo> {
+    const { service, version: app } = this.#parts;
+    const { document } = service;
+    document.assertSavable();
+    assertSupported(document.session.header, 'compare');
+    await service.setPlayback({ playing: false });
+    const { run, end, digest, expected, extras } = await document.contents();
+    const title = titlesOf([run.header])[0]!;
+    return this.begin({
+      title: document.title.slice(0, RUN_TITLE_MAX),
+      about: '',
+      starts: [{ title, header: run.header, expected }],
+      speed,
+      notes: extras.notes ?? [],
+      saved: { shown, clusters: [{ ...extras, title, app, run, end, digest, marks: [], expect: null }] },
+    });
+  }
+
+  /** Opens a comparison from the dialog's choices. @throws ProtocolError if they are invalid. */
+  beginFromChoices({
+    clusters,
+    nodes,
+    clients,
+    seed,
+    network,
+    paused,
+    speed = 1,
+    transport,
+    ...deployment
+  }: WindowOutput<'compare:new'>): Promise<ComparisonInfo> {
+    const titles = titlesOf(clusters);
+    const roundTrip = longestRoundTrip(completeNetwork(network), deployment.regions);
+    const starts = clusters.map(({ mutant, ...choice }, index): ComparedStart => {
+      const protocol = protocolNamed(choice.protocol);
+      const header = createHeader(protocol, {
+        nodes,
+        seed,
+        network: completeNetwork(network),
+        ...deploymentFor(protocol, deployment),
+        ...applyPresets({ transport, ...choice }, roundTrip),
+        ...(mutant !== undefined && { mutant }),
+        ...(clients !== undefined && protocol.clients > 0 && { clients }),
+      });
+      return { title: titles[index]!, header, expected: null };
+    });
+    return this.begin({ title: '', about: '', starts, speed, isOriginal: true }, paused);
+  }
+
+  get stories(): readonly ComparisonStory[] {
+    return (listedStories ??= Object.keys(LIBRARY).map((name) => {
+      const { title, about, sweep } = storyNamed(name);
+      return { name, title, about, isExperiment: sweep !== undefined };
+    }));
+  }
+
+  beginStory(name: string): Promise<ComparisonInfo> {
+    return this.begin(storyNamed(name));
+  }
+
+  get state(): ComparisonInfo | null {
+    return this.#open?.info ?? null;
+  }
+
+  /** The state for the window title; `null` unless a comparison covers the run. */
+  get shownState(): DocumentState | null {
+    if (this.#open === null || !this.#isShown) return null;
+    const { state, starts } = this.#open;
+    return { ...state, title: state.title || starts.map(({ title }) => title).join(', ') };
+  }
+
+  setShown(isShown: boolean): null {
+    this.#isShown = isShown;
+    this.onShownState();
+    return null;
+  }
+
+  get document(): OpenComparison {
+    if (this.#open === null) throw new CommandError('no comparison is open');
+    return this.#open;
+  }
+
+  get thread(): ComparisonThread {
+    return this.document.thread;
+  }
+
+  /** Whether closing would drop work that neither a file nor the autosave has. */
+  get atRisk(): boolean {
+    return this.#open?.atRisk === true;
+  }
+
+  /** Whether the comparison with this number is still open and fully autosaved. */
+  isJournaled(comparison: number): boolean {
+    return this.#open?.number === comparison && !this.#open.isJournalFailing;
+  }
+
+  async attach(cluster: number): Promise<SessionInfo> {
+    const open = this.document;
+    await open.thread.ask('attach', { cluster });
+    return open.sessionOf(cluster);
+  }
+
+  async command(what: WindowOutput<'compare:command'>): Promise<ComparedCommandResult> {
+    const followed = await this.document.command(what);
+    if (followed.isKept === true) this.onEnd();
+    return followed;
+  }
+
+  undo(what: WindowOutput<'compare:undo'>): Promise<ComparisonEdit | null> {
+    return this.document.undo(what);
+  }
+
+  /** @throws CommandError if another comparison has been opened since. */
+  async setNotes({ comparison, notes }: WindowOutput<'compare:notes'>): Promise<ComparisonDocument> {
+    const open = this.document;
+    if (open.number !== comparison) throw new CommandError('this comparison was closed, and another is open now');
+    await open.setNotes(notes);
+    return open.info.document;
+  }
+
+  setPlaces(cluster: number, places: StagePlaces): null {
+    this.#open?.setPlaces(cluster, places);
+    return null;
+  }
+
+  showSweep(shown: WindowOutput<'sweep:show'>): null {
+    this.#open?.showSweep(shown);
+    return null;
+  }
+
+  acknowledge(frames: readonly FrameNumber[]): null {
+    this.#open?.thread.acknowledge(frames);
+    return null;
+  }
+
+  /** Replays one cluster's run, verifies its digest and opens it as the window's run. */
+  async openAsRun(cluster: number): Promise<SessionInfo> {
+    const { starts, thread, notes } = this.document;
+    await thread.ask('playback', { playing: false });
+    const { run, end, digest, marks } = (await thread.ask('runs', null))[cluster] ?? throwNoSuchCluster();
+    const { title, expected } = starts[cluster]!;
+    return this.#parts.service.open(`Opening ${title}`, {
+      title,
+      run,
+      end,
+      expected,
+      branches: null,
+      edited: true,
+      extras: { notes },
+      judge: (loaded) => judgeReplay(loaded, { digest, marks, readOnly: '' }),
+    });
+  }
+
+  /**
+   * Reruns the comparison with other seeds, up to its current virtual time. Each command is applied at its original
+   * time.
+   */
+  async repeat(): Promise<RepeatedComparison> {
+    const { starts, thread } = this.document;
+    const runs = await thread.ask('runs', null);
+    const until = runs[0]!.end.at;
+    if (until === 0) throw new CommandError('there is nothing to repeat yet');
+    const plain = starts.map(({ title }, i): ComparedStart => ({
+      title,
+      header: headerWithScript(runs[i]!),
+      expected: null,
+    }));
+    const first = plain[0]!.header.seed;
+    const plan = repeatPlan(plain, until, first, { from: 0, to: REPEAT_SEEDS });
+    return this.#parts.service.tasks.run(`Repeating with ${REPEAT_SEEDS} seeds`, async ({ progress, signal }) => {
+      const results: SeedResult[] = [];
+      const halt = new Halt('the repeat with other seeds', this.#parts.service);
+      await this.#parts.runList(plan, ({ result }) => progress(results.push(result) / REPEAT_SEEDS), signal, halt);
+      signal.throwIfAborted();
+      return { seeds: REPEAT_SEEDS, first, until, ...summariseRepeats(plain, results) };
+    });
+  }
+
+  async #sweepBase(): Promise<SweepBase> {
+    const { begin, thread } = this.document;
+    const runs = await thread.ask('runs', null);
+    const starts = begin.starts.map(({ title }, i) => ({ title, header: headerWithScript(runs[i]!) }));
+    const title = begin.title || 'Sweep';
+    const until = defaultRunLength(begin, starts, runs[0]!.end.at);
+    return { title, about: begin.about, starts, until, spec: begin.sweep ?? null };
+  }
+
+  async scenario(): Promise<string> {
+    const { begin, starts, thread, notes } = this.document;
+    const runs = await thread.ask('runs', null);
+    const compared = starts.map(({ title }, i) => ({ title, run: runs[i]!.run }));
+    return comparisonText(begin.title || 'Comparison', compared, runs[0]!.end.at, { about: begin.about, notes });
+  }
+
+  /** @throws TaskCancelledError if the autosave is failing and the user keeps the comparison open. */
+  async closeWithConsent(): Promise<null> {
+    await this.#confirmDiscard();
+    return this.close();
+  }
+
+  async #confirmDiscard(): Promise<void> {
+    if (this.atRisk && !(await this.#parts.mayDiscard())) throw new TaskCancelledError();
+  }
+
+  /** Resolves when every comparison that was closed is on disk. */
+  async close(): Promise<null> {
+    const open = this.#open;
+    this.#open = null;
+    const stored = this.sweeps.clear();
+    void this.#atlas?.then(({ job }) => job.cancel());
+    if (open !== null) this.#closing = Promise.all([this.#closing, stored, this.#end(open)]);
+    await this.#closing;
+    return null;
+  }
+
+  #sendInfo(): void {
+    this.#parts.send('comparison', this.state);
+    this.onShownState();
+  }
+
+  async #end(open: OpenComparison): Promise<void> {
+    this.#sendInfo();
+    await open.close();
+    await open.thread.close();
+    this.onEnd();
+  }
+}
+
+function storyNamed(name: string): ComparisonStart {
+  if (!Object.hasOwn(LIBRARY, name)) throw new CommandError(`there is no story “${name}”`);
+  return comparisonStartOf(clustersIn(LIBRARY[name]!, `${name}.yaml`), null, 1);
+}
+
+function throwNoSuchCluster(): never {
+  throw new CommandError('there is no such cluster in this comparison');
+}

@@ -1,0 +1,88 @@
+import type { JobProgress } from '#session/jobs/job.ts';
+import { coverageText } from '#features/fuzz/test/coverage.ts';
+import type { StageReport, TestReport } from '#features/fuzz/test/report.ts';
+import type { ProgramMode } from '#protocols/program/config.ts';
+import type { SavedFinding } from '../finding-files.ts';
+import { findingSummary } from '../follow-up.ts';
+import { rounded } from '../fuzz/report.ts';
+import { clearProgress, showProgress } from '#session/terminal/jobs/run.ts';
+import { warn, write } from '#session/terminal/output.ts';
+import type { ParsedTestOptions } from './definition.ts';
+import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
+import { printedNotices } from '#features/programs/cli/notices.ts';
+import type { TestListener } from './stages.ts';
+
+const indented = (lines: readonly string[]): string => lines.join('\n').replaceAll(/^/gm, '  ');
+
+/** Prints each stage of a test as soon as it has ended, and then the verdict. */
+export class TestPrinter implements TestListener {
+  readonly notices = printedNotices;
+  readonly findingNotices = findingNotices;
+  readonly #options: ParsedTestOptions;
+  readonly #begun = performance.now();
+  #mode: ProgramMode | null = null;
+  #printed = 0;
+
+  constructor(options: ParsedTestOptions) {
+    this.#options = options;
+  }
+
+  begin(mode: ProgramMode): void {
+    const { program, seconds, json } = this.#options;
+    this.#mode = mode;
+    if (!json)
+      write(`Testing ${program.command} (${mode})${program.transport ? ' over TCP' : ''} for up to ${seconds} s\n`);
+  }
+
+  progress({ done, test }: JobProgress): void {
+    const current = this.#printEnded(test!.stages);
+    showProgress(
+      current
+        ? `${stageText(current)} (${Math.floor(100 * done!)} %)`.slice(0, (process.stderr.columns || 80) - 1)
+        : 'Shrinking…',
+    );
+  }
+
+  end(report: TestReport, saved: SavedFinding | null): void {
+    const { stages, text, unchecked, warnings } = report;
+    clearProgress();
+    this.#printEnded(stages);
+    if (this.#options.json) write(`${JSON.stringify(this.#summary(report, saved))}\n`);
+    else {
+      const explanation = saved?.finding.violation.text ?? '';
+      const others = warnings.filter((warning) => !explanation.includes(warning));
+      const parts = [
+        report.reached && coverageText(report.reached),
+        unchecked.length > 0 && `Not checked:\n${indented(unchecked)}`,
+        others.length > 0 && `Warnings:\n${indented(others)}`,
+        explanation.replaceAll('\n', '\n  '),
+        saved && followUpText(saved).trimEnd(),
+        text,
+      ];
+      write(`\n${parts.filter(Boolean).join('\n\n')}\n`);
+    }
+    if (saved?.problem) warn(saved.problem);
+  }
+
+  /** @returns the first stage that has not ended */
+  #printEnded(stages: readonly StageReport[]): StageReport | undefined {
+    for (const stage of stages.slice(this.#printed)) {
+      if (stage.state === 'running' || stage.state === 'waiting') return stage;
+      this.#printed++;
+      clearProgress();
+      write(`${this.#options.json ? JSON.stringify({ type: 'stage', ...stage }) : stageText(stage)}\n`);
+    }
+    return undefined;
+  }
+
+  #summary(report: TestReport, saved: SavedFinding | null): object {
+    const { program, seed } = this.#options;
+    const finding = saved && findingSummary(saved);
+    const seconds = rounded((performance.now() - this.#begun) / 1000);
+    return { type: 'summary', ...report, finding, program: { ...program, mode: this.#mode }, seed, seconds };
+  }
+}
+
+function stageText({ state, name, text }: StageReport): string {
+  return `  ${(state === 'failed' ? 'FAILED' : state).padEnd(10)}${name.padEnd(22)}${text}`.trimEnd();
+}

@@ -1,0 +1,59 @@
+/** Draws a run whose faults are aimed at the two phases of a ballot. */
+import type { FuzzRequest } from '#session/jobs/job.ts';
+import { proposedValue } from '#features/fuzz/judge/decisions.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { createRandom } from '#util/random.ts';
+import type { FuzzRun } from '../../run.ts';
+import { ProgramDriver } from '../aimed/driver.ts';
+import { ProgramNemesis } from '../aimed/nemesis.ts';
+import { lockStepHeader } from '../header.ts';
+import type { MeasuredTiming } from '../timing.ts';
+import { Contest } from './contest.ts';
+import { placeInCycle, sampleTurns, withRepeats } from './sample-turns.ts';
+import type { Turn } from './turns.ts';
+
+const SEED_PHASES = 0xba11;
+/** Among three servers, one vote besides the proposer's own already chooses a value, which hides some mistakes. */
+const SIZES = [3, 5, 3, 5, 3, 5, 5, 5, 3, 3, 4];
+/** A turn waits for a timer twice at most, and never longer than this many of the longest. */
+const TIMERS_PER_TURN = 5;
+const STORE_KEYS = 4;
+
+/** @param number counts the contests of a stage or a job */
+export function sampleContest(
+  { program, nodes, only }: FuzzRequest,
+  timing: MeasuredTiming,
+  seed: number,
+  number: number,
+): FuzzRun {
+  const random = createRandom(seed, SEED_PHASES);
+  const { faults, instances = 0 } = program!;
+  const { usual, slow, roundTrip, traffic } = timing;
+  const config = { clientTimeout: 60_000_000, load: { sessions: 0, pause: usual / 4, keys: STORE_KEYS } };
+  const checksSteps = traffic.isLabelled && !only?.includes('Agreement');
+  const { forFive, isLate } = placeInCycle(number, checksSteps);
+  const size = forFive ? 5 : SIZES[number % SIZES.length]!;
+  const header = lockStepHeader(program!, { nodes: nodes ?? size, seed, config });
+  const isStore = header.clients > 0;
+  const drawn = sampleTurns(random, header.nodes, isStore ? STORE_KEYS : instances || 1, checksSteps, number);
+  // Copies lengthen an explanation, so the openings with crashes come without them.
+  const repeats = faults.includes('duplication') && (isLate || !faults.includes('crash'));
+  const turns = repeats ? withRepeats(drawn, number) : drawn;
+
+  const aimOf =
+    (played: readonly Turn[]): NonNullable<FuzzRun['aim']> =>
+    (cluster) => {
+      const driver = new ProgramDriver(cluster, { timeout: usual, roundTrip }, traffic, faults);
+      const nemesis = new ProgramNemesis(driver, STORE_KEYS);
+      let asked = 0;
+      const ask = (node: NodeId, slot: number): void => {
+        if (isStore) nemesis.put(node, String(slot));
+        else if (instances > 0) driver.attempt({ type: 'propose', node, slot, value: proposedValue(asked++) });
+      };
+      driver.start(new Contest(nemesis, timing, ask).play(played));
+      return driver;
+    };
+
+  const until = turns.length * TIMERS_PER_TURN * slow;
+  return { header, until, liveness: null, ...(only && { only }), aim: aimOf(turns), contest: { turns, aimOf } };
+}

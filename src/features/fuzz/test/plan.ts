@@ -1,0 +1,140 @@
+/** Hands out the rounds of a test to threads, stage by stage, until its time is up or a round fails. */
+import { mix } from '#util/random.ts';
+import type { MeasuredTiming } from '../program/timing.ts';
+import { programFaults } from '../program/target.ts';
+import type { JobProgress, JobResult, JobUpdate } from '#session/jobs/job.ts';
+import { RESTARTS } from './stages.ts';
+import { TestTally, type StageTally } from './tally.ts';
+import type { RoundResult, TestRequest, TestRound } from './test.ts';
+
+/** The share of the time in which rounds start. The rest lets the last round heal. */
+const STARTING_SHARE = { 'lock-step': 0.95, 'wall-clock': 0.8 };
+/** A stage without a passed round may start this many rounds although its time is up. */
+const ATTEMPTS = 4;
+
+export class TestPlan {
+  private readonly request: TestRequest;
+  private readonly now: () => number;
+  private begun: number;
+  private readonly tally: TestTally;
+  private readonly stages: readonly StageTally[];
+  private readonly running = new Map<TestRound, StageTally>();
+  private index = 0;
+  private timing: MeasuredTiming | null = null;
+  private failing: TestRound | null = null;
+
+  /** @param now the `TestClock`'s time */
+  constructor(request: TestRequest, now: () => number) {
+    this.request = request;
+    this.now = now;
+    this.begun = now();
+    this.tally = new TestTally(request);
+    this.stages = this.tally.stages.filter(({ skipped }) => !skipped);
+  }
+
+  next(): TestRound | null {
+    const { request, stages, timing } = this;
+    const deadline = this.begun + request.seconds * 1000;
+    const isLockStep = request.mode === 'lock-step';
+    // A wall-clock program gets one cluster at a time: several would slow each other down and cause timeouts.
+    if (this.failing !== null || this.now() >= deadline || (this.running.size > 0 && !(isLockStep && timing)))
+      return null;
+    while (this.index < stages.length && !this.wantsRound(this.index)) {
+      if (stages[this.index]!.passed === 0 && stages[this.index]!.running > 0) return null;
+      this.index++;
+    }
+    const stage = stages[this.index];
+    if (stage === undefined) return null;
+    // A stage starts with its own faults alone, so that even a short test tries them. A lying disk needs crashes,
+    // and a crash between the phases of a ballot needs late messages.
+    const isAlone =
+      stage.started === 0 &&
+      !(this.tally.aimsAtPhases && stage.name === RESTARTS) &&
+      stage.faults.length > 0 &&
+      !stage.faults.includes('lying-disk');
+    const mixed = isAlone ? stage.faults : stages.slice(0, this.index + 1).flatMap(({ faults }) => faults);
+    const own = stage.faults.length > 0 ? stage.faults : mixed;
+    const allowed = isLockStep ? mixed : [own[stage.started % own.length]];
+    const command = stage.command ?? request.program.command;
+    const round: TestRound = {
+      type: 'test-round',
+      request: { ...request, program: { ...request.program, command } },
+      stage: stage.name,
+      seed: mix(request.seed, this.index, stage.started) >>> 0,
+      number: stage.started++,
+      faults: programFaults.filter((fault) => allowed.includes(fault)),
+      timing,
+      stageEnd: this.endOf(this.index),
+      deadline,
+    };
+    stage.running++;
+    this.running.set(round, stage);
+    return round;
+  }
+
+  take(round: TestRound, news: JobUpdate): readonly JobUpdate[] {
+    if (news.type === 'progress') return [this.update()];
+    this.failing ??= round;
+    if (this.failing !== round) return [];
+    this.tally.failure = { stage: this.running.get(round)!, finding: news.finding };
+    return [this.update(), news];
+  }
+
+  end(round: TestRound, result: RoundResult): readonly JobUpdate[] {
+    const stage = this.running.get(round)!;
+    this.running.delete(round);
+    stage.running--;
+    this.timing ??= result.timing ?? null;
+    this.tally.coverage.add(result, round.faults.length > 0);
+    if (result.state === 'differs') this.failing ??= round;
+    if (this.failing === null || this.failing === round) this.tally.add(stage, round.faults, result);
+    return [this.update()];
+  }
+
+  restart(round: TestRound): TestRound {
+    const deadline = this.begun + this.request.seconds * 1000;
+    return { ...round, deadline, stageEnd: round.stageEnd + deadline - round.deadline };
+  }
+
+  /** Time that a failure of the computer took does not count against the program. */
+  postpone(ms: number): void {
+    this.begun += ms;
+  }
+
+  isOver(): boolean {
+    return this.failing !== null && !this.running.has(this.failing);
+  }
+
+  result(): JobResult {
+    const test = this.tally.report(null, this.running.size > 0);
+    return { progress: { done: 1, counts: [], test }, complete: test.verdict !== 'incomplete', sometimes: [] };
+  }
+
+  private wantsRound(index: number): boolean {
+    const { passed, started, running, phaseRounds = Infinity } = this.stages[index]!;
+    const isBrief = this.tally.aimsAtPhases && index < this.stages.length - 1;
+    if (isBrief && started >= phaseRounds && passed + running > 0) return false;
+    return this.now() < this.endOf(index) || (passed === 0 && running === 0 && started < ATTEMPTS);
+  }
+
+  private endOf(index: number): number {
+    const { seconds, mode } = this.request;
+    const weightOf = (stages: readonly StageTally[]) =>
+      stages.reduce(
+        (sum, { weight, wallClockWeight = weight }) => sum + (mode === 'lock-step' ? weight : wallClockWeight),
+        0,
+      );
+    const share = weightOf(this.stages.slice(0, index + 1)) / weightOf(this.stages);
+    return this.begun + seconds * 1000 * STARTING_SHARE[mode] * share;
+  }
+
+  private update(): JobUpdate {
+    const done = Math.max(0, Math.min(1, (this.now() - this.begun) / (this.request.seconds * 1000)));
+    const progress: JobProgress = {
+      done,
+      counts: [],
+      test: this.tally.report(this.stages[this.index] ?? this.stages.at(-1)!),
+    };
+    return { type: 'progress', progress };
+  }
+}

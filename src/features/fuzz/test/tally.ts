@@ -1,0 +1,213 @@
+/** Adds up the rounds of a test, and words its report. */
+import { programSort, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
+import { plural } from '#util/plural.ts';
+import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
+import { hasClients, programFaults, requestNoun, usualFaults, type ProgramFault } from '../program/target.ts';
+import type { Finding } from '#session/jobs/job.ts';
+import { CoverageTally } from './coverage.ts';
+import { LabTally } from './go-lab.ts';
+import { HEALING, HEALTHY, PARTITIONS, RESTARTS, testStages, wallClockFaults, type TestStage } from './stages.ts';
+import type { StageReport, TestReport, TestVerdict } from './report.ts';
+import type { RoundResult, TestRequest } from './test.ts';
+
+const WARNINGS_MAX = 3;
+/** A pass with fewer rounds comes with a caution. */
+const FEW_ROUNDS = { 'lock-step': 50, 'wall-clock': 8 };
+const ONLY_RESTARTS = 'Only restarts failed: the stages without them passed.';
+const MAY_FORGET = 'If the program keeps nothing on disk by design, test it without crashes (--without crash).';
+
+const INCOMPLETE = 'Incomplete: no violation was found, but not every stage reached a verdict.';
+
+const verdictTexts: Record<TestVerdict, string> = {
+  passed: 'Passed: no violation was found, and the program serves. This is a test, not a proof.',
+  violation: 'Failed: the program is not safe.',
+  'no-service': 'Failed: the program does not serve.',
+  'program-failed': 'Failed: a process of the program ended or hung.',
+  'not-deterministic': 'Failed:',
+  incomplete: INCOMPLETE,
+};
+
+const clientlessTexts: typeof verdictTexts = {
+  ...verdictTexts,
+  passed: 'Passed: no violation was found, and the program decides. This is a test, not a proof.',
+  'no-service': 'Failed: the program does not decide.',
+};
+
+export interface StageTally extends TestStage {
+  /** Why the stage is skipped; empty if it is not. */
+  readonly skipped: string;
+  started: number;
+  running: number;
+  passed: number;
+  invoked: number;
+  answered: number;
+  /** Why the stage has no verdict although rounds may have passed. */
+  doubt: string;
+}
+
+export class TestTally {
+  readonly coverage = new CoverageTally();
+  readonly stages: readonly StageTally[];
+  /** Without a finding, the program is not deterministic, and `text` says where. */
+  failure: { readonly stage: StageTally; readonly finding?: Finding; readonly text?: string } | null = null;
+  /** Whether the rounds aim at the phases of ballots. A store shows that in its first round. */
+  aimsAtPhases: boolean;
+  private readonly isStore: boolean;
+  private sort: ProgramSort;
+  private readonly request: TestRequest;
+  private readonly lab: LabTally | null;
+  private readonly checked = new Set<string>();
+  private readonly warnings = new Set<string>();
+  private readonly tried = new Set<ProgramFault>();
+  private undecided = 0;
+
+  constructor(request: TestRequest) {
+    this.request = request;
+    this.isStore = hasClients(request.program);
+    this.aimsAtPhases = !this.isStore;
+    this.sort = programSort(request.program, { checked: [] });
+    this.lab = LabTally.of(request.program.command);
+    this.stages = (this.lab?.stages ?? testStages).flatMap((stage) => {
+      const faults = stage.faults.filter((fault) => request.program.faults.includes(fault));
+      const isOff = stage.faults.length > 0 && faults.length === 0;
+      if (isOff && !usualFaults.some((fault) => stage.faults.includes(fault))) return [];
+      const isMoot = stage.name === PARTITIONS && request.nodes === 1;
+      const skipped = isOff ? 'its faults are turned off' : isMoot ? 'there is only one server' : '';
+      return [{ ...stage, faults, skipped, started: 0, running: 0, passed: 0, invoked: 0, answered: 0, doubt: '' }];
+    });
+  }
+
+  add(stage: StageTally, faults: readonly ProgramFault[], result: RoundResult): void {
+    const { state, text = '', commands = [], operations, checked = [], warnings = [] } = result;
+    const hasStruck = stage.faults.length === 0 || stage.commands.some((type) => commands.includes(type));
+    if (state === 'passed' && hasStruck) stage.passed++;
+    if (state === 'passed') for (const fault of faults) this.tried.add(fault);
+    if (state === 'undecided') this.undecided++;
+    if (state === 'differs') this.failure = { stage, text };
+    else stage.doubt ||= text;
+    stage.invoked += operations?.invoked ?? 0;
+    stage.answered += operations?.answered ?? 0;
+    this.lab?.add(result);
+    this.aimsAtPhases ||= result.timing?.traffic.isLabelled === true;
+    if (this.sort === 'store') this.sort = result.sort ?? 'store';
+    for (const check of checked) this.checked.add(check);
+    for (const warning of warnings) if (this.warnings.size < WARNINGS_MAX) this.warnings.add(warning);
+  }
+
+  /** @param current the stage that gets the next round; null once the test has ended */
+  report(current: StageTally | null, isCancelled = false): TestReport {
+    const active = this.failure === null ? current : null;
+    const lines = this.stages.map((stage) => this.lineOf(stage, active));
+    const stages = lines.map((line) => this.lab?.judged(line) ?? line);
+    stages.push(this.healingLine(lines, active !== null));
+    const verdict = current === null ? this.verdictOf(stages, isCancelled) : null;
+    const text = verdict === null ? '' : this.textOf(verdict, stages, isCancelled);
+    const report = {
+      verdict,
+      text,
+      stages,
+      reached: this.coverage.total,
+      unchecked: this.failure === null ? this.notChecked() : [],
+      warnings: [...this.warnings],
+    };
+    return this.lab?.completed(report, this.failure?.finding) ?? report;
+  }
+
+  private get namesLaggard(): boolean {
+    return this.failure!.finding!.violation.events.length > 0;
+  }
+
+  private lineOf(stage: StageTally, current: StageTally | null): StageReport {
+    const { name, skipped, started, running, passed: rounds, invoked, answered, doubt } = stage;
+    const { failure, stages } = this;
+    const line = (state: StageReport['state'], text = '') => ({
+      name,
+      state,
+      rounds,
+      operations: { invoked, answered },
+      text,
+    });
+    const noun = requestNoun(this.request.program);
+    const served =
+      stage.hasNoClients || noun === null ? ' without clients' : `, ${answered} of ${plural(invoked, noun)} answered`;
+    const counts = plural(rounds, 'round') + served;
+    if (skipped) return line('skipped', skipped);
+    if (failure?.stage === stage) return line('failed', failure.finding?.violation.check ?? 'not deterministic');
+    if (current !== null && (running > 0 || stages.indexOf(stage) >= stages.indexOf(current)))
+      return started > 0 ? line('running', counts) : line('waiting');
+    if (started === 0) return line('not run');
+    return rounds > 0 && !doubt ? line('passed', counts) : line('undecided', doubt || 'no round reached a verdict');
+  }
+
+  private healingLine(stages: readonly StageReport[], isRunning: boolean): StageReport {
+    const faulty = stages.filter(
+      ({ name, state }, i) => name !== HEALTHY && !this.stages[i]!.hasNoClients && state !== 'skipped',
+    );
+    const rounds = faulty.reduce((sum, stage) => sum + stage.rounds, 0);
+    const line = (state: StageReport['state'], text = '') => ({
+      name: HEALING,
+      state,
+      rounds,
+      operations: { invoked: 0, answered: 0 },
+      text,
+    });
+    if (faulty.length === 0) return line('skipped', 'there are no faults');
+    if (isRunning) return line('waiting');
+    if (this.failure?.finding?.violation.check === LIVENESS && faulty.some(({ state }) => state === 'failed'))
+      return line('failed', this.isStore ? 'service did not return' : 'no answer or decision followed');
+    if (this.failure?.finding?.violation.check === RECOVERY)
+      return line('failed', this.namesLaggard ? 'a server did not catch up' : 'the cluster did not recover');
+    const text = `${this.isStore ? 'service returned' : 'a value was decided'} after ${plural(rounds, 'round')} of faults`;
+    if (faulty.every(({ state }) => state === 'passed')) return line('passed', text);
+    return rounds === 0 ? line('not run') : line('undecided', `${text}, but not every stage finished`);
+  }
+
+  private verdictOf(stages: readonly StageReport[], isCancelled: boolean): TestVerdict {
+    if (this.failure === null) return !isCancelled && stages.every(isFine) ? 'passed' : 'incomplete';
+    const check = this.failure.finding?.violation.check;
+    if (check === undefined) return 'not-deterministic';
+    if (check === LIVENESS || check === RECOVERY) return 'no-service';
+    return check === NO_EXCEPTION ? 'program-failed' : 'violation';
+  }
+
+  private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
+    const texts = this.isStore ? verdictTexts : clientlessTexts;
+    if (verdict === 'incomplete' && !isCancelled)
+      return `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? 'Allow more seconds.'}`;
+    if (this.failure === null) return isCancelled ? 'Interrupted: no violation was found so far.' : texts[verdict];
+    const { stage, finding, text = '' } = this.failure;
+    if (finding?.violation.check === RECOVERY)
+      return this.namesLaggard ? 'Failed: a server does not catch up.' : 'Failed: the cluster does not recover.';
+    const needsRestart =
+      this.lab === null &&
+      !this.aimsAtPhases &&
+      stage.name === RESTARTS &&
+      stages.slice(0, this.stages.indexOf(stage)).every(isFine) &&
+      finding?.run.journal.some(({ command, refused }) => command.type === 'restart' && !refused);
+    // Synod sees a lock-step program's saves, and its finding says so if there are none.
+    const advice = this.request.mode === 'wall-clock' ? MAY_FORGET : '';
+    return `${texts[verdict]} ${needsRestart ? `${ONLY_RESTARTS} ${advice}` : text}`.trim();
+  }
+
+  private notChecked(): string[] {
+    const { mode } = this.request;
+    const possible: readonly ProgramFault[] = mode === 'lock-step' ? programFaults : wallClockFaults;
+    const rounds = this.stages.reduce((sum, { passed }) => sum + passed, 0);
+    const untried = possible.filter((fault) => !this.tried.has(fault));
+    return [
+      ...uncheckedReports([...this.checked], this.sort),
+      ...(this.isStore ? this.coverage.notChecked() : []),
+      ...(untried.length > 0 ? [`These faults were not tried: ${untried.join(', ')}.`] : []),
+      ...(this.request.program.transport ? ['Over TCP, no message overtook another on its link.'] : []),
+      ...(mode === 'wall-clock' ? ['Aimed faults, clock faults and unsynced writes need a lock-step program.'] : []),
+      ...(rounds < FEW_ROUNDS[mode]
+        ? [`There was time for only ${plural(rounds, 'round')}. Many bugs need more: allow more seconds.`]
+        : []),
+      ...(this.undecided > 0
+        ? [`In ${plural(this.undecided, 'round')}, a check reached its limit without a verdict.`]
+        : []),
+    ];
+  }
+}
+
+const isFine = ({ state }: StageReport): boolean => state === 'passed' || state === 'skipped';

@@ -1,0 +1,199 @@
+import { programVerdict, type AnswerCounts, type ProgramVerdict } from '#cluster/checks/linearizability/answered.ts';
+import { incidentLines } from '#cluster/checks/incident/incident.ts';
+import { noServiceIn } from '#cluster/checks/incident/no-service.ts';
+import { Trail } from '#cluster/checks/incident/trail.ts';
+import { wrongReplyIn } from '#cluster/checks/incident/wrong-reply.ts';
+import { failureText } from '#cluster/checks/linearizability/sentences.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { programExactness, type ProgramExactness } from '#cluster/program.ts';
+import type { Run } from '#cluster/run.ts';
+import { rulesOf } from '../rules.ts';
+import type { ProgramWarning } from '#cluster/runner/program/link.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { programOf, type ProgramMode } from '#protocols/program/config.ts';
+import type { HistoryJudge } from '#scenario/judge/history-verdict.ts';
+import { clockText } from '#util/format.ts';
+import { namedIds } from '#protocols/kit/named-text.ts';
+import { lastStderr } from './stderr.ts';
+import { RecoveryJudge } from './required-recovery.ts';
+import { ElectionJudge, lackOfService } from './required-service.ts';
+import { DecisionJudge } from './decision-judge.ts';
+import { reportedSort } from '#protocols/program/journal.ts';
+import { endsByHand } from '#scenario/trace/lines.ts';
+
+interface ServerFailure {
+  readonly node: NodeId;
+  /** Virtual time, µs. */
+  readonly at: number;
+  /** The cause, and the program's last lines. */
+  readonly error: string;
+}
+
+export interface ProgramOutcome {
+  readonly command: string;
+  readonly mode: ProgramMode;
+  /** False if the program never answered `init`; `mode` and `exactness` are then meaningless. */
+  readonly started: boolean;
+  /** The verdict of the check of the client history, or of `--require-service`. It ignores process failures. */
+  readonly verdict: ProgramVerdict['state'];
+  readonly text: string;
+  readonly contradiction: string | null;
+  /** The first wrong reply, or else a lack of service: a headline and the events that led to it. */
+  readonly explanation: readonly string[];
+  readonly operations: AnswerCounts;
+  readonly exactness: ProgramExactness;
+  /** The first failure of each server. */
+  readonly failures: readonly ServerFailure[];
+  readonly warnings: readonly ProgramWarning[];
+  /** The checks that the program's reports allowed. */
+  readonly checked: readonly string[];
+  /** Each server's last lines of standard error, if most operations went unanswered although no process failed. */
+  readonly stderr: readonly string[];
+}
+
+/** False if the run only records that the program failed to start. */
+export function hasStarted({ journal }: Run): boolean {
+  return !(journal.length === 1 && journal[0]!.at === 0 && journal[0]!.command.type === 'died');
+}
+
+/** In a trace, the steps say what arrives, so the program owes no answer. But some check must have had work to do. */
+function traceVerdict(served: ProgramVerdict, isChecked: boolean, isDeciding: boolean): ProgramVerdict {
+  if (isDeciding && !isChecked)
+    return { state: 'unanswered', text: 'Not passed: the steps gave no check anything to judge.' };
+  if (served.state !== 'unanswered' || !isChecked) return served;
+  return { state: 'passed', text: 'Only reports and labels were checked, because the steps complete no write.' };
+}
+
+export class ProgramJudge {
+  readonly #history: HistoryJudge;
+  readonly #trail = new Trail();
+  readonly #election = new ElectionJudge();
+  readonly #recovery = new RecoveryJudge();
+  readonly #decisions = new DecisionJudge();
+  #isDeciding = false;
+  #end = { seq: 0, at: 0 };
+  readonly #failures = new Map<NodeId, ServerFailure>();
+
+  /** @param history that of the run's judge, which gives it the events */
+  constructor(history: HistoryJudge) {
+    this.#history = history;
+  }
+
+  take(event: RunEvent): void {
+    this.#trail.take(event);
+    this.#election.take(event);
+    this.#recovery.take(event);
+    this.#decisions.take(event);
+    this.#end = { seq: event.seq + 1, at: event.at };
+    if (event.type === 'crash' && event.error !== '' && !this.#failures.has(event.node))
+      this.#failures.set(event.node, { node: event.node, at: event.at, error: event.error });
+  }
+
+  /** @param at the end of the run, µs */
+  outcome(
+    run: Run,
+    warnings: readonly ProgramWarning[],
+    checked: readonly string[] = [],
+    at = this.#end.at,
+  ): ProgramOutcome {
+    const { command, mode, instances } = programOf(run.header)!;
+    const evidence = this.#history.evidence();
+    const { calls, verdict: found, answered: operations, full } = evidence;
+    this.#isDeciding =
+      instances !== undefined ||
+      (run.header.clients === 0 && this.#decisions.hasDecided && reportedSort(run) !== 'store');
+    const served = this.#isDeciding
+      ? this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq))
+      : programVerdict(evidence);
+    const isTrace = this.#end.at === 0 && endsByHand(run.journal);
+    const { state, text } = isTrace ? traceVerdict(served, checked.length > 0, this.#isDeciding) : served;
+    const incident =
+      found.type === 'violation'
+        ? wrongReplyIn(calls, found.failure, this.#trail)
+        : state !== 'unanswered' && !full && noServiceIn(calls, this.#trail, this.#end);
+    // An uncaught exception in one of the program's threads leaves the process alive, and shows only on its standard
+    // error.
+    const isUnexplained =
+      this.#failures.size === 0 && (state === 'unanswered' || operations.unknown > operations.answered);
+    return {
+      command,
+      mode,
+      started: hasStarted(run),
+      verdict: state,
+      text,
+      contradiction: found.type === 'violation' ? failureText(calls, found.failure.longest[0]!) : null,
+      explanation: incident ? incidentLines(incident) : [],
+      operations,
+      exactness: programExactness(run),
+      failures: [...this.#failures.values()],
+      warnings,
+      checked: [...checked].sort(),
+      stderr: isUnexplained ? lastStderr(run) : [],
+    };
+  }
+
+  requiringRecovery(outcome: ProgramOutcome, nodes: readonly NodeId[]): ProgramOutcome {
+    if (this.#isDeciding) return outcome;
+    const why = this.#recovery.failure(this.#history.evidence().calls, nodes, rulesOf(outcome.command));
+    return why === null || outcome.verdict !== 'passed'
+      ? outcome
+      : { ...outcome, verdict: 'unanswered', text: `Not passed: ${why}.` };
+  }
+
+  /** Applies `--require-service` to the outcome of a run that ended at `at`, µs. */
+  requiringService(outcome: ProgramOutcome, hasClients: boolean, at: number): ProgramOutcome {
+    if (this.#isDeciding) return outcome;
+    if (!hasClients) {
+      const elected = this.#election.verdictAt(at);
+      return { ...outcome, ...elected, ...(elected.verdict === 'passed' && { stderr: [] }) };
+    }
+    if (outcome.verdict !== 'passed') return outcome;
+    return { ...outcome, ...lackOfService(this.#history.evidence().calls, this.#trail, this.#end) };
+  }
+}
+
+export function outcomeLines(
+  {
+    verdict,
+    text,
+    contradiction,
+    explanation,
+    operations,
+    exactness,
+    failures,
+    warnings,
+    started,
+    stderr,
+  }: ProgramOutcome,
+  failure: string | null,
+): string[] {
+  const { failed, unknown } = operations;
+  const why = explanation.join('\n') || contradiction;
+  return [
+    ...warnings.flatMap((warning) => labelled('warning', namedIds(warning.text))),
+    ...failures.flatMap(({ node, at, error }) => labelled('FAILED', `${nameOf(node)} at ${clockText(at)}: ${error}`)),
+    ...(stderr.length > 0 ? labelled('stderr', ['The last lines; --stderr - prints all.', ...stderr].join('\n')) : []),
+    ...labelled('program', started ? exactnessText(exactness) : 'did not start'),
+    ...labelled(failure === null ? 'verdict' : 'history', text),
+    ...(failed + unknown > 0 ? labelled('', `The others: ${failed} refused, ${unknown} with an unknown outcome.`) : []),
+    ...(why ? labelled(contradiction === null && verdict !== 'unanswered' ? 'warning' : '', why) : []),
+    ...(failure === null ? [] : labelled('verdict', failure)),
+  ];
+}
+
+function exactnessText(exactness: ProgramExactness): string {
+  if (exactness.state === 'recorded') return 'recorded: it keeps its own time, so the same seed gives another run';
+  if (exactness.state === 'exact') return 'exact: a second process gave the same answer to every line';
+  const { node, line, input, first, second } = exactness;
+  return [
+    `NOT EXACT: two processes of ${nameOf(node)} answered line ${line} differently`,
+    `input   ${input}`,
+    `first   ${first}`,
+    `second  ${second}`,
+    'Take time, randomness and storage only from the messages.',
+  ].join('\n');
+}
+
+function labelled(label: string, text: string): string[] {
+  return text.split('\n').map((line, index) => `  ${(index === 0 ? label : '').padEnd(8)} ${line}`);
+}

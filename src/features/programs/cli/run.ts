@@ -1,0 +1,48 @@
+import { makeFolder } from '#util/system/make-folder.ts';
+import { StartFailure } from '../processes/probe.ts';
+import type { ReadScenario } from '#scenario/parse.ts';
+import { Refusal } from '#util/refusal.ts';
+import { STDIO } from '#session/terminal/options/values.ts';
+import { interruptSignal } from '#session/terminal/command.ts';
+import { EXIT_INTERRUPTED, EXIT_PROGRAM } from '#session/launch/exit-codes.ts';
+import { printable } from '#util/printable.ts';
+import { noticesInto, withProgram, type ProgramLaunch } from './launch.ts';
+import { driveProgram, failedStart } from './drive.ts';
+import { play, type PlayOptions } from '#entry/cli/run/play.ts';
+import { printedNotices, printStderr } from './notices.ts';
+import { programPlan } from '#session/terminal/run/plan.ts';
+
+export async function runProgram(
+  launch: ProgramLaunch,
+  read: ReadScenario | null,
+  seed: number,
+  options: PlayOptions,
+): Promise<number> {
+  const { stderr } = options;
+  const plan = programPlan(launch, read, seed, options);
+  const warned = [...options.warned];
+  if (stderr !== null && stderr !== STDIO) await makeFolder(stderr);
+  const signal = interruptSignal((options.until ?? read?.until) == null ? 0 : Infinity);
+  try {
+    return await withProgram(
+      launch,
+      { ...plan.cluster, signal },
+      ({ traits, start }) => {
+        const { scenario, speed } = plan.started(traits);
+        return play(scenario, { ...options, speed, warned }, signal, (drive) =>
+          driveProgram(drive, start, stderr === STDIO ? printStderr : undefined),
+        );
+      },
+      noticesInto(warned, printedNotices),
+    );
+  } catch (error) {
+    if (signal.aborted && error instanceof Refusal) return EXIT_INTERRUPTED;
+    if (!(error instanceof StartFailure)) throw error;
+    // --out and --json still produce their output if the program fails to start.
+    if (options.out !== null || options.json) {
+      await play(plan.unstarted(), options, signal, async (drive) => failedStart(drive, error.reason), false);
+    }
+    process.stderr.write(`synod: ${printable(error.message)}\n`);
+    return EXIT_PROGRAM;
+  }
+}

@@ -1,0 +1,14 @@
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { storageFailure } from '#util/system/computer-failures.ts';
+
+/** Creates the folder if it is missing. Erasing keeps the folder itself: a pooled process may be running in it. */
+export function prepareFolder(folder: string, erase: boolean): void {
+  try {
+    mkdirSync(folder, { recursive: true });
+    if (!erase) return;
+    for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true, maxRetries: 3 });
+  } catch (error) {
+    throw storageFailure(error, folder);
+  }
+}

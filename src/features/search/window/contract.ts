@@ -1,0 +1,76 @@
+import * as z from 'zod';
+import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
+import { clusterSchema } from '#features/experiments/window/compare-contract.ts';
+
+export {
+  basisText,
+  outcomeText,
+  futureVerdict,
+  futurePathText,
+  paperText,
+  type FutureAnswer,
+  type FutureOutcome,
+} from '../futures/answer.ts';
+
+const count = z.int().min(0);
+/** Targets a cluster of the comparison instead of the current run. */
+const cluster = clusterSchema.optional();
+export const placeSchema = z.strictObject({ at: count, seq: count });
+
+/** The `id` of an outcome, or what another search found. */
+const foundFuture = z.union([
+  z.string().max(TEXT_LENGTH_MAX),
+  z.strictObject({ type: z.enum(['disaster', 'adversary']) }),
+  z.strictObject({ type: z.literal('otherwise'), slot: z.int().min(1) }),
+]);
+export type FoundFuture = z.output<typeof foundFuture>;
+
+export const futureRequests = {
+  /** Finds the values that can still be chosen in a slot, starting from `place` (`null`: now). */
+  'future:ask': z.strictObject({
+    cluster,
+    place: placeSchema.nullable(),
+    slot: z.int().min(1),
+  }),
+  /** Finds the event after which a decided slot could have had no other outcome. */
+  'future:decision': z.strictObject({ cluster, slot: z.int().min(1) }),
+  /** Finds whether, and how soon, a violation can lead to two chosen values. */
+  'future:disaster': z.strictObject({ cluster, place: placeSchema.nullable(), slot: z.int().min(0) }),
+  /** Searches for a packet delivery order that keeps several outcomes possible. */
+  'future:adversary': z.strictObject({ cluster, place: placeSchema.nullable(), slot: z.int().min(1) }),
+  'future:cancel': z.undefined(),
+  /** Opens a continuation found by a search as the current run. */
+  'future:open': z.strictObject({ cluster, value: foundFuture }),
+} as const;
+
+export type FutureQuestion = z.output<(typeof futureRequests)['future:ask']>;
+
+/**
+ * The event after which the search found no other outcome for a slot. The search is bounded, so other outcomes are
+ * ruled out for certain only from the deciding vote on.
+ */
+export interface DecisionPoint {
+  readonly slot: number;
+  /** The event count and the virtual time (µs) at the decision. */
+  readonly seq: number;
+  readonly at: number;
+  /** Whether the searches finished within their limits. If not, `seq` is the deciding vote. */
+  readonly exact: boolean;
+  /** Another value that could have been chosen just before, or empty. `future:open` opens that run. */
+  readonly otherwise: string;
+  /** Whether `otherwise` stands for any newly proposed value instead of a particular one. */
+  readonly free: boolean;
+}
+
+export interface DisagreementForecast {
+  /** The number of steps until two values are chosen; 0 if the search found no way. */
+  readonly steps: number;
+  /** The bounded search completed without finding a way to choose two values. */
+  readonly impossible: boolean;
+}
+
+export interface AdversaryDelay {
+  readonly steps: number;
+  /** Whether a value was chosen despite the adversary. */
+  readonly beaten: boolean;
+}

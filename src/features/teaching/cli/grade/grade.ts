@@ -1,0 +1,128 @@
+import { existsSync } from 'node:fs';
+import { rejected } from '#features/teaching/challenge/grade.ts';
+import { gradeFile, type TitledSetup } from '#features/teaching/challenge/grade-file.ts';
+import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
+import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
+import { withWarnings, type Grade } from '#features/teaching/challenge/verdict.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { isRunFile } from '#cluster/run-file/run-file.ts';
+import { finishInTurns } from '#util/system/turn.ts';
+import { checkTarget } from '#util/system/write-file.ts';
+import { Refusal } from '#util/refusal.ts';
+import { STDIO, UsageError } from '#session/terminal/options/values.ts';
+import { interruptSignal } from '#session/terminal/command.ts';
+import { EXIT_INTERRUPTED, EXIT_OK } from '#session/launch/exit-codes.ts';
+import { printOrSave, printWarnings } from '#session/terminal/files/files.ts';
+import { assertFileKind } from '#session/terminal/files/file-kind.ts';
+import { printableLine } from '#util/printable.ts';
+import type { GradeOptions } from './options.ts';
+import { isReport, reports, gradeWarnings, type GradedFile } from './report.ts';
+import { inputName, readInput } from '#session/terminal/files/input.ts';
+import { strictExitCode } from '#session/terminal/run/conclude.ts';
+import { followRunNames } from '#session/terminal/names.ts';
+import { guardCommand } from '#entry/cli/command-outputs.ts';
+import { fileIdentity } from '#session/terminal/files/output-guard.ts';
+import { startOf } from '#session/files/run-file.ts';
+import { isNamedAsSubmission, listPath, type Listed } from './listing.ts';
+import { SubmissionReader, type Submission } from './submissions.ts';
+
+/** Grading lets Ctrl+C through after this many time slices or steps. */
+const TURN_SLICES = 50;
+const [STDOUT, STDERR] = [1, 2];
+
+/** @throws Refusal if the challenge cannot be read, or there is no submission at all. */
+export async function grade(options: GradeOptions): Promise<number> {
+  const { challenge, files, format, out } = options;
+  const text = await readInput(challenge, 'scenario');
+  if (isRunFile(text)) throw new UsageError(`${challenge} is a saved run; the challenge comes first`);
+  const setup = readChallenge(text, inputName(challenge));
+  const { title, header } = setup;
+  followRunNames(header, format !== 'text');
+  const scenario = parseScenario(text, inputName(challenge));
+  const warnings = [...scenario.remarks, ...challengeWarnings(scenario, text, inputName(challenge))];
+  printWarnings(warnings);
+  const takesTraces = allowsByHand(header);
+  // Of several paths, each may be one student's.
+  const classPath = files.length === 1 ? files[0] : undefined;
+  const reader = new SubmissionReader(takesTraces, classPath);
+  const listed: Listed[] = [];
+  for (const path of files) {
+    const own: Listed[] = [];
+    for (const one of await listPath(path, reader.emptyFolder, path === classPath))
+      if (!one.isFound || !(await isTeachers(one.file, options))) own.push(one);
+    listed.push(...(own.length > 0 ? own : [{ file: path, lack: reader.emptyFolder }]));
+  }
+  const lackText = ({ file, lack }: Listed): string => printableLine(`${file}: ${lack}`);
+  const absent = listed.filter(({ lack }) => lack !== undefined).map(lackText);
+  printWarnings(absent);
+  const noneFound = `no submission was found, so nothing was graded. Name .synod files${takesTraces ? ' or traces' : ''}, or a folder that holds them`;
+  if (absent.length === listed.length) throw new Refusal(noneFound);
+  const runs = listed.map(({ file }) => file);
+  if (out !== null && out !== STDIO) {
+    guardCommand({ ...options, files: runs });
+    await checkTarget(out);
+  }
+  const signal = interruptSignal();
+  const rows: GradedFile[] = [];
+  const ungraded: string[] = [];
+  for (const { file, lack } of listed) {
+    if (signal.aborted) break;
+    if (lack !== undefined) {
+      rows.push({ file, ...rejected('damaged', lack) });
+      continue;
+    }
+    for await (const submission of reader.read(file)) {
+      const graded = await gradeSubmission(setup, submission, signal);
+      if (graded === null || signal.aborted) break;
+      rows.push({ file: submission.file, ...graded });
+      if ('lack' in submission) ungraded.push(lackText(submission));
+    }
+  }
+  const hasSubmission =
+    rows.some(({ outcome }) => outcome !== 'damaged') || listed.some((one) => isNamedAsSubmission(one, takesTraces));
+  // A table that is incomplete or holds no grade is printed, so that it does not replace grades that were saved earlier.
+  const keepsEarlier = signal.aborted || (!hasSubmission && out !== null && existsSync(out));
+  await printOrSave(
+    keepsEarlier ? null : out,
+    reports[format]({
+      title,
+      par: header.challenge.par,
+      proof: identify(header).proof,
+      rows,
+    }),
+  );
+  if (signal.aborted) return EXIT_INTERRUPTED;
+  if (!hasSubmission) throw new Refusal(keepsEarlier ? `${noneFound}. ${out} is unchanged` : noneFound);
+  const doubts = rows.flatMap((row) => gradeWarnings(row).map((warning) => printableLine(`${row.file}: ${warning}`)));
+  if (format !== 'json' || out !== null) printWarnings(doubts);
+  // A printed table says so itself.
+  if (out !== null || options.strict) printWarnings(ungraded);
+  return options.strict ? strictExitCode(EXIT_OK, [...warnings, ...absent, ...ungraded, ...doubts]) : EXIT_OK;
+}
+
+/** The challenge and tables of grades may lie in the students' folder. */
+async function isTeachers(file: string, { challenge, out }: GradeOptions): Promise<boolean> {
+  const identity = fileIdentity(file);
+  if (identity === null) return false;
+  // Any other --out may be a student's file, which the guard then protects.
+  const own = [challenge, STDOUT, STDERR, ...(out !== null && /\.(?:csv|jsonl)$/i.test(out) ? [out] : [])];
+  if (own.some((one) => fileIdentity(one) === identity)) return true;
+  // If the file cannot be read, its row says why.
+  return isReport(await startOf(file).catch(() => Buffer.alloc(0)));
+}
+
+/** Returns `null` if the signal stopped the grading. */
+async function gradeSubmission(setup: TitledSetup, submission: Submission, signal: AbortSignal): Promise<Grade | null> {
+  if ('lack' in submission) return rejected('damaged', submission.lack);
+  const { file, text, warnings } = submission;
+  try {
+    assertFileKind(['run', 'scenario'], file, text);
+    const graded = await finishInTurns(gradeFile(setup, text, inputName(file)), signal, TURN_SLICES);
+    return graded && withWarnings(graded, warnings);
+  } catch (error) {
+    // A bug in one file's replay must not abort grading of the others.
+    const reason = error instanceof Refusal ? error.message : `the replay hit a bug in Synod: ${String(error)}`;
+    return rejected('damaged', reason.split('\n')[0]!);
+  }
+}

@@ -1,0 +1,61 @@
+import { commandText } from '#view/text/command-text.ts';
+import { rehearse, type RehearsedStep } from '../lesson/rehearsal.ts';
+import { ScenarioError } from '#scenario/parse.ts';
+import type { LessonStep } from '#scenario/steps.ts';
+import { UsageError } from '#session/terminal/options/values.ts';
+import { EXIT_BROKEN, EXIT_OK } from '#session/launch/exit-codes.ts';
+import { strictExitCode } from '#session/terminal/run/conclude.ts';
+import { printWarnings } from '#session/terminal/files/files.ts';
+import { write } from '#session/terminal/output.ts';
+import { plural } from '#util/plural.ts';
+import { printableLine } from '#util/printable.ts';
+import { withNames } from '#util/names.ts';
+import type { PlayOptions } from '#entry/cli/run/play.ts';
+
+export function runLesson(title: string, steps: readonly LessonStep[], file: string, options: PlayOptions): number {
+  const unfit = (['until', 'loss', 'latency', 'transport', 'out'] as const).find((name) => options[name] !== null);
+  if (unfit !== undefined)
+    throw new UsageError(`${file} is a lesson, whose steps make their own runs: omit --${unfit}`);
+  const print = (data: object, lines: readonly string[]) =>
+    write(`${options.json ? JSON.stringify(data) : lines.map(printableLine).join('\n')}\n`);
+  print({ type: 'lesson', title, steps: steps.length }, [title]);
+  let played = 0;
+  const warnings = [...options.warned];
+  const summary = () => ({ type: 'summary', kind: 'lesson', title, steps: steps.length, played, warnings });
+  try {
+    for (const step of rehearse(steps, file, options.seed)) {
+      const { kind, say, answers, right, before, after } = step;
+      const answer = right === null ? null : answers[right]!.text;
+      const data = { type: 'step', step: ++played, kind, say, answer, from: before.end.at, until: after.end.at };
+      const { caveat, history } = step;
+      print(
+        { ...data, ...(caveat !== '' && { caveat }), ...(history.length > 0 && { history }) },
+        withNames(before.run.header.names, () => linesOf(step, played)),
+      );
+      printWarnings(step.warnings);
+      warnings.push(...step.warnings);
+    }
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    print({ ...summary(), problems: error.problems }, ['', `Step ${played + 1} of ${steps.length} failed.`]);
+    process.stderr.write(`synod: ${printableLine(error.message)}\n`);
+    return EXIT_BROKEN;
+  }
+  print({ ...summary(), problems: [] }, [
+    '',
+    `Every step plays${warnings.length === 0 ? ' as written' : `, with ${plural(warnings.length, 'warning')}`}. To take the lesson, open it with synod app.`,
+  ]);
+  return options.strict ? strictExitCode(EXIT_OK, warnings) : EXIT_OK;
+}
+
+function linesOf({ say, moves, answers, right, alsoRight, explain, history }: RehearsedStep, number: number): string[] {
+  const details = [
+    ...moves.map((move) => `Do: ${commandText(move)}`),
+    ...answers.map(
+      ({ text }, i) => `${i === right ? 'Right' : alsoRight.includes(i) ? 'Also right' : 'Wrong'}: ${text}`,
+    ),
+    ...(explain === undefined ? [] : [explain]),
+    ...history,
+  ];
+  return ['', `${String(number).padStart(2)}. ${say}`, ...details.map((line) => `    ${line}`)];
+}

@@ -1,0 +1,54 @@
+import type { Command } from '#cluster/commands/commands.ts';
+
+/** Why an open task is not solved. */
+export interface Shortfall {
+  readonly text: string;
+  /** Whether only a reset of the step can help. */
+  readonly isFinal: boolean;
+}
+
+export interface StepOutline {
+  /** Identifies the step by its content, so that saved progress finds it after it has moved. */
+  readonly key: string;
+  readonly isQuestion: boolean;
+}
+
+/** A lesson step as shown to the learner. The right answer and the explanation are withheld until the step is done. */
+export interface StepView {
+  /** Counted from 0. */
+  readonly index: number;
+  readonly count: number;
+  readonly outline: readonly StepOutline[];
+  readonly kind: 'read' | 'watch' | 'predict' | 'action' | 'goal';
+  /** `away`: the learner is playing freely, or has opened another run. */
+  readonly phase: 'task' | 'running' | 'done' | 'away';
+  /** How the run differs from the lesson's script. `partly`: only by moves of the kind that the task asks for. */
+  readonly drift: 'none' | 'partly' | 'strayed';
+  /** While the drift is `partly`: what an open task lacks, or else the moves that an action lacks. */
+  readonly shortfall: Shortfall | null;
+  readonly missingMoves: readonly Command[];
+  /** The types of command that the learner is asked to give now. */
+  readonly askedTypes: readonly Command['type'][];
+  readonly say: string;
+  readonly hint: string;
+  readonly point: readonly string[];
+  /** Whether any step of the lesson adds or removes a server. */
+  readonly changesMembers: boolean;
+  /** The slot that the stage is to show; `null` leaves that to the stage. */
+  readonly slot: number | null;
+  readonly answers: readonly string[];
+  /** Whether the exact analysis of the question's state decides the answer, rather than the run that follows. */
+  readonly isAboutState: boolean;
+  readonly guess: number | null;
+  readonly right: number | null;
+  /** The comment on the guess, and that on each answer. They are empty where the lesson has none. */
+  readonly why: string;
+  readonly whys: readonly string[];
+  readonly explain: string;
+  /** A history that leads to the state in question; empty for other questions. */
+  readonly history: readonly string[];
+  /** After an answer whose run plays on request: whether the stage has left the question's state. Otherwise null. */
+  readonly future: 'waiting' | 'started' | null;
+  /** The lesson undid the learner's other changes before running the step. */
+  readonly restored: boolean;
+}

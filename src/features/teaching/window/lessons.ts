@@ -1,0 +1,113 @@
+/** Plays the open lesson on the window's run, without importing Electron. */
+import type { WindowOutput } from '#session/contract/contract.ts';
+import type { LessonView } from './contract.ts';
+import { LessonPlayer, type LessonHost } from '../lesson/player.ts';
+import { diagnose, type Diagnosis } from '../practice/diagnosis.ts';
+import { lessonTexts } from '#protocols/lessons.ts';
+import { sameJson } from '#util/json.ts';
+import { hashText } from '#util/random.ts';
+import type { ClusterService } from '#session/run/cluster-service.ts';
+import type { LessonStart, SourceFile } from '#session/run/run-start.ts';
+import { judgeReplay } from '#session/run/runs.ts';
+import type { StepView } from '../lesson/view.ts';
+
+const course = Object.keys(lessonTexts);
+
+interface OpenLesson extends Pick<LessonView, 'id' | 'title' | 'practice'>, Pick<LessonStart, 'steps' | 'source'> {
+  readonly player: LessonPlayer;
+  isNew: boolean;
+}
+
+function practiceOf(steps: LessonStart['steps']): LessonView['practice'] {
+  const marked = steps.find(({ misconceptions }) => misconceptions !== undefined);
+  if (marked === undefined) return null;
+  const questions = steps.map(({ say, before, answers }) => [
+    say,
+    before.run.header.given,
+    answers.map(({ text }) => text),
+  ]);
+  return { protocol: marked.before.run.header.protocol, checksum: hashText(JSON.stringify(questions)) };
+}
+
+export class Lessons {
+  readonly #service: ClusterService;
+  #open: OpenLesson | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(service: ClusterService) {
+    this.#service = service;
+  }
+
+  /** The lesson that the run belongs to; `null` if none is open, or the user has left it. */
+  get current(): { readonly source: SourceFile; readonly view: StepView } | null {
+    const open = this.#open;
+    return open === null || open.player.view.phase === 'away' ? null : { source: open.source, view: open.player.view };
+  }
+
+  begin({ source, id, title, steps }: LessonStart): Promise<void> {
+    return this.#enqueue(async () => {
+      const player = new LessonPlayer(steps, this.#host(title));
+      await player.go(0);
+      this.#open = { source, id, title, steps, practice: practiceOf(steps), player, isNew: true };
+    });
+  }
+
+  act(action: WindowOutput<'lesson:act'>): Promise<LessonView | null> {
+    return this.#enqueue(async () => {
+      if (this.#open === null) return null;
+      const { player, steps: _steps, source: _source, ...lesson } = this.#open;
+      if (action.type === 'go') await player.go(action.step);
+      else if (action.type === 'show') await player.show(action.guess);
+      else if (action.type === 'look') await player.look();
+      else if (action.type === 'rewind') await player.rewind();
+      else await player.leave();
+      this.#open.isNew = false;
+      if (player.view.phase === 'away') this.#service.keepSpares(false);
+      if (action.type === 'close') return (this.#open = null);
+      const number = course.indexOf(lesson.id) + 1 || null;
+      return { ...lesson, ...player.view, number, next: number === null ? null : (course[number] ?? null) };
+    });
+  }
+
+  diagnose(picks: readonly (number | null)[]): Diagnosis | null {
+    return this.#open?.practice ? diagnose(this.#open.practice.protocol, this.#open.steps, picks) : null;
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const turn = this.#queue.then(work);
+    this.#queue = turn.catch(() => undefined);
+    return turn;
+  }
+
+  #host(title: string): LessonHost {
+    const service = this.#service;
+    return {
+      position: () => service.position(),
+      command: (command) => service.command(command),
+      runDue: () => service.step(true),
+      play: (speed) => service.setPlayback({ playing: true, speed }),
+      pause: () => service.setPlayback({ playing: false, speed: 1 }),
+      pauseAt: (at) => service.pauseAt(at),
+      async load(position, notes, keep) {
+        // Otherwise each lesson step would be kept under Recent runs and push out the user's own runs.
+        if (!keep) service.forgetCommands();
+        service.keepSpares(true);
+        const extras = { notes, ...service.extrasOf(position.run.header) };
+        // Loading a lesson step discards the user's own commands and branches. Stop using a file that may hold them, so
+        // that a save cannot remove them from it.
+        const file = keep ? null : service.singleBranchFileOf(position.run.header);
+        const hasOwnNotes = extras.notes.some((note) => !notes.some((given) => sameJson(given, note)));
+        await service.open('Preparing the step', {
+          ...position,
+          title,
+          expected: null,
+          branches: null,
+          ...(file !== null && { file }),
+          edited: file !== null || hasOwnNotes,
+          extras,
+          judge: (loaded) => judgeReplay(loaded, { digest: null, marks: [], readOnly: '' }),
+        });
+      },
+    };
+  }
+}

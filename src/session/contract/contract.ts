@@ -1,0 +1,490 @@
+/**
+ * The IPC contract between the main process and the window: one map of schemas per direction. Each side validates what
+ * it receives.
+ */
+import * as z from 'zod';
+import type { CheckedFile } from '#cluster/checks/linearizability/check-file.ts';
+import { HISTORY_LENGTH_MAX } from '#cluster/checks/linearizability/file.ts';
+import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
+import type { Overview } from '#cluster/events/overview.ts';
+import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
+import { commandSchema } from '#cluster/commands/commands.ts';
+import { clientSchema } from '#cluster/client/client-settings.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#cluster/run.ts';
+import { noteSchema, RUN_NOTES_MAX } from '#cluster/run-file/notes.ts';
+import { ABOUT_MAX, RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
+import { stageSchema } from '#cluster/run-file/stage.ts';
+import { ACTORS_MAX, TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
+import { exportFormats, type ExportResult } from '#view/exports/names.ts';
+import { protocols } from '#protocols/kits.ts';
+import { SPEED_MAX, SPEED_MIN, type Frame, type SessionInfo } from '#cluster/events/frames.ts';
+import type {
+  Branch,
+  Comparison,
+  MomentEvents,
+  RecentRun,
+  TaskProgress,
+  TimelineMoment,
+  TimelineUpdate,
+  UndoLabels,
+} from '#cluster/timeline.ts';
+import { stepsRequests, type StepsResults } from './steps.ts';
+import { experimentRequests, type ExperimentResults } from '#features/experiments/window/contract.ts';
+import {
+  advanceSchema,
+  clusterSchema,
+  compareMessages,
+  compareRequests,
+  playbackSchema,
+  speedSchema,
+  type CompareResults,
+} from '#features/experiments/window/compare-contract.ts';
+import {
+  futureRequests,
+  placeSchema,
+  type DecisionPoint,
+  type AdversaryDelay,
+  type DisagreementForecast,
+  type FutureAnswer,
+} from '#features/search/window/contract.ts';
+import { labUpdateShape, labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
+import { learnRequests, type LearnResults } from '#features/teaching/window/contract.ts';
+import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';
+import { deploymentShape } from '#cluster/deployment.ts';
+import type { Period } from '#cluster/results/period.ts';
+import type { ServiceSeries } from '#cluster/results/series.ts';
+
+/** The result of a request. A failed request has changed nothing. */
+export type IpcResult<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+
+/** The error of a request that the user cancelled. */
+export const CANCELLED = 'cancelled';
+
+/** The virtual time and event number at which a command was applied. */
+export interface CommandPlace {
+  readonly at: number;
+  readonly seq: number;
+}
+
+export interface AppInfo {
+  readonly version: string;
+  /** The runtime's versions, which a live page lacks. */
+  readonly electron?: string;
+  readonly chromium?: string;
+  readonly node?: string;
+  /** Only a live page has no file for them. */
+  readonly licences?: string;
+  readonly platform: string;
+}
+
+const node = z.int().min(1).max(ACTORS_MAX);
+/** Targets a cluster of the comparison instead of the current run. */
+const cluster = clusterSchema.optional();
+
+export const BRANCH_NAME_MAX = 60;
+export const DRAFT_EXCERPT_MAX = 100;
+const SEARCH_STATES_MAX = 10_000_000;
+/** Limits for drag and drop: the length of a path or URL, and the number of files. */
+const FILE_NAME_MAX = 100_000;
+const DROPPED_MAX = 10_000;
+const place = { run: z.int().min(0), seq: z.int().min(0) };
+const seekQuery = z.strictObject({
+  ...place,
+  before: z.int().min(0).max(4000),
+  after: z.int().min(0).max(4000),
+  pause: z.literal(false).optional(),
+});
+
+export interface LibraryListing {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  readonly group: string;
+}
+
+export const packedEventsSchema = z.object({
+  firstSeq: z.int().min(0),
+  count: z.int().min(0),
+  baseAt: z.int().min(0),
+  bytes: z.instanceof(Uint8Array),
+});
+
+export const windowRequests = {
+  'app:info': z.undefined(),
+  'session:info': z.undefined(),
+  /** Returns the current run and starts streaming its frames, beginning with a snapshot. */
+  'session:attach': z.strictObject({ cluster }).optional(),
+  'session:new': z.strictObject({
+    protocol: z.enum(protocols.map(({ name }) => name) as [string, ...string[]]).default(protocols[0]!.name),
+    nodes: nodeCountSchema,
+    /** Defaults to the protocol's client count. */
+    clients: clientCountSchema.optional(),
+    seed: seedSchema,
+    config: z.record(z.string(), z.unknown()).default({}),
+    network: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
+    client: clientSchema.partial().default({}),
+    given: z.record(z.string(), z.unknown()).optional(),
+    ...deploymentShape,
+    speed: z.number().min(SPEED_MIN).max(SPEED_MAX).exactOptional(),
+    paused: z.boolean().default(false),
+  }),
+  'session:command': commandSchema,
+  /** The commands of one gesture. They run at one moment, and are undone together. */
+  'session:commands': z.array(commandSchema).min(1).max(100),
+  'playback:set': playbackSchema,
+  /**
+   * Pauses, then runs one node step or network event. With `due`, runs everything due now without advancing virtual
+   * time. With `hidden`, the message kinds that are not shown, runs up to the next step that shows something new.
+   */
+  'playback:step': z
+    .strictObject({ due: z.literal(true).optional(), hidden: z.array(z.int().min(0)).max(256).optional() })
+    .optional(),
+  /** Pauses, then advances virtual time by exactly `by`, as fast as possible. Stops early at a violation. */
+  'playback:advance': advanceSchema,
+  /** The judge's verdict on the current branch so far. */
+  'challenge:status': z.strictObject({ run: z.int().min(0) }),
+  'node:inspect': z.strictObject({ cluster, node }),
+  /**
+   * Returns the run's state after `seq` events, with up to `before` earlier and `after` later events. Pauses the run
+   * unless `pause` is false, which keeps a background read from racing with Play.
+   */
+  'timeline:seek': seekQuery,
+  /** As `timeline:seek`, for a window that has the world before the first event. */
+  'timeline:events': seekQuery,
+  /** Returns event counts over the whole run, without pausing it. */
+  'timeline:overview': z.strictObject({ run: z.int().min(0) }),
+  /** The periods up to a place, without the first `skip`. */
+  'timeline:periods': z.strictObject({
+    run: z.int().min(0),
+    seq: z.int().min(0),
+    at: z.int().min(0),
+    skip: z.int().min(0),
+  }),
+  'timeline:service': z.strictObject({ run: z.int().min(0), seq: z.int().min(0), at: z.int().min(0) }),
+  'timeline:inspect': z.strictObject({ ...place, node }),
+  /**
+   * Checks the client history up to `seq` for linearizability. Also returns the operations that changed since event
+   * `since` (none if null). The search gives up after `states` states, plus one per operation. A new request cancels
+   * the previous one.
+   */
+  'history:linearize': z.strictObject({
+    ...place,
+    since: z.int().min(0).nullable(),
+    states: z.int().min(1).max(SEARCH_STATES_MAX),
+  }),
+  /** Asks for a file and saves the client history as a picture or as JSON. */
+  'history:export': z.strictObject({ kind: z.enum(['svg', 'json']), text: z.string().max(HISTORY_LENGTH_MAX) }),
+  /** Returns the open history file with its verdict. The `history-file` message signals a change. */
+  'history-file:get': z.undefined(),
+  'history-file:check': z.strictObject({
+    states: z.int().min(1).max(10_000_000),
+    initial: z.string().max(256).nullable(),
+  }),
+  'history-file:close': z.undefined(),
+  /** Starts a new branch at the given event, keeping the old branch. */
+  'branch:fork': z.strictObject({ ...place, isDetour: z.boolean().optional() }),
+  'branch:switch': z.strictObject({ branch: z.int().min(1) }),
+  'branch:rename': z.strictObject({ branch: z.int().min(1), name: z.string().trim().min(1).max(BRANCH_NAME_MAX) }),
+  /** The current branch cannot be deleted. */
+  'branch:delete': z.strictObject({ branch: z.int().min(1) }),
+  'branch:compare': z.strictObject({ a: z.int().min(1), b: z.int().min(1) }),
+  /**
+   * Undoes the last command (by forking just before it), fork, deletion or rename. Returns its description, or '' if
+   * there is nothing to undo.
+   */
+  'session:undo': z.undefined(),
+  /** Redoes the last undone action. Returns its description, or '' if there is nothing to redo. */
+  'session:redo': z.undefined(),
+  /** Stores the islands' positions, to be saved with the run. */
+  'stage:places': z.strictObject({ cluster, run: z.int().min(0), places: stageSchema }),
+  /** Asks for a run file or scenario and opens it. */
+  'run:open': z.undefined(),
+  /** Opens files dropped on the window. Only the preload may send this, since the page must not name files. */
+  'run:drop': z.strictObject({ files: z.array(z.string().max(FILE_NAME_MAX)).min(1).max(DROPPED_MAX) }),
+  /** Saves the run. Asks for a file if `as` is set or it has none yet. */
+  'run:save': z.strictObject({ as: z.boolean() }),
+  'run:save-scenario': z
+    .strictObject({
+      title: z.string().trim().min(1).max(RUN_TITLE_MAX),
+      about: z.string().trim().max(ABOUT_MAX),
+      expect: z.array(z.string().max(TEXT_LENGTH_MAX)).max(100),
+    })
+    .optional(),
+  'notes:set': z.strictObject({ run: z.int().min(0), notes: z.array(noteSchema).max(RUN_NOTES_MAX) }),
+  /** Asks for a file and exports the run. */
+  'run:export': z.strictObject({
+    format: z.enum(exportFormats),
+    from: z.int().min(0).optional(),
+    until: z.int().min(1).optional(),
+    /** Ends the export at this place of the current branch, and leaves out the other branches. */
+    upTo: placeSchema.optional(),
+  }),
+  /** Asks for a file and writes the live page, opened on the current lesson, challenge or run. */
+  'run:export-page': z.undefined(),
+  /** In a live page, opens again what it came with. */
+  'run:original': z.undefined(),
+  /** Returns a shell command that reproduces the run up to now. */
+  'run:command': z.undefined(),
+  /** Asks for a file and saves a picture. */
+  'picture:save': z.strictObject({
+    name: z.string().max(RUN_TITLE_MAX),
+    kind: z.enum(['svg', 'png']),
+    data: z.union([z.string(), z.instanceof(Uint8Array)]),
+  }),
+  copy: z.union([
+    z.strictObject({ text: z.string().max(20_000_000) }),
+    z.strictObject({ png: z.instanceof(Uint8Array) }),
+  ]),
+  /** Asks for a file and saves diagnostics for a problem report. */
+  'report:save': z.undefined(),
+  'library:list': z.undefined(),
+  /** Opens a scenario that the user has pasted. */
+  'scenario:open': z.strictObject({ text: z.string().max(1_000_000) }),
+  'library:open': z.strictObject({ name: z.string().max(100) }),
+  /** Lists the closed or interrupted runs that the user worked on, newest first. */
+  'recent:list': z.undefined(),
+  'recent:open': z.strictObject({ id: z.string().max(100) }),
+  'recent:discard': z.strictObject({ id: z.string().max(100) }),
+  'task:cancel': z.strictObject({ id: z.int().min(0) }),
+  ...labRequests,
+  ...learnRequests,
+  ...programRequests,
+  ...futureRequests,
+  ...compareRequests,
+  ...experimentRequests,
+  ...stepsRequests,
+  /** Switches presentation mode: full screen, with everything enlarged. */
+  'window:present': z.strictObject({ on: z.boolean() }),
+  'window:zoom': z.strictObject({ how: z.enum(['in', 'out', 'reset']) }),
+  /** Whether a dialog about the open run or comparison is shown. While one is, nothing else opens. */
+  'window:dialog': z.strictObject({ open: z.boolean() }),
+  /** The start of text that the user typed in a dialog and has not saved; empty if there is none. */
+  'window:draft': z.strictObject({ excerpt: z.string().max(DRAFT_EXCERPT_MAX) }),
+  /** The past moment on screen, as a count of events; absent at the run's end. */
+  'window:past': z.strictObject({ run: z.int().min(0), seq: z.int().min(0).optional() }),
+  /** Whether the comparison covers the run. If so, the window's title is that of the comparison. */
+  'window:comparison': z.strictObject({ shown: z.boolean() }),
+  /** The window has processed this frame and can take another. */
+  'frame:acknowledge': z.strictObject({ run: z.int().min(0), frame: z.int().min(0) }),
+} as const satisfies Record<string, z.ZodType>;
+
+export type WindowChannel = keyof typeof windowRequests;
+
+export interface WindowResults extends CompareResults, ExperimentResults, LearnResults, ProgramResults, StepsResults {
+  'app:info': AppInfo;
+  'window:present': null;
+  'window:zoom': null;
+  'window:dialog': null;
+  'window:draft': null;
+  'window:past': null;
+  'window:comparison': null;
+  /** `null` while the run is still loading. */
+  'session:info': SessionInfo | null;
+  'session:attach': SessionInfo;
+  'session:new': SessionInfo;
+  'session:command': CommandPlace;
+  'session:commands': CommandPlace;
+  'playback:set': null;
+  'playback:step': null;
+  /** The virtual time reached, µs. */
+  'playback:advance': number;
+  /** `null`: the run is not a challenge. */
+  'challenge:status': ChallengeStatus | null;
+  'node:inspect': NodeInspection;
+  'timeline:seek': TimelineMoment;
+  'timeline:events': MomentEvents;
+  'timeline:overview': Overview;
+  'timeline:periods': readonly Period[];
+  'timeline:service': ServiceSeries;
+  'timeline:inspect': NodeInspection;
+  'history:linearize': Linearization;
+  /** The file name; `null` if the user cancelled. */
+  'history:export': string | null;
+  'history-file:get': CheckedFile | null;
+  'history-file:check': null;
+  'history-file:close': null;
+  'branch:fork': SessionInfo;
+  'branch:switch': SessionInfo;
+  'branch:rename': null;
+  'branch:delete': null;
+  'branch:compare': Comparison;
+  'session:undo': string;
+  'session:redo': string;
+  'stage:places': null;
+  /** `null` if the user cancelled. */
+  'run:open': SessionInfo | null;
+  'run:drop': null;
+  /** The file name; `null` if the user cancelled. */
+  'run:save': string | null;
+  'run:save-scenario': string | null;
+  'notes:set': null;
+  'run:export': ExportResult | null;
+  'run:export-page': ExportResult | null;
+  'run:original': SessionInfo | null;
+  'run:command': string;
+  'picture:save': string | null;
+  copy: null;
+  'report:save': string | null;
+  'library:list': readonly LibraryListing[];
+  'scenario:open': SessionInfo;
+  'library:open': SessionInfo;
+  'recent:list': readonly RecentRun[];
+  /** `null` if the entry was a comparison. */
+  'recent:open': SessionInfo | null;
+  'recent:discard': null;
+  'task:cancel': null;
+  /** The new job's initial status. */
+  'lab:fuzz': LabUpdate;
+  'lab:test': LabUpdate;
+  'lab:fuzz-program': LabUpdate;
+  'lab:explore': LabUpdate;
+  'lab:cancel': null;
+  'lab:state': readonly LabUpdate[];
+  'lab:open': SessionInfo;
+  /** The file name; `null` if the user cancelled. */
+  'lab:save': string | null;
+  'lab:save-scenario': string | null;
+  'future:ask': FutureAnswer;
+  'future:decision': DecisionPoint;
+  'future:disaster': DisagreementForecast;
+  'future:adversary': AdversaryDelay;
+  'future:cancel': null;
+  'future:open': SessionInfo;
+  'frame:acknowledge': null;
+}
+
+export type WindowArgument<C extends WindowChannel> = z.input<(typeof windowRequests)[C]>;
+export type WindowOutput<C extends WindowChannel> = z.output<(typeof windowRequests)[C]>;
+
+export const menuActions = [
+  'new-run',
+  'given',
+  'library',
+  'open',
+  'save',
+  'save-as',
+  'save-scenario',
+  'lab',
+  'explore-here',
+  'compare-protocols',
+  'undo',
+  'redo',
+  'play-pause',
+  'step',
+  'step-phase',
+  'step-back',
+  'previous-mark',
+  'next-mark',
+  'go-live',
+  'fork',
+  'by-hand',
+  'toggle-theme',
+  'manual',
+  'show-shortcuts',
+  'reset-layout',
+  'report-problem',
+  'about',
+] as const;
+export type MenuAction = (typeof menuActions)[number];
+
+export interface MainProblem {
+  readonly title: string;
+  readonly detail: string;
+  /** Whether this is only a warning: nothing has failed, but the input was probably a mistake. @default false */
+  readonly warning?: boolean | undefined;
+  /** Whether this is only a remark, which closes by itself. @default false */
+  readonly hint?: boolean | undefined;
+  /** The problem concerns the current run, and is dismissed when another run is shown. @default false */
+  readonly aboutRun?: boolean | undefined;
+  /** Whether the earlier problem with this title has been resolved, so that its message closes. @default false */
+  readonly resolved?: boolean | undefined;
+}
+
+export const mainMessages = {
+  frame: z.custom<Frame>((given) => frameShape.safeParse(given).success, 'a frame was expected'),
+  session: z.custom<SessionInfo>((given) => sessionShape.safeParse(given).success, 'a session was expected'),
+  menu: z.enum(menuActions),
+  timeline: z.custom<TimelineUpdate>(
+    (given) => timelineShape.safeParse(given).success,
+    'a timeline update was expected',
+  ),
+  branches: z.custom<readonly Branch[]>((given) => branchesShape.safeParse(given).success, 'branches were expected'),
+  undoLabels: z.strictObject({ undo: z.string(), redo: z.string() }) satisfies z.ZodType<UndoLabels>,
+  /** The open run's notes after an undo or redo. */
+  notes: z.array(noteSchema),
+  /** Whether the open run has unsaved changes. */
+  edited: z.boolean(),
+  task: z.custom<TaskProgress>((given) => taskShape.safeParse(given).success, 'a task update was expected'),
+  lab: z.custom<LabUpdate>((given) => labUpdateShape.safeParse(given).success, 'a job update was expected'),
+  recent: z.custom<readonly RecentRun[]>((given) => recentShape.safeParse(given).success, 'recent runs were expected'),
+  problem: z.strictObject({
+    title: z.string(),
+    detail: z.string(),
+    warning: z.boolean().optional(),
+    hint: z.boolean().optional(),
+    aboutRun: z.boolean().optional(),
+    resolved: z.boolean().optional(),
+  }),
+  'history-file': z.null(),
+  ...compareMessages,
+} as const satisfies Record<string, z.ZodType>;
+
+export type MainChannel = keyof typeof mainMessages;
+export type MainMessage<C extends MainChannel> = z.output<(typeof mainMessages)[C]>;
+
+export interface SynodBridge {
+  request<C extends WindowChannel>(channel: C, argument: WindowArgument<C>): Promise<IpcResult<WindowResults[C]>>;
+  /** Returns a function that ends the subscription. */
+  on<C extends MainChannel>(channel: C, listener: (message: MainMessage<C>) => void): () => void;
+}
+
+const playbackShape = z.object({ playing: z.boolean(), speed: speedSchema });
+
+// Validates only the outer shape: a frame carries thousands of packed events, which their codec validates.
+const frameShape = z.object({
+  run: z.int().min(0),
+  frame: z.int().min(0),
+  events: packedEventsSchema,
+  views: z.array(z.object({ node, view: z.object({ slots: z.array(z.unknown()) }) })),
+  now: z.number().min(0),
+  playback: playbackShape,
+  world: z.object({ seq: z.int().min(0), nodes: z.instanceof(Map) }).nullable(),
+});
+
+const sessionShape = z.object({
+  run: z.int().min(0),
+  header: z.object({ protocol: z.string(), seed: seedSchema, nodes: z.array(node) }),
+  title: z.string(),
+  playback: playbackShape,
+});
+
+const timelineShape = z.object({
+  run: z.int().min(0),
+  seq: z.int().min(0),
+  at: z.int().min(0),
+  marks: z.array(z.object({ seq: z.int().min(0), at: z.int().min(0), kind: z.string(), text: z.string() })),
+  reset: z.boolean(),
+  exactness: z.object({
+    state: z.enum(['checking', 'exact', 'diverged', 'recorded', 'differs']),
+    checked: z.int().min(0),
+  }),
+  expectations: z.array(
+    z.object({ text: z.string(), state: z.enum(['open', 'met', 'broken', 'not-evaluated']), why: z.string() }),
+  ),
+  conditioned: z.array(z.int().min(0)),
+});
+
+const branchesShape = z.array(
+  z.object({ id: z.int().min(1), name: z.string(), seq: z.int().min(0), at: z.int().min(0), current: z.boolean() }),
+);
+
+const recentShape = z.array(
+  z.object({ id: z.string(), name: z.string(), saved: z.string(), closed: z.boolean(), lost: z.string() }),
+);
+
+const taskShape = z.object({
+  id: z.int().min(0),
+  title: z.string(),
+  done: z.number().min(0).max(1),
+  over: z.boolean(),
+});

@@ -1,0 +1,39 @@
+/** What Recent runs says of a journal, wherever that is stored. */
+import { stepAtEnd } from '#cluster/place.ts';
+import { summaryOf, type JournalSession } from '#cluster/run-file/journal.ts';
+import type { RunHeader } from '#cluster/run.ts';
+import type { RecentRun } from '#cluster/timeline.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { programOf } from '#protocols/program/config.ts';
+
+export const RECENT_MAX = 50;
+
+export type RunListing = Omit<RecentRun, 'id' | 'saved' | 'closed' | 'lost'>;
+
+export function listingOf(session: JournalSession): RunListing {
+  const { title, branches, extras } = session;
+  const name = nameFor(title, branches[0]!.run.header);
+  const notes = extras?.notes?.length ?? 0;
+  return { title, name, ...summaryOf(session), ...listedSteps(session), ...(notes > 0 && { notes }) };
+}
+
+export function nameFor(title: string, { protocol, config, nodes }: RunHeader): string {
+  if (title !== '') return title;
+  return `${programOf({ protocol, config })?.command ?? protocolNamed(protocol).title}, ${nodes.length} node${nodes.length === 1 ? '' : 's'}`;
+}
+
+/** Whether a session has a fork, a branch name, a note, a draft, an unscripted command or a program's output. */
+export function isTouched({ branches, extras }: JournalSession): boolean {
+  // A journal does not say who wrote a note, so those of a scenario count too.
+  if (extras?.notes?.length) return true;
+  const [first, ...more] = branches;
+  if (first === undefined || more.length > 0 || first.name !== 'Branch 1' || first.written?.draft) return true;
+  return first.run.journal.some(({ scripted, command }) => scripted === undefined && command.type !== 'died');
+}
+
+/** A run in which no time has passed is listed by its steps. */
+export function listedSteps({ branches, live }: Pick<JournalSession, 'branches' | 'live'>): Pick<RecentRun, 'steps'> {
+  const { run, end } = branches.find(({ id }) => id === live)!;
+  const steps = end.at === 0 ? stepAtEnd(run.journal) : null;
+  return steps === null ? {} : { steps };
+}

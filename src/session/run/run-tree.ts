@@ -1,0 +1,413 @@
+/** Forks, switches and compares a run's branches, with undo and redo. Callers must not overlap these operations. */
+import { CommandError } from '#cluster/commands/command-error.ts';
+import type { CommandPlace } from '../contract/contract.ts';
+import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
+import type { Playback } from '#cluster/events/frames.ts';
+import { stepEntries } from '#cluster/place.ts';
+import type { BranchTree } from '#cluster/run-file/branches.ts';
+import { appliesTo, inverseOf, noteEditOf, withEdit } from '#cluster/run-file/note-edit.ts';
+import type { RunNote } from '#cluster/run-file/notes.ts';
+import { noteStepsOf, restoredNotes, type StepsDraft, type Written } from '#cluster/run-file/written.ts';
+import type { Run, RunPlace } from '#cluster/run.ts';
+import { readOnlyReason } from '#cluster/run-file/schema.ts';
+import type { Branch, Comparison, UndoLabels } from '#cluster/timeline.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { endsByHand, handLinesOf, skippedSteps } from '#scenario/trace/lines.ts';
+import { sameJson } from '#util/json.ts';
+import { whyUnavailable } from '#protocols/program/availability.ts';
+import { Branches, type DeletedBranch } from './branches.ts';
+import { assertSupported } from './recording.ts';
+import type { RunSoFar } from './handles.ts';
+import { EXACT, type RunSession, type RunSessionOptions, type ReplayVerdict } from './session.ts';
+import { moveNotes, stepTextsOf } from './step-notes.ts';
+import type { TaskControl, Tasks } from '../tasks.ts';
+import { undoLabel, UndoStack, type UndoableAction, type UndoneAction } from './undo.ts';
+
+export interface TreeHost {
+  readonly tasks: Tasks;
+  session(): RunSession;
+  startOf(title: string, expected: Expected | null, playback: Playback): RunSessionOptions;
+  install(next: RunSession): Promise<void>;
+  notes(): readonly RunNote[];
+  setNotes(notes: readonly RunNote[]): void;
+}
+
+export class RunTree {
+  readonly #host: TreeHost;
+  readonly #branches: Branches;
+  readonly #undo = new UndoStack();
+  readonly #verdicts = new Map<number, ReplayVerdict>();
+  /** Settles once the latest command is on the undo stack, or refused. */
+  #lastCommand: Promise<unknown> = Promise.resolve();
+
+  /** @param branches a saved tree whose current branch is the session's; `null` for a new tree */
+  constructor(host: TreeHost, branches: Branches | null) {
+    const { header, journal, begun, readOnly, exactUpTo } = host.session();
+    this.#host = host;
+    this.#branches = branches ?? Branches.of({ header, journal: [...journal] }, begun);
+    if (readOnly !== '') this.#verdicts.set(this.current, { readOnly, exactUpTo });
+    const engine = readOnlyReason(header);
+    if (engine !== '')
+      for (const { id } of this.#branches.list()) this.#verdicts.set(id, { readOnly: engine, exactUpTo: 0 });
+  }
+
+  get current(): number {
+    return this.#branches.current.id;
+  }
+
+  /** What the user wrote around the current branch's steps. Setting it keeps the fields that are left out. */
+  get written(): Written {
+    return this.#branches.current.written ?? {};
+  }
+
+  set written(change: Written) {
+    this.#branches.write(this.current, change);
+  }
+
+  /** The notes of the current branch: its own if it has left the run's steps, and otherwise those of the run. */
+  get notes(): readonly RunNote[] {
+    return this.written.notes ?? this.#host.notes();
+  }
+
+  set notes(notes: readonly RunNote[]) {
+    if (this.written.notes === undefined) this.#host.setNotes(notes);
+    else this.written = { notes: [...notes] };
+  }
+
+  /** Sets the notes as the user has edited them. Branches with other steps do not get a new note at a step. */
+  editNotes(notes: readonly RunNote[]): void {
+    const before = this.#host.notes();
+    const edit = noteEditOf(this.notes, notes);
+    if (edit !== null) this.#undo.push({ ...edit, ...(this.written.notes && { detour: this.current }) });
+    this.notes = notes;
+    if (noteStepsOf(this.#host.notes()).length <= noteStepsOf(before).length) return;
+    const { opening } = handLinesOf(this.#host.session().journal);
+    for (const { id, run, written } of this.#branches.stored())
+      if (
+        id !== this.current &&
+        !written?.notes &&
+        !written?.noteSteps &&
+        !sameJson(handLinesOf(run.journal).opening, opening)
+      )
+        this.#branches.write(id, { notes: [...before] });
+  }
+
+  /** @returns whether the draft has changed */
+  setDraft(draft: StepsDraft | undefined): boolean {
+    if (sameJson(draft ?? null, this.written.draft ?? null)) return false;
+    this.written = { draft };
+    return true;
+  }
+
+  /** Moves notes in the current branch. The others remember where the notes were. */
+  moveNotes(notes: readonly RunNote[]): void {
+    const before = this.#host.notes();
+    this.notes = notes;
+    if (sameJson(this.#host.notes(), before)) return;
+    for (const { id, written } of this.#branches.stored())
+      if (written?.noteSteps === undefined) this.#branches.write(id, { noteSteps: noteStepsOf(before) });
+  }
+
+  list(): Branch[] {
+    this.#updateProgress();
+    return this.#branches.list();
+  }
+
+  command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
+    const applying = this.#applyCommand(command, rest);
+    this.#lastCommand = applying.catch(() => undefined);
+    return applying;
+  }
+
+  async #applyCommand(command: Command, rest: readonly Command[]): Promise<CommandPlace> {
+    const session = this.#host.session();
+    const place = await session.command(command, rest);
+    if (whyUnavailable(session.header, 'undo') === null)
+      this.#undo.push({ type: 'command', entry: { ...place, command }, rest });
+    return place;
+  }
+
+  /**
+   * Returns the tree as a run file stores it.
+   * @param now the state of the current branch; `null` uses its state from when it was opened or last inactive
+   */
+  toBranchTree(now: (RunSoFar & { readonly digest: string | null }) | null): BranchTree {
+    this.#updateProgress();
+    const front = this.current;
+    const current = now && { run: now.run, end: now.end, digest: now.digest };
+    const branches = this.#branches
+      .stored()
+      .map((branch) => (branch.id === front ? { ...branch, ...current } : branch));
+    return { branches, front };
+  }
+
+  /**
+   * Continues in a new branch after `seq` events, paused. Changes nothing on failure.
+   * The notes of later steps stay behind, since the same numbers will be other steps.
+   * @param isDetour whether the notes of later times stay behind too
+   */
+  async fork(seq: number, isDetour = false): Promise<void> {
+    const [session, { tasks }] = [this.#host.session(), this.#host];
+    const branches = this.#branches;
+    assertSupported(session.header, 'fork');
+    branches.assertCanAdd();
+    session.assertExact(seq);
+    const from = branches.current.id;
+    await tasks.run('Forking', async (control) => {
+      const place = await session.queryReplayer(seq, (replayer) => replayer.checkpointAt(seq));
+      const steps = stepEntries(place.run.journal).length;
+      const notes = this.notes.filter((note) =>
+        note.step === undefined ? !isDetour || (note.seq <= seq && note.at <= place.end.at) : note.step <= steps,
+      );
+      const hasOwnSteps = endsByHand(place.run.journal) || steps < stepEntries(session.journal).length;
+      await this.#openBranch({ run: place.run, end: place.end, digest: null }, EXACT, control, () => {
+        this.#undo.push({ type: 'fork', from, to: branches.fork(place.run, place.end).id });
+        if (isDetour || hasOwnSteps) this.written = { notes };
+      });
+    });
+  }
+
+  /** Continues after the commands of `run`, in a new branch for edited steps. Changes nothing on failure. */
+  async forkForEdit(run: Run, { at, seq }: RunPlace): Promise<void> {
+    const [from, end] = [this.current, { at, seq }];
+    assertSupported(run.header, 'fork');
+    this.#branches.assertCanAdd();
+    await this.#host.tasks.run('Forking', (control) =>
+      this.#openBranch({ run, end, digest: null }, EXACT, control, () => {
+        this.#undo.push({ type: 'fork', from, to: this.#branches.fork(run, end).id, isEdit: true });
+      }),
+    );
+  }
+
+  /** Continues where another branch was left, paused. Changes nothing on failure. */
+  async switchTo(id: number): Promise<void> {
+    const branches = this.#branches;
+    const branch = branches.get(id);
+    if (branch === branches.current) throw new CommandError(`“${branch.name}” is already the current branch`);
+    await this.#host.tasks.run(`Switching to “${branch.name}”`, (control) =>
+      this.#openBranch(branch, this.#verdicts.get(id) ?? EXACT, control, () => void branches.switchTo(id)),
+    );
+  }
+
+  rename(id: number, name: string): void {
+    this.#undo.push({ type: 'rename', branch: id, before: this.#branches.rename(id, name) });
+  }
+
+  delete(id: number): void {
+    this.#undo.push({ type: 'delete', deleted: this.#branches.delete(id) });
+  }
+
+  /** @throws CommandError if a branch is unknown; ReplayerRequestError */
+  async compare(a: number, b: number): Promise<Comparison> {
+    const [session, { tasks }] = [this.#host.session(), this.#host];
+    const branches = this.#branches;
+    for (const id of [a, b]) branches.get(id);
+    const now = await session.cluster.snapshot();
+    const side = (id: number) => {
+      const { run, end } = id === branches.current.id ? now : branches.get(id);
+      return { id, run, end };
+    };
+    return tasks.run('Comparing branches', ({ progress, signal }) =>
+      session.replayer.compare(side(a), side(b), { onProgress: progress, signal }),
+    );
+  }
+
+  /** The next actions to undo and redo, as noun phrases; empty if there is none. */
+  get undoLabels(): UndoLabels {
+    const [undo, redo] = [this.#latest(), this.#undo.next];
+    return {
+      undo: undo === null ? '' : undoLabel(undo, this.#host.session().header),
+      redo: redo === null ? '' : undoLabel(redo.action, this.#host.session().header),
+    };
+  }
+
+  /** Changes nothing on failure. @returns the undone action as a noun phrase; empty if there is none */
+  async undo(): Promise<string> {
+    await this.#lastCommand;
+    const action = this.#latest();
+    if (action === null) {
+      assertSupported(this.#host.session().header, 'undo');
+      return '';
+    }
+    this.#undo.undone(await this.#applyUndo(action));
+    return undoLabel(action, this.#host.session().header);
+  }
+
+  /** Changes nothing on failure. @returns the redone action as a noun phrase; empty if there is none */
+  async redo(): Promise<string> {
+    await this.#lastCommand;
+    const undone = this.#undo.next;
+    if (undone === null) return '';
+    this.#undo.redone(await this.#applyRedo(undone));
+    return undoLabel(undone.action, this.#host.session().header);
+  }
+
+  #latest(): UndoableAction | null {
+    return this.#undo.latest((one) => this.#canUndo(one));
+  }
+
+  /**
+   * Makes the current branch inactive and opens `wanted` in its place.
+   * @param register updates the tree once the new session is open
+   */
+  async #openBranch(
+    wanted: RunSoFar & { readonly digest: string | null },
+    verdict: ReplayVerdict,
+    control: TaskControl,
+    register: () => void,
+  ): Promise<void> {
+    const session = this.#host.session();
+    const { playback, title, expected } = session;
+    await session.pause();
+    // Wait for the count of chosen slots, because it is not updated once the branch is inactive.
+    await session.waitForDecisionCount();
+    // Take the snapshot last, so that it includes a command that was sent just before.
+    const now = await session.cluster.snapshot();
+    const start = this.#host.startOf(title, expected, { ...playback, playing: false });
+    let next: RunSession;
+    try {
+      next = await session.openSuccessor(start, wanted, verdict, control);
+    } catch (error) {
+      await session.setPlayback(playback);
+      throw error;
+    }
+    this.#updateProgress();
+    this.#branches.park(now);
+    const [left, count] = [this.current, this.#branches.stored().length];
+    register();
+    this.#carryWritten(left, this.#branches.stored().length > count);
+    await this.#host.install(next);
+  }
+
+  /** Gives a new branch the comments of the lines that it shares, and puts the notes where a branch had them. */
+  #carryWritten(left: number, isNew: boolean): void {
+    const [from, to, notes] = [this.#branches.get(left), this.#branches.current, this.#host.notes()];
+    const { comments, noteSteps, notes: own, draft } = from.written ?? {};
+    if (draft !== undefined) {
+      this.#branches.write(left, { draft: undefined });
+      this.written = { draft };
+    }
+    if (isNew && own !== undefined) this.written = { notes: to.written?.notes ?? own };
+    if (isNew && comments !== undefined) {
+      const shared = handLinesOf(to.run.journal).lines.length;
+      // A comment above the first line, or below the last, belongs to no single step.
+      const heads = shared === 0 || comments.every(({ line }) => line <= shared);
+      this.written = {
+        comments: comments.filter(({ line, inline }) => line < shared || (heads && line === shared && !inline)),
+      };
+    }
+    // The script's later steps were played in the parent, so they are not missing here.
+    const played = from.written?.unplayed !== undefined || !sameJson(skippedSteps(from.run), skippedSteps(to.run));
+    if (isNew && played && skippedSteps(to.run).length > 0) this.written = { unplayed: '' };
+    if (noteSteps === undefined && to.written?.noteSteps === undefined) return;
+    this.#branches.write(left, { noteSteps: noteStepsOf(notes) });
+    if (to.written?.noteSteps === undefined) return;
+    const followed = moveNotes(notes, stepTextsOf(from.run, from.written), stepTextsOf(to.run, to.written));
+    const placed = followed.notes.map((note, at) => (followed.orphans.includes(note) ? notes[at]! : note));
+    this.#host.setNotes(restoredNotes(placed, to.written.noteSteps));
+  }
+
+  /** An action on another branch can be undone only once that branch is current again. */
+  #canUndo(action: UndoableAction): boolean {
+    const branches = this.#branches;
+    switch (action.type) {
+      case 'command': {
+        const { journal, readOnly } = this.#host.session();
+        return readOnly === '' && indexIn(journal, action.entry) >= 0;
+      }
+      case 'fork':
+        return (
+          branches.has(action.from) && branches.has(action.to) && branches.descends(branches.current.id, action.to)
+        );
+      case 'rename':
+        return branches.has(action.branch);
+      case 'notes':
+        return this.#showsNotesOf(action.detour) && appliesTo(this.notes, inverseOf(action));
+      case 'delete':
+        return true;
+    }
+  }
+
+  /** Whether the current branch has the notes of that detour or, without one, those of the run. */
+  #showsNotesOf(detour: number | undefined): boolean {
+    if (detour === undefined) return this.written.notes === undefined;
+    return this.#branches.has(detour) && this.#branches.descends(this.current, detour);
+  }
+
+  async #applyUndo(action: UndoableAction): Promise<UndoneAction> {
+    const branches = this.#branches;
+    switch (action.type) {
+      case 'command': {
+        const { header, journal } = this.#host.session();
+        const { at, seq } = action.entry;
+        const run = { header, journal: journal.slice(0, indexIn(journal, action.entry)) };
+        const wanted = { run, end: { at, seq }, digest: null };
+        const { unplayed } = this.written;
+        branches.assertCanAdd();
+        const left = await this.#leaveBranch(() =>
+          this.#host.tasks.run('Going back', (control) =>
+            this.#openBranch(wanted, EXACT, control, () => void branches.fork(wanted.run, wanted.end)),
+          ),
+        );
+        if (unplayed) this.written = { unplayed };
+        return { action, ...left };
+      }
+      case 'fork':
+        return { action, ...(await this.#leaveBranch(() => this.switchTo(action.from))) };
+      case 'notes':
+        this.notes = withEdit(this.notes, inverseOf(action));
+        return { action };
+      case 'delete':
+        branches.restore(action.deleted);
+        return { action };
+      case 'rename':
+        return { action, name: branches.rename(action.branch, action.before) };
+    }
+  }
+
+  /** @returns the action to put back on the undo stack */
+  async #applyRedo(undone: UndoneAction): Promise<UndoableAction> {
+    const branches = this.#branches;
+    if ('name' in undone) branches.rename(undone.action.branch, undone.name);
+    else if ('left' in undone) {
+      const { left, dropped } = undone;
+      if (dropped !== null) branches.restore(dropped);
+      try {
+        if (left !== this.current) await this.#leaveBranch(() => this.switchTo(left));
+      } catch (error) {
+        if (dropped !== null) branches.dropIfUnused(left);
+        throw error;
+      }
+    } else if (undone.action.type === 'notes') {
+      if (!this.#showsNotesOf(undone.action.detour) || !appliesTo(this.notes, undone.action))
+        throw new CommandError('that note belongs to another branch. Switch to it first');
+      this.notes = withEdit(this.notes, undone.action);
+    } else return { type: 'delete', deleted: branches.delete(undone.action.deleted.branch.id) };
+    return undone.action;
+  }
+
+  async #leaveBranch(
+    go: () => Promise<void>,
+  ): Promise<{ readonly left: number; readonly dropped: DeletedBranch | null }> {
+    const left = this.#branches.current.id;
+    await go();
+    const known = new Set(this.notes.map(({ text }) => text));
+    const hasOwnNote = this.#branches.get(left).written?.notes?.some(({ text }) => !known.has(text));
+    return { left, dropped: hasOwnNote ? null : this.#branches.dropIfUnused(left) };
+  }
+
+  #updateProgress(): void {
+    const { timeline, readOnly } = this.#host.session();
+    if (timeline.progress === null) return;
+    // A read-only branch keeps the end position from its file, even if the replay stopped earlier.
+    const { end } = readOnly === '' ? timeline.progress : this.#branches.current;
+    this.#branches.updateProgress(end, timeline.progress.chosen);
+  }
+}
+
+function indexIn(journal: readonly JournalEntry[], { at, seq, command }: JournalEntry): number {
+  const text = JSON.stringify(command);
+  const matches = (one: JournalEntry): boolean =>
+    one.at === at && one.seq === seq && JSON.stringify(one.command) === text;
+  return journal.findLastIndex((one) => one.scripted === undefined && matches(one));
+}

@@ -1,0 +1,253 @@
+import type * as z from 'zod';
+import type { windowRequests } from '../contract/contract.ts';
+import { CommandError } from '#cluster/commands/commands.ts';
+import { createHeader } from '#cluster/run.ts';
+import { kindOf } from '#cluster/run-file/kind.ts';
+import { isRunFile } from '#cluster/run-file/run-file.ts';
+import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
+import { comparisonStartOf, startOfSaved, type ComparisonStart } from '#features/experiments/compare/run/start.ts';
+import type { LoadResult } from '#cluster/replayer/messages.ts';
+import type { RecoveredSession } from '../files/recent-runs.ts';
+import { completeNetwork } from '#cluster/network/settings.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { isInLibrary, libraryFile, libraryText } from '#scenario/library.ts';
+import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
+import { rehearse } from '#features/teaching/lesson/rehearsal.ts';
+import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { ignoresExpect } from '#scenario/judge/run-judge.ts';
+import { addsMoves, challengeWarnings } from '#features/teaching/challenge/slips.ts';
+import { exerciseTexts } from '#scenario/exercises.ts';
+import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
+import { firstNameOf, type StartedProgram } from '#scenario/program.ts';
+import { expectedOfSession, openRunFile, type OpenedRun } from '#scenario/run-file.ts';
+import { scenarioRun } from '#scenario/start.ts';
+import { PLAIN_WRITES } from '#protocols/log-service/client/config.ts';
+import { experimentIn } from '#features/experiments/sweep/read.ts';
+import type { DocumentFile } from '../files/document.ts';
+import { RUN_EXTENSION, type FileAccess } from '../files/file-access.ts';
+import { Branches } from './branches.ts';
+import type { RunToLoad, LessonStart, ProgramScenario, RunStart, SourceFile } from './run-start.ts';
+import type { ReplayVerdict } from './session.ts';
+import { allStoryNames, storyText } from '../launch/stories.ts';
+import { deploymentOf } from '#cluster/deployment.ts';
+import { defaultRun, type LaunchChoices } from '#scenario/default-run.ts';
+import { basename } from '#util/system/file-name.ts';
+
+export type OpenedFile =
+  | { readonly type: 'scenario'; readonly start: RunStart }
+  | { readonly type: 'comparison'; readonly start: ComparisonStart & { readonly file?: DocumentFile } }
+  | { readonly type: 'history'; readonly text: string }
+  | { readonly type: 'program'; readonly scenario: ProgramScenario }
+  | { readonly type: 'lesson'; readonly start: LessonStart }
+  | { readonly type: 'run'; readonly earlier: RunToLoad };
+
+export function drawSeed(): number {
+  return crypto.getRandomValues(new Uint32Array(1))[0]!;
+}
+
+export function defaultRunStart(choices: LaunchChoices & { readonly seed: number | null }): RunStart {
+  const { header, speed } = defaultRun(choices, choices.seed ?? drawSeed(), PLAIN_WRITES);
+  return { title: '', header, headStart: 1, ...(speed !== 1 && { speed }) };
+}
+
+/** Builds a run from the New Run dialog. @throws ProtocolError, SettingsError or CommandError for invalid choices. */
+export function runFromChoices(choices: z.output<(typeof windowRequests)['session:new']>): RunStart {
+  const { protocol, nodes, clients, seed, config, network, client, paused } = choices;
+  const unknownNode = client.proposers?.find((node) => node > nodes);
+  if (unknownNode !== undefined)
+    throw new CommandError(`client.proposers: there is no n${unknownNode} among ${nodes} nodes`);
+  const header = createHeader(protocolNamed(protocol), {
+    nodes,
+    ...clientsOf(protocolNamed(protocol), clients),
+    seed,
+    config,
+    given: choices.given,
+    network: completeNetwork(network),
+    ...deploymentOf(choices),
+    client,
+  });
+  return { title: '', header, paused, speed: choices.speed };
+}
+
+function clientsOf(protocol: AnyProtocol, clients: number | null | undefined): { readonly clients?: number } {
+  return clients == null || protocol.clients === 0 ? {} : { clients };
+}
+
+export function libraryRun(name: string): RunStart {
+  if (!isInLibrary(name)) throw new CommandError(`the library has no scenario “${name}”`);
+  const source = { name: libraryFile(name), text: libraryText(name), seed: null };
+  return { ...scenarioStart(parseScenario(source.text, source.name), null), source, paused: true };
+}
+
+/** @throws ScenarioError or CommandError, fit to show */
+export function pastedRun(text: string): RunStart {
+  const scenario = parseScenario(text, 'the text');
+  if (scenario.program !== undefined || scenario.lesson !== undefined)
+    throw new CommandError(
+      'a lesson, or a scenario with a program, cannot be pasted. Save it as a file, and open that',
+    );
+  return { ...scenarioStart(scenario, null), source: { name: 'the text', text, seed: null }, paused: true };
+}
+
+/** Ensures that the page names a lesson or challenge, and never a file. */
+export function exerciseName(name = Object.keys(exerciseTexts)[0]!): string {
+  if (!Object.hasOwn(exerciseTexts, name)) throw new CommandError(`there is no lesson or challenge “${name}”`);
+  return name;
+}
+
+/**
+ * Reads a file of any supported kind.
+ * @param path an absolute path, or the name of a story
+ * @param seed overrides a scenario's seed
+ * @param command from `--program`: replaces a scenario's program
+ * @throws ScenarioError or RunFileError, fit to show, if the file is unreadable or invalid.
+ */
+export async function readRunOrScenario(
+  { read, disk }: FileAccess,
+  path: string,
+  seed: number | null,
+  command?: string,
+): Promise<OpenedFile> {
+  const name = basename(path);
+  if (allStoryNames.includes(path)) return parseSource({ name, text: storyText(path), seed, lessonId: path }, command);
+  const text = await read(path);
+  return parseSource({ name, text, seed }, command, disk && { path, checksum: disk.checksumOf(text) });
+}
+
+/** The part of `readRunOrScenario` that follows reading. */
+export function parseSource(source: SourceFile, command?: string, file?: DocumentFile): OpenedFile {
+  const { name, text, seed } = source;
+  const kind = kindOf(text);
+  // For a built-in story, whose expectations are not the user's, the note above the table is enough.
+  const comparison = (start: ComparisonStart & { readonly file?: DocumentFile }): OpenedFile => {
+    const expects = !allStoryNames.includes(name) && start.starts.some(({ expected }) => expected);
+    const remarks = [...start.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
+    return { type: 'comparison', start: { ...start, remarks } };
+  };
+  if (kind === 'comparison') {
+    if (seed !== null) throw new CommandError(`${name} is a saved comparison with its own seed: omit --seed`);
+    const start = startOfSaved(parseComparisonFile(text, name), name);
+    return comparison({ ...start, file });
+  }
+  if (kind === 'journal')
+    throw new CommandError(`${name} is the journal of a session. Choose the run under Recent runs`);
+  if (kind === 'history') return { type: 'history', text };
+  if (!isRunName(name) && !isRunFile(text)) {
+    const experiment = experimentIn(text, name, seed);
+    if (experiment !== null) return comparison(experiment);
+    if (isComparisonText(text, name))
+      return comparison(comparisonStartOf(parseComparison(text, name), seed, drawSeed()));
+    const scenario = parseScenario(text, name, command);
+    const { title, lesson, remarks, program, nodes } = scenario;
+    if (program !== undefined) {
+      const wanted = { command: program, path: file?.path ?? name };
+      const start = (started: StartedProgram): RunStart => scenarioStart(scenario, seed, started);
+      return { type: 'program', scenario: { ...wanted, nodes, firstName: firstNameOf(scenario), start } };
+    }
+    if (lesson === undefined) {
+      const warnings = challengeWarnings(scenario, text, name, addsMoves(scenario));
+      const start = scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed);
+      return { type: 'scenario', start: { ...start, source } };
+    }
+    const id = source.lessonId ?? `${name}: ${title}`;
+    const steps = [...rehearse(lesson, name, seed)];
+    return {
+      type: 'lesson',
+      start: { source, id, title, steps, remarks: [...remarks, ...steps.flatMap((step) => step.warnings)] },
+    };
+  }
+  const opened = openRunFile(text, name);
+  if (seed !== null) throw new CommandError(`${name} is a saved run with its own seed: omit --seed`);
+  return { type: 'run', earlier: runToLoadFrom(opened, file) };
+}
+
+function isRunName(name: string): boolean {
+  return name.toLowerCase().endsWith(`.${RUN_EXTENSION}`);
+}
+
+function scenarioStart(scenario: ReadScenario, seed: number | null, program?: StartedProgram): RunStart {
+  const { title, header, until, expected, remarks, notes } = scenarioRun(
+    seed === null ? scenario : { ...scenario, seed },
+    drawSeed(),
+    program,
+  );
+  // A run with notes or a challenge starts paused, so that the audience can get ready.
+  return {
+    title,
+    about: scenario.about,
+    comments: scenario.comments,
+    speed: scenario.speed,
+    header,
+    expected,
+    // A player's moves may well keep a command of the set-up from running.
+    until: header.challenge === undefined ? until : null,
+    remarks: [...remarks, ...warningsBeforeRun(scenario.expect)],
+    paused: notes.length > 0 || header.challenge !== undefined,
+    extras: { notes },
+  };
+}
+
+function runToLoadFrom(opened: OpenedRun, file?: DocumentFile): RunToLoad {
+  const { title, run, end, expected, tree, stage, notes, about } = opened;
+  return {
+    title,
+    ...(about && { about }),
+    run,
+    end,
+    expected,
+    file,
+    edited: false,
+    branches: new Branches(tree.branches, tree.front),
+    extras: { ...(stage && { stage }), ...(notes && { notes }) },
+    judge: (loaded) => judgeReplay(loaded, opened),
+  };
+}
+
+/** Builds a run from a recovered journal. It is not linked to any file. */
+export function recentRun(session: RecoveredSession): RunToLoad {
+  const { title, run, end, digest, readOnly, branches, live, expect } = session;
+  return {
+    title,
+    run,
+    end,
+    expected: expectedOfSession(expect, run.header, 'autosave'),
+    edited: true,
+    recent: true,
+    ...(session.extras && { extras: session.extras }),
+    branches: new Branches(branches, live),
+    judge: (loaded) => judgeReplay(loaded, { digest, marks: [], readOnly }),
+  };
+}
+
+export function judgeReplay(
+  loaded: LoadResult,
+  saved: Pick<OpenedRun, 'digest' | 'marks' | 'readOnly'>,
+): ReplayVerdict {
+  const reason = whyReadOnly(loaded, saved);
+  return { readOnly: reason, exactUpTo: reason === '' ? loaded.seq : exactUpTo(loaded, saved) };
+}
+
+function whyReadOnly({ divergence, digest }: LoadResult, saved: Pick<OpenedRun, 'digest' | 'readOnly'>): string {
+  if (saved.readOnly !== '') return saved.readOnly;
+  if (divergence !== null)
+    return `This run cannot be replayed to its end: ${divergence}. It is shown up to that point.`;
+  if (saved.digest === null || saved.digest === digest) return '';
+  return (
+    'The replay differs from the events in the file: the file was changed or damaged. ' +
+    'You can view it, but it is not the original run.'
+  );
+}
+
+function exactUpTo(loaded: LoadResult, { digest, marks }: Pick<OpenedRun, 'digest' | 'marks'>): number {
+  if (loaded.divergence === null && loaded.digest === digest) return loaded.seq;
+  const executed = new Map(loaded.marks.map((mark) => [mark.seq, mark.digest]));
+  let exact = 0;
+  for (const mark of marks) {
+    // A file from the command line has digests at more events than a replay computes, so skip the extra ones.
+    if (!executed.has(mark.seq)) continue;
+    if (executed.get(mark.seq) !== mark.digest) break;
+    exact = mark.seq;
+  }
+  return exact;
+}

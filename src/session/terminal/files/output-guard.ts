@@ -1,0 +1,108 @@
+/** Refuses a command whose outputs would replace one of its inputs, or each other, before it starts. */
+import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
+import { filesNamedBy } from '#features/programs/processes/shell-command.ts';
+import { STDIO, UsageError } from '../options/values.ts';
+import { LOG_NAME } from '#features/programs/cli/stderr.ts';
+import type { ProgramLaunch } from '#features/programs/cli/launch.ts';
+
+export interface FolderUse {
+  /** Names of the files that the command may create. */
+  readonly writes: RegExp;
+  /** Matches the names of existing files that the command may change. */
+  readonly replaces?: RegExp;
+}
+
+interface Outputs {
+  /** The options that name a folder, besides `stderr`. `out` is a file unless it is listed here. */
+  readonly folders?: Readonly<Record<string, FolderUse>>;
+  /** True if nothing is written to standard output. */
+  readonly isSilent?: boolean;
+}
+
+const LOGS = { writes: LOG_NAME, replaces: LOG_NAME };
+const INPUT_FIELDS = ['file', 'files', 'from', 'challenge'];
+const [STDIN, STDOUT] = [0, 1];
+
+/**
+ * @param launch the program that the command will start, if its scenario names it
+ * @throws UsageError
+ */
+export function guardOutputs(request: object, launch?: ProgramLaunch, outputs: Outputs = {}): void {
+  const inputs = inputsOf(request, launch);
+  const outputsIn = (field: string) =>
+    stringsIn(request, field)
+      .filter((path) => path !== STDIO)
+      .map((path) => ({ flag: `--${field}`, path }));
+  const files = ['svg', ...(outputs.folders?.out === undefined ? ['out'] : [])].flatMap(outputsIn);
+  const folders = Object.entries({ ...outputs.folders, stderr: LOGS }).flatMap(([field, use]) =>
+    outputsIn(field).map((output) => ({ ...output, ...use })),
+  );
+  const replaced = folders.flatMap(({ flag, path, replaces }) =>
+    namesIn(path)
+      .filter((name) => replaces?.test(name))
+      .map((name) => ({ flag, path: join(path, name) })),
+  );
+  const printedTo = outputs.isSilent ? null : fileIdentity(STDOUT);
+  for (const { flag, path } of [...files, ...replaced]) {
+    const identity = fileIdentity(path);
+    if (identity === null) continue;
+    if (inputs.has(identity)) throw new UsageError(`${flag} would overwrite the input, ${path}; choose another name`);
+    if (identity === printedTo)
+      throw new UsageError(`${flag} and standard output would both write ${path}; choose another name`);
+  }
+  for (const file of files)
+    for (const folder of folders) {
+      const [filePath, folderPath] = [realPath(file.path), realPath(folder.path)];
+      const isInside = dirname(filePath) === folderPath && folder.writes.test(basename(filePath));
+      if (isInside || `${folderPath}${sep}`.startsWith(`${filePath}${sep}`))
+        throw new UsageError(`${file.flag} and ${folder.flag} could both write ${file.path}; choose another name`);
+    }
+}
+
+function inputsOf(request: object, launch?: ProgramLaunch): Set<string | null> {
+  const paths = [
+    ...INPUT_FIELDS.flatMap((field) => stringsIn(request, field)),
+    ...(launch === undefined ? [] : filesNamedBy(launch.command, launch.cwd)),
+  ];
+  return new Set(paths.map((path) => fileIdentity(path === STDIO ? STDIN : path)));
+}
+
+function stringsIn(request: object, field: string): string[] {
+  return [(request as Record<string, unknown>)[field]].flat().filter((value) => typeof value === 'string');
+}
+
+/** Identifies a regular file across all its names and links. Returns null if there is no such file. */
+export function fileIdentity(file: string | number): string | null {
+  let stats: BigIntStats;
+  try {
+    stats = typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
+  } catch {
+    // The command reports a bad path when it opens it.
+    return null;
+  }
+  if (!stats.isFile()) return null;
+  // Some network drives report inode 0 for every file.
+  if (stats.ino === 0n) return typeof file === 'number' ? null : realPath(file);
+  return `${stats.dev}:${stats.ino}`;
+}
+
+/** The path need not exist yet. */
+function realPath(path: string): string {
+  const absolute = resolve(path);
+  let real = absolute;
+  try {
+    real = realpathSync.native(absolute);
+  } catch {
+    if (dirname(absolute) !== absolute) real = join(realPath(dirname(absolute)), basename(absolute));
+  }
+  return process.platform === 'linux' ? real : real.toLowerCase();
+}
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,92 @@
+import { SPEED_MAX, SPEED_MIN, type Speed } from '#cluster/events/frames.ts';
+import { LATENCY_MAX_US } from '#cluster/network/faults/latency.ts';
+import { share, timeUs } from '#scenario/quantity.ts';
+import { parseDecimal } from '#util/spelling.ts';
+import { duration, path, quantity, UsageError, type ValueParser } from '../options/values.ts';
+import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
+import {
+  checkProgramOptions,
+  clusterOptions,
+  fileOrStory,
+  mutant,
+  mutantOf,
+  playOptions,
+  programOptions,
+  refuseClusterOptions,
+  refuseProblem,
+  stderr,
+  strict,
+} from '../options/shared.ts';
+import { launchedProtocol, rolesProblem } from '#scenario/default-run.ts';
+
+const factor = quantity('X', 'from 1/64 to 64, or max', [SPEED_MIN, SPEED_MAX], (given) => {
+  const [over, under = 1, ...rest] = given
+    .replace(/^[x×]|[x×]$/i, '')
+    .split('/')
+    .map(parseDecimal);
+  return rest.length > 0 || over == null || under === null ? null : over / under;
+});
+const speed: ValueParser<Speed> = {
+  label: 'X',
+  words: ['max'],
+  parse: (given, name) => (/^max(?:imum)?$/i.test(given) ? 'max' : factor.parse(given, name)),
+};
+const loss = quantity(
+  'SHARE',
+  'a share from 0% to 100%, such as 10% or 0.1',
+  [0, 1],
+  (given) => share(given) ?? parseDecimal(given),
+);
+// The unit is required: a bare 50 means seconds in other options and µs in scenarios, and the user probably means
+// neither.
+const latency = quantity('TIME', 'a time up to 60s with its unit, such as 50ms', [0, LATENCY_MAX_US], (given) =>
+  given === '0' ? 0 : timeUs(given),
+);
+
+export const runDefinition = defineCommand(
+  {
+    name: 'run',
+    summary: 'Run a cluster and print what happens',
+    details:
+      'It ends with a summary and a table of results: at --until, at the end of the scenario, or on Ctrl+C. A scenario sets its own protocol, nodes and clients. A lesson is played step by step and checked.',
+    operand: {
+      syntax: '[FILE]',
+      value: fileOrStory,
+      help: 'a scenario, a story, or - for standard input; by default five nodes and a client',
+    },
+    options: {
+      loss: option(loss, 'share of packets that are lost, such as 10%'),
+      latency: option(latency, 'time that each packet takes, such as 50ms'),
+      ...clusterOptions,
+      mutant,
+      ...programOptions,
+      stderr,
+      requireService: flag('exit with 7 if your program stops serving or, without clients, has no single leader'),
+      requireRecovery: flag(
+        'exit with 7 unless a write succeeds after the last fault, and every peer of a lab catches up',
+      ),
+      strict,
+      until: option(duration, 'virtual time at which the run ends: 30, 500ms, 2min'),
+      speed: option(speed, 'speed of virtual time, 1/64 to 64, or max; by default max if the run has an end, else 1'),
+      out: option(path, 'save the run; - is standard output'),
+      ...playOptions('threads'),
+    },
+    examples: [
+      'synod run --loss 10% --latency 50ms --until 30',
+      'synod run figure-8 --only decisions,faults',
+      'synod run my.yaml --seed 7 --out my.synod',
+      'synod run --program ./node.py --nodes 3 --until 20',
+    ],
+  },
+  (values, operands, isGiven) => {
+    const file = operands[0] ?? null;
+    checkProgramOptions(values, file);
+    if (values.program !== null && isGiven('host') && values.host === 'threads')
+      throw new UsageError('--host threads does not go with --program: each server is a process');
+    if (file !== null) refuseClusterOptions(values);
+    refuseProblem(rolesProblem(values));
+    return { type: 'run', file, ...values, mutant: mutantOf(launchedProtocol(values), values.mutant) };
+  },
+);
+
+export type ParsedRunOptions = RequestOf<typeof runDefinition>;

@@ -1,0 +1,518 @@
+import { knownTo, votersFor } from '#cluster/world/credits.ts';
+import { applyEvent, createUnshownWorld, type World } from '#cluster/world/world.ts';
+import { requestTypeOf, type RunEvent } from '#cluster/events/events.ts';
+import { readEvents } from '#cluster/events/event-log.ts';
+import type { PackedEvents } from '#cluster/events/frames.ts';
+import { givenReach } from '#cluster/given.ts';
+import type { Run, RunHeader } from '#cluster/run.ts';
+import type { ExpectationState } from '#cluster/timeline.ts';
+import { clockText } from '#util/format.ts';
+import {
+  isResumption,
+  logGroups,
+  logRow,
+  plainSentence,
+  sentence,
+  type LogGroup,
+  type LogRow,
+} from '#view/text/log.ts';
+import { summaryLines } from '#view/model/summary.ts';
+import { formatRank } from '#protocols/kit/votes/rank.ts';
+import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
+import { correctionOf, faceOf, kitNamed, protocolOf } from '#protocols/kits.ts';
+import { lossCauses } from '#cluster/network/packet.ts';
+import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
+import type { Expected } from '#scenario/expect.ts';
+import { stepsToEnd } from '#scenario/trace.ts';
+import { RunJudge } from '#scenario/judge/run-judge.ts';
+import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
+import type { UnrunCommands } from '#scenario/waiting.ts';
+import { eventLine, RANK_FIELD } from '#view/exports/event-line.ts';
+import { lossTexts } from '#view/exports/loss-texts.ts';
+import type { ProgramWarning } from '#cluster/runner/program/link.ts';
+import { PROGRAM, programOf } from '#protocols/program/config.ts';
+import { outcomeLines, ProgramJudge, type ProgramOutcome } from '#features/programs/cli/outcome.ts';
+import { printableLine } from '#util/printable.ts';
+import { createRecheck, type Recheck } from '#cluster/checks/recheck.ts';
+import { newValuesText } from '#cluster/events/setting-changes.ts';
+import { plural } from '#util/plural.ts';
+import { slotWord } from '#view/model/words.ts';
+import type { ReportPart } from '../options/shared.ts';
+import { AccountReport } from './account-report.ts';
+import { listedSlots } from './listed-slots.ts';
+import { serviceFacts } from '#cluster/results/text.ts';
+import { realityOf } from '#cluster/checks/reality/verdict.ts';
+import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-table.ts';
+import { logRulesOf } from './log-table.ts';
+import { StepPrinter } from './step-printer.ts';
+import { wrap } from './wrap.ts';
+import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
+import { realityLines } from '#cluster/checks/reality/text.ts';
+import { afterEvent, placeText, stepAt } from '#cluster/place.ts';
+import { withNames } from '#util/names.ts';
+import { harmIn } from '#cluster/violations/telling.ts';
+import { clientHarms } from '#protocols/kit/proofs/harm.ts';
+import { violationLines } from './violation-lines.ts';
+import { checkedLines } from '#features/programs/cli/checked-lines.ts';
+import { reportedSort } from '#protocols/program/journal.ts';
+import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
+
+/** The indent of a summary line's continuation. */
+const HANGING = 13;
+const TRACE_ENDED = 'The trace has ended, and the cluster now runs by itself.\n';
+
+interface ReportOptions {
+  readonly title: string;
+  readonly json: boolean;
+  readonly only: readonly ReportPart[];
+  /** Whether the run is slow enough to follow, so that its story is told as it happens. */
+  readonly isWatched?: boolean;
+  readonly isTerminal?: boolean;
+  readonly expected: Expected | null;
+  /** Receives whole lines, including their newlines. */
+  readonly write: (text: string) => void;
+}
+
+export interface Divergence {
+  /** The first differing event lies between `first` and `last`, inclusive. */
+  readonly first: number;
+  readonly last: number;
+  readonly text: string;
+}
+
+export interface RunEnding {
+  /** Virtual time, µs. */
+  readonly at: number;
+  /** Digest of all events; null if unknown. */
+  readonly digest: string | null;
+  /** Replays only: whether the replay matches the saved run; null if unknown. */
+  readonly exact?: boolean | null;
+  /** Replays only; null if the replay did not diverge. */
+  readonly divergence?: Divergence | null;
+  /** Only if the servers ran a user's program. */
+  readonly program?: ProgramOutcome | undefined;
+  readonly file?: string;
+  /** Absent if unknown. */
+  readonly unrun?: UnrunCommands | undefined;
+}
+
+export class RunReport {
+  readonly #world: World;
+  readonly #account: AccountReport;
+  readonly #steps: StepPrinter | null;
+  /** The kinds of event that are printed. */
+  readonly #groups: readonly LogGroup[];
+  readonly #header: RunHeader;
+  readonly #protocol: AnyProtocol;
+  readonly #options: ReportOptions;
+  readonly #judge: RunJudge;
+  readonly #program: ProgramJudge | null;
+  #sort: ProgramSort = 'store';
+  readonly #script: ScriptWarnings;
+  /** The warnings that the user has been shown already. */
+  readonly #warned: string[] = [];
+  readonly #recheck: Recheck | null;
+  /** The IDs of the requests that ended By hand. */
+  readonly #resumptions = new Set<number>();
+  #releaseNotes: readonly string[] = [];
+  #proposed = false;
+  #stepsPrinted = 0;
+
+  constructor(header: RunHeader, options: ReportOptions) {
+    this.#header = header;
+    this.#protocol = protocolOf(header);
+    this.#options = options;
+    this.#script = new ScriptWarnings(header);
+    this.#world = createUnshownWorld(header, header.engine >= ENGINE_VOTES ? 'votes' : 'learners');
+    const { only, json, isWatched } = options;
+    this.#groups = logGroups.filter((group) => only.includes(group) || only.includes('all'));
+    const story = json || !only.includes('story') ? 'none' : isWatched ? 'live' : 'end';
+    this.#account = new AccountReport(this.#world, this.#protocol, story);
+    const periods = () => this.#account.periods(this.#world.at);
+    this.#steps = only.includes('steps') ? new StepPrinter(this.#world, this.#protocol, periods, options) : null;
+    this.#recheck = createRecheck(header, this.#protocol);
+    this.#judge = new RunJudge(header, options.expected);
+    this.#program = programOf(header) && new ProgramJudge(this.#judge.history);
+  }
+
+  get seq(): number {
+    return this.#world.seq;
+  }
+
+  /** Virtual time of the last event, µs. */
+  get at(): number {
+    return this.#world.at;
+  }
+
+  get violated(): boolean {
+    return this.#world.violations.length > 0;
+  }
+
+  get violationExpected(): boolean {
+    return this.#judge.expectsViolation;
+  }
+
+  /** Whether an expectation is broken, or the run stopped at an impossible step. */
+  get broken(): boolean {
+    if (impossibleStepText(this.#world) !== null) return true;
+    return this.#judge.expectations.states().some(({ state }) => state === 'broken');
+  }
+
+  /** Whether a command has a row in the table of steps. */
+  showsStep({ command, seq }: Run['journal'][number]): boolean {
+    return command.type === 'step' && this.#world.steps.some((step) => step.seq === seq);
+  }
+
+  get unevaluated(): boolean {
+    return this.#judge.expectations.states().some(({ state }) => state === 'not-evaluated');
+  }
+
+  /** The result is undefined for a built-in protocol. */
+  judgeProgram(
+    run: Run,
+    warnings: readonly ProgramWarning[] = [],
+    checked: readonly string[] = [],
+    at?: number,
+  ): ProgramOutcome | undefined {
+    this.#judge.expectations.reportChecks = checked;
+    if (this.#program !== null) this.#sort = reportedSort(run);
+    return this.#program?.outcome(run, warnings, checked, at);
+  }
+
+  requiringService(outcome: ProgramOutcome, at: number): ProgramOutcome {
+    return this.#program!.requiringService(outcome, this.#header.clients > 0, at);
+  }
+
+  requiringRecovery(outcome: ProgramOutcome): ProgramOutcome {
+    return this.#program!.requiringRecovery(outcome, this.#header.nodes);
+  }
+
+  /** @param started false for a program that never answered `init`, whose kind is unknown */
+  begin(started = true): void {
+    const { nodes, clients, seed, mutant } = this.#header;
+    const program = programOf(this.#header);
+    const protocol =
+      program === null ? this.#header.protocol : `${program.command} (${started ? program.mode : 'did not start'})`;
+    const { title, json } = this.#options;
+    if (json) this.#object({ type: 'run', title, header: this.#header });
+    else
+      this.#line(
+        `${title === '' ? this.#protocol.title : title}: ${protocol}, ${mutant === undefined ? '' : `broken by ${mutant}, `}${count(nodes.length, 'node')}, ` +
+          `${clients === 0 ? '' : `${count(clients, 'client')}, `}seed ${seed}`,
+      );
+  }
+
+  events(packed: PackedEvents): void {
+    let text = '';
+    for (const event of readEvents(packed)) {
+      const row = logRow(this.#world, event);
+      if (event.type === 'byHand' && !event.on) {
+        text += this.#traceTable();
+        if (!this.#options.json && this.#world.steps.length > 0) text += TRACE_ENDED;
+        this.#releaseNotes = releaseNotes(this.#world, this.#header.challenge?.moves);
+      }
+      const isPrinted = this.#isPrinted(event, row.group);
+      const changes = isPrinted ? newValuesText(this.#world, event) : '';
+      const news = this.#account.take(event, applyEvent(this.#world, event));
+      if (isPrinted) text += this.#eventLine(row, changes);
+      if (news.length > 0) text += textOf(news);
+      this.#steps?.take(row);
+      this.#recheck?.take(event);
+      this.#judge.take(event);
+      this.#program?.take(event);
+      this.#script.take(event, this.#world);
+      this.#proposed ||=
+        event.type === 'invoke' || (event.type === 'request' && this.#isProposal(requestTypeOf(event)));
+    }
+    text += textOf(this.#account.flush()) + (this.#steps?.flush() ?? '');
+    if (text !== '') this.#options.write(text);
+  }
+
+  /** By hand, the table of steps replaces the events, unless the user has asked for some of them. */
+  #isPrinted(event: RunEvent, group: LogGroup): boolean {
+    const isInTable =
+      !this.#options.json &&
+      this.#groups.length === logGroups.length &&
+      (this.#world.byHand || event.type === 'byHand' || this.#isHandover(event));
+    return this.#groups.includes(group) && !isInTable;
+  }
+
+  /** Whether the event is a request with which the end of By hand wakes a node, or the reply to one. */
+  #isHandover(event: RunEvent): boolean {
+    if (event.type === 'request' && isResumption(this.#protocol, event)) this.#resumptions.add(event.request);
+    return (event.type === 'request' || event.type === 'reply') && this.#resumptions.has(event.request);
+  }
+
+  /** Returns the rows of the steps that have not been printed yet. */
+  #traceTable(): string {
+    const lines = this.#options.json ? [] : traceLines(this.#world, this.#stepsPrinted);
+    this.#stepsPrinted = this.#world.steps.length;
+    return textOf(lines);
+  }
+
+  /** Records warnings that were shown elsewhere, so that the summary has them too. */
+  warned(warnings: readonly string[]): void {
+    this.#warned.push(...warnings);
+  }
+
+  /** Call `end` first, which settles the expectations. */
+  warnings({ unrun }: Pick<RunEnding, 'unrun'>): string[] {
+    return [
+      ...this.#warned,
+      ...(unrun?.conditional ?? []),
+      ...this.#script.list(unrun),
+      ...this.#judge.verdict().warnings,
+    ];
+  }
+
+  problem(title: string, detail: string): void {
+    this.#warned.push(detail);
+    this.advise(title, detail);
+  }
+
+  /** Prints a problem that does not count as a warning of the run. */
+  advise(title: string, detail: string): void {
+    if (this.#options.json) this.#object({ type: 'problem', title, detail });
+    // Continuation lines are indented so that they cannot be mistaken for events.
+    else for (const line of `! ${title}: ${detail.replaceAll('\n', '\n  ')}`.split('\n')) this.#line(line.trimEnd());
+  }
+
+  end(ending: RunEnding): void {
+    this.#judge.expectations.conclude(ending.at);
+    if (this.#steps !== null) this.#options.write(this.#steps.flush(true));
+    if (this.#options.json) this.#object(this.summary(ending));
+    else this.#textSummary(ending);
+  }
+
+  /** The last line of `--json`. Call `end` first, which settles the expectations. */
+  summary({ at, unrun, ...ending }: RunEnding) {
+    const { history, expectations } = this.#judge.verdict();
+    const { counters, votes } = this.#world;
+    const violations = this.#violations().all;
+    const corrections = this.#corrections();
+    const traceNotes = this.#traceNotes();
+    const reality = realityOf(this.#header, this.#world.exposure);
+    return {
+      type: 'summary' as const,
+      at,
+      violation: violations[0] === undefined ? null : this.#withStep(violations[0]),
+      violationCount: violations.length,
+      ...(corrections.length > 0 && { corrections }),
+      events: this.#world.seq,
+      chosenCount: this.#world.chosenCount,
+      chosen: this.#chosen().map((chosen) => {
+        const { slot, value, rank, quorum, conflict } = chosen;
+        return {
+          slot,
+          value,
+          [RANK_FIELD]: rank && formatRank(rank),
+          quorum: ascending(quorum),
+          ...(votes && { acceptedBy: votersFor(this.#world, chosen) }),
+          knownTo: knownTo(this.#world, chosen),
+          conflict,
+        };
+      }),
+      packets: counters,
+      service: this.#account.totals.service(at),
+      periods: this.#account.json(at),
+      ...(history && { linearizability: history.verdict }),
+      ...(reality && { reality }),
+      proposed: this.#proposed,
+      ...(this.#header.given && { given: givenVerdict(this.#header) }),
+      ...(this.#world.steps.length > 0 && { steps: traceRows(this.#world) }),
+      ...(traceNotes.length > 0 && { traceNotes }),
+      expectations,
+      waiting: unrun?.waiting ?? [],
+      warnings: this.warnings({ unrun }),
+      ...ending,
+    };
+  }
+
+  #textSummary(ending: RunEnding): void {
+    const { counters } = this.#world;
+    const { program } = ending;
+    // A store's log entries are opaque and would bury the verdict, so only conflicts are printed.
+    const kept = this.#chosen().filter(({ conflict }) => this.#header.protocol !== PROGRAM || conflict);
+    const { byHand, steps, seq, chosenCount } = this.#world;
+    const isTimed = !(byHand && ending.at === 0);
+    const values = !isTimed || this.#groups.includes('decisions') ? kept : listedSlots(this.#world, kept);
+    this.#options.write(textOf(this.#account.story(ending.at)) + (this.#traceTable() || '\n'));
+    const ended = byHand
+      ? `By hand, after ${count(steps.length, 'step')} and`
+      : `at ${clockText(ending.at)} of virtual time, after`;
+    this.#line(impossibleStepText(this.#world) ?? `Ended ${ended} ${count(seq, 'event')}`);
+    const { given } = this.#header;
+    for (const line of given ? givenLines(this.#header) : []) this.#line(line);
+    const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
+    if (program) for (const line of checkedLines(this.#world, program.checked, this.#sort)) this.#line(line);
+    else if (kept.length === 0)
+      this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
+    else if (values.length < kept.length)
+      this.#line(`${label} ${plural(chosenCount, slotWord(this.#protocol))}; --only decisions lists them`);
+    else if (values.length < chosenCount)
+      this.#line(
+        `${label} in ${count(chosenCount - values.length, `earlier ${this.#protocol.slotName}`)}, too many to list here`,
+      );
+    const violations = this.#violations().all;
+    // The line about the harm tells the conflict in its slot.
+    const harm = harmIn(this.#protocol, violations);
+    const told = harm === null || harm.check in clientHarms ? null : harm.slot;
+    for (const chosen of values)
+      for (const { text } of summaryLines(this.#world, chosen).slice(0, chosen.slot === told ? 1 : undefined))
+        this.#line(`  ${text}`);
+    for (const line of violationLines(this.#world, violations))
+      this.#options.write(textOf(wrap(printableLine(line), HANGING)));
+    for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
+    const { history, expectations, doubts } = this.#judge.verdict();
+    if (history) this.#line(`  history  ${history.text}`);
+    for (const fact of serviceFacts(this.#account.totals.service(ending.at), this.#account.totals.aborts))
+      if (isTimed && (!program || fact.label !== 'Operations'))
+        this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
+    const reality = realityOf(this.#header, this.#world.exposure);
+    for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
+    const usual = isTimed ? ['loss', 'cut', 'dead'] : [];
+    const lost = lossCauses
+      .filter((cause) => counters.lost[cause] > 0 || usual.includes(cause))
+      .map((cause) => `${counters.lost[cause]} ${lossTexts[cause]}`);
+    this.#line(
+      `  packets  ${counters.sent} sent, ${counters.duplicated} duplicated, ${counters.delivered} arrived; ` +
+        `lost: ${lost.join(', ') || 'none'}`,
+    );
+    if (this.#world.transport === 'tcp') {
+      const waiting = [...this.#world.packets.values()].filter(({ waits }) => waits !== undefined).length;
+      this.#line(
+        `  tcp      ${counters.resent ?? 0} resent, ${waiting} still waiting; congestion control is not modelled`,
+      );
+    }
+    for (const state of expectations) this.#line(expectationLine(state));
+    for (const { condition, command, why } of ending.unrun?.waiting ?? [])
+      this.#line(`  waiting  ${command} when ${condition}: ${why}`);
+    for (const text of [...this.#script.list(ending.unrun), ...doubts]) this.#line(`  warning  ${text}`);
+    this.#line(`  digest   ${ending.digest ?? 'unknown'}`);
+    if (ending.exact !== undefined)
+      this.#line(`  ${program ? 'replay   matches the file:' : 'exact   '} ${exactText(ending.exact)}`);
+    if (ending.divergence != null) this.#line(`           ${ending.divergence.text}`);
+    for (const line of program ? outcomeLines(program, this.#failure(program)) : []) this.#line(line);
+    if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`, false);
+    if (ending.at > 0) this.#options.write(textOf(['', ...this.#account.table(ending.at)]));
+  }
+
+  /** What decides the exit code, if the history does not. */
+  #failure({ verdict, failures, exactness }: ProgramOutcome): string | null {
+    if (verdict === 'violation') return null;
+    if (this.violated && !this.violationExpected) return `Failed: ${this.#world.violations[0]!.check} was violated.`;
+    if (failures.length > 0) return 'Failed: a process of the program ended or hung.';
+    if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
+    if (impossibleStepText(this.#world) !== null) return `Not passed: step ${this.#world.steps.length} is impossible.`;
+    if (this.broken) return 'Failed: an expectation was broken.';
+    return this.unevaluated ? 'Not passed: an expectation could not be evaluated.' : null;
+  }
+
+  #violations(): ReturnType<Recheck['merged']> {
+    const { violations } = this.#world;
+    return this.#recheck?.merged(violations) ?? { all: [...violations], unconfirmed: [] };
+  }
+
+  #withStep<T extends { readonly seq: number }>(fact: T): T & { readonly step?: number } {
+    const step = stepAt(this.#world, fact.seq + 1);
+    return step === null ? fact : { ...fact, step };
+  }
+
+  #corrections(): string[] {
+    const { all, unconfirmed } = this.#violations();
+    const checks = new Set(all.map(({ check }) => check));
+    return [
+      ...[...checks].flatMap((check) => correctionOf(this.#header, check) ?? []),
+      ...unconfirmed.map(
+        ({ check, seq }) =>
+          `Engine ${this.#header.engine} reported ${check} at event ${seq}, which today's checks do not.`,
+      ),
+    ];
+  }
+
+  #traceNotes(): string[] {
+    return [...lateCommandNotes(this.#header), ...this.#releaseNotes];
+  }
+
+  #chosen() {
+    return [...this.#world.chosen.values()].sort((a, b) => a.slot - b.slot);
+  }
+
+  /** @param changes the settings that the event has changed, with their new values */
+  #eventLine(row: LogRow, changes: string): string {
+    const { event } = row;
+    if (this.#options.json)
+      return withNames(this.#header.names, () => eventLine(this.#protocol, row, stepAt(this.#world, event.seq + 1)));
+    // The names of the checks are for those who ask for them.
+    const said = this.#options.only.includes('checks') ? sentence : plainSentence;
+    const text = printableLine(said(this.#protocol, row) + changes);
+    if (event.type === 'given' && logRulesOf(this.#world) && stepsToEnd(this.#header.script))
+      return `${wrap(text, HANGING).join('\n')}\n`;
+    return `${placeText(this.#world, afterEvent(event), clockText).padEnd(9)}  ${text}\n`;
+  }
+
+  #isProposal(type: unknown): boolean {
+    const proposal = this.#protocol.propose?.(1, '') as { readonly type?: unknown } | undefined;
+    return proposal !== undefined && type === proposal.type;
+  }
+
+  #object(value: unknown): void {
+    this.#options.write(`${JSON.stringify(value)}\n`);
+  }
+
+  #line(text: string, mayWrap = true): void {
+    // The summary below a story or a table of steps keeps to its width.
+    const wraps = mayWrap && (this.#options.only.includes('story') || this.#world.byHand);
+    const line = printableLine(text);
+    this.#options.write(`${wraps ? wrap(line, HANGING).join('\n') : line}\n`);
+  }
+}
+
+export interface GivenVerdict {
+  readonly verdict: ReturnType<typeof givenReach>['type'];
+  readonly why: string | null;
+  /** A released field, so it keeps its sentences beside `trace`. */
+  readonly history: readonly string[];
+  readonly trace?: readonly string[];
+}
+
+function givenVerdict(header: RunHeader): GivenVerdict {
+  const found = givenReach(header, false);
+  if (found.type !== 'reachable') return { verdict: found.type, why: found.why, history: [] };
+  const played = kitNamed(header.protocol).hand?.phases && givenReach(header);
+  const trace = played?.type === 'reachable' && { trace: played.history().steps };
+  return { verdict: found.type, why: found.caveat?.() ?? null, history: found.history().steps, ...trace };
+}
+
+function givenLines(header: RunHeader): string[] {
+  const { verdict, why, history, trace } = givenVerdict(header);
+  const way = trace === undefined ? 'this history leads to it' : 'from empty disks, this trace leads to it';
+  const detail = why ?? (history.length === 0 ? 'every cluster starts like this' : way);
+  const hasCaveat = verdict === 'reachable' && why !== null;
+  return [
+    `  given    ${verdict}${hasCaveat ? `, but ${detail}; ${way}` : `: ${detail}`}`,
+    ...(trace?.map(listEntry) ?? history).map((step) => `           ${step}`),
+  ];
+}
+
+function expectationLine({ text, state, why, restsOn }: ExpectationState): string {
+  const word = { met: 'met', broken: 'BROKEN', open: 'open', 'not-evaluated': 'NOT EVALUATED' }[state];
+  return `  expected ${text}: ${word}${why === '' ? '' : `, ${why}`}${restsOn === undefined ? '' : ` (${restsOn})`}`;
+}
+
+function exactText(exact: boolean | null): string {
+  if (exact === null) return 'not known: not all of the run was compared';
+  return exact ? 'yes' : 'NO';
+}
+
+function textOf(lines: readonly string[]): string {
+  return lines.map((line) => `${printableLine(line)}\n`).join('');
+}
+
+function ascending(nodes: Iterable<NodeId>): NodeId[] {
+  return [...nodes].sort((a, b) => a - b);
+}
+
+function count(number: number, word: string): string {
+  return `${number} ${word}${number === 1 ? '' : 's'}`;
+}

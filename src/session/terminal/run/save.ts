@@ -1,0 +1,30 @@
+import { checkTarget, WriteError } from '#util/system/write-file.ts';
+import { singleBranchTree } from '#cluster/run-file/branches.ts';
+import { runFileText } from '#cluster/run-file/run-file.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
+import type { ScenarioRun } from '#scenario/start.ts';
+import manifest from '#package.json' with { type: 'json' };
+import type { DigestWatch } from '#scenario/digest-watch.ts';
+import { UsageError } from '../options/values.ts';
+import type { DriveResult } from '../drive/drive.ts';
+
+/** This check makes a long run fail before it starts if its output cannot be saved. */
+export async function checkWritable(path: string): Promise<void> {
+  try {
+    await checkTarget(path);
+  } catch (error) {
+    throw error instanceof WriteError && !error.isSystem ? new UsageError(`--out: ${error.message}`) : error;
+  }
+}
+
+export function savedRunText(
+  { run: done, end, digest }: DriveResult,
+  scenario: ScenarioRun,
+  watch: DigestWatch,
+): string {
+  const { title, expected, notes, comments } = scenario;
+  const { marks } = watch;
+  const expect = writtenExpectations(expected);
+  const tree = singleBranchTree(done, end, digest, comments && { comments: [...comments] });
+  return runFileText({ title, app: manifest.version, run: done, end, digest, marks, expect, notes, tree });
+}

@@ -1,0 +1,33 @@
+import type { RunEvent } from '#cluster/events/events.ts';
+import { whyImpossible } from '#cluster/by-hand/obstacles.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { recordedSentence, type LogRow } from '../text/log.ts';
+import { shownNames, withoutNames } from '#util/names.ts';
+
+/** The `--json` field name for a term, epoch or proposal number in every protocol, kept from the first release. */
+export const RANK_FIELD = 'ballot';
+
+/**
+ * Released fields keep the nodes' IDs. With names, `namedText` stands beside `text`.
+ * @param stepNumber the event's step By hand, or `null`. The field `step` is taken: it holds what a step does.
+ */
+export function eventLine(protocol: AnyProtocol, row: LogRow, stepNumber: number | null): string {
+  const fields = withoutNames(() => ({
+    ...fieldsOf(row.event),
+    ...bodyOf(protocol, row.event),
+    ...(stepNumber !== null && { stepNumber }),
+    text: recordedSentence(protocol, row),
+  }));
+  return `${JSON.stringify(shownNames().length === 0 ? fields : { ...fields, namedText: recordedSentence(protocol, row) })}\n`;
+}
+
+function fieldsOf(event: RunEvent): object {
+  if (!('rank' in event)) return event;
+  return Object.fromEntries(Object.entries(event).map(([name, value]) => [name === 'rank' ? RANK_FIELD : name, value]));
+}
+
+function bodyOf(protocol: AnyProtocol, event: RunEvent): object {
+  if ('obstacle' in event) return { why: whyImpossible(protocol, event) };
+  if (event.type === 'request') return { body: JSON.parse(event.body) as unknown };
+  return event.type === 'send' ? { body: undefined, kind: protocol.messages[event.kind]?.name } : {};
+}

@@ -1,0 +1,30 @@
+import { logGroups, recordedSentence } from '../text/log.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { csvOf } from '#util/csv.ts';
+import { eventLine } from './event-line.ts';
+import { printableLine } from '#util/printable.ts';
+import { stepAt } from '#cluster/place.ts';
+import { withoutNames } from '#util/names.ts';
+import type { Exporter } from './format.ts';
+
+export const jsonl: Exporter = {
+  groups: logGroups,
+  extension: 'jsonl',
+  writer: ({ protocol, record }) => ({
+    write: (row) => eventLine(protocol, row, stepAt(record, row.event.seq + 1)),
+  }),
+};
+
+export const csv: Exporter = {
+  groups: logGroups,
+  extension: 'csv',
+  writer: ({ protocol, record, world: { names } }) => ({
+    head: `seq,seconds,type,group,nodes,text${record.handSpans.length > 0 ? ',step' : ''}${names ? ',names,named_text' : ''}\n`,
+    write(row) {
+      const { seq, at, type } = row.event;
+      const said = () => [row.nodes.map(nameOf).join(' '), printableLine(recordedSentence(protocol, row))];
+      const step = record.handSpans.length > 0 ? [stepAt(record, seq + 1) ?? ''] : [];
+      return csvOf([[seq, at / 1_000_000, type, row.group, ...withoutNames(said), ...step, ...(names ? said() : [])]]);
+    },
+  }),
+};

@@ -1,7 +1,0 @@
-/** Entry point of the thread that plays a comparison. Bundled to out/main/compare-worker.cjs. */
-import { parentPort, workerData } from 'node:worker_threads';
-import { serveComparison } from './serve-comparison.ts';
-import { keepPulse } from '#host/thread/start-worker.ts';
-
-keepPulse();
-serveComparison(parentPort!, workerData);

@@ -1,8 +1,0 @@
-/** Entry point of job threads, for the CLI and the app. Bundled to out/main/job-worker.cjs. */
-import { parentPort } from 'node:worker_threads';
-import { serveJobs } from '#host/jobs/serve-jobs.ts';
-import { runPiece } from './pieces.ts';
-import { keepPulse } from '#host/thread/start-worker.ts';
-
-keepPulse();
-serveJobs(parentPort!, runPiece);

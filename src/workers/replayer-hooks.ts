@@ -1,9 +1,0 @@
-import type { ReplayerHooks } from '#host/replayer/replayer.ts';
-import { protocolOf } from '#protocols/kits.ts';
-import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
-
-export const replayerHooks: ReplayerHooks = {
-  protocolOf,
-  watch: (expected, protocol, from) =>
-    new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined),
-};

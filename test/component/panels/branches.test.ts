@@ -1,0 +1,188 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import CompareDialog from '#renderer/features/experiments/CompareDialog.vue';
+import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
+import { treeRows } from '#renderer/panels/branches/tree.ts';
+import { useActions } from '#renderer/actions/actions.ts';
+import { clear, one, play, press, scene, settled, show, type TestScene } from '../support/mounting.ts';
+import { SLOW } from '#test/support/tiers.ts';
+
+const SECOND = 1_000_000;
+let on: TestScene;
+
+/** Forks after event `seq` and runs the new branch for `us`. */
+async function forkAt(seq: number, us = 5 * SECOND): Promise<void> {
+  on.timeline.seek(seq);
+  await settled();
+  await on.run.fork();
+  await play(on, us);
+}
+
+const named = (name: string) => document.querySelector<HTMLElement>(`[aria-label="${name}"]`)!;
+const names = () => [...document.querySelectorAll('.branch .name')].map((name) => name.firstChild!.textContent);
+
+beforeEach(async () => {
+  on = await scene({ us: 15 * SECOND });
+});
+afterEach(clear);
+
+describe('branches', () => {
+  it('the panel explains forking while there is only one branch', async () => {
+    show(BranchesPanel);
+    expect(document.body.textContent).toContain('fork there');
+    expect(names()).toEqual(['Branch 1']);
+  });
+
+  it('the panel shows the tree, the fork points and the current branch', async () => {
+    await forkAt(200);
+    await forkAt(300);
+    show(BranchesPanel);
+    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
+    const current = one('[aria-current]');
+    expect(current.getAttribute('aria-label')).toMatch(
+      /^Branch 3 at 0:08.3, forked at 0:\d\d\.\d, event 30\d, .* chosen, current$/,
+    );
+    expect(document.querySelectorAll('.graph path')).toHaveLength(2);
+  });
+
+  it('a click switches to a branch', async () => {
+    const { seq } = on.run.world!;
+    await forkAt(200);
+    show(BranchesPanel);
+    document.querySelector<HTMLElement>('.entry')!.click();
+    await settled();
+    expect(on.run.session!.branch).toBe(1);
+    expect(on.run.world!.seq).toBe(seq);
+    expect(on.branches.current!.name).toBe('Branch 1');
+  });
+
+  it('Enter renames a branch, and Escape cancels the rename', async () => {
+    show(BranchesPanel);
+    named('Rename Branch 1').click();
+    await settled();
+    const field = one<HTMLInputElement>('.name-field');
+    field.value = 'As it was';
+    field.dispatchEvent(new Event('input'));
+    field.focus();
+    press('Enter');
+    await settled();
+    expect(names()).toEqual(['As it was']);
+    named('Rename As it was').click();
+    await settled();
+    one('.name-field').focus();
+    press('Escape');
+    await settled();
+    expect(names()).toEqual(['As it was']);
+    expect(on.bridge.requests.filter(({ channel }) => channel === 'branch:rename')).toHaveLength(1);
+  });
+
+  it('Undo restores a deleted branch', async () => {
+    await forkAt(200);
+    await forkAt(300);
+    show(BranchesPanel);
+    named('Delete Branch 2 at 0:06.9').click();
+    await settled();
+    expect(names()).toEqual(['Branch 1', 'Branch 3 at 0:08.3']);
+    on.ui.toasts.at(-1)!.action!.perform();
+    await settled();
+    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
+    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: deletion of “Branch 2 at 0:06.9”');
+  });
+
+  it('the current branch cannot be deleted', () => {
+    show(BranchesPanel);
+    expect(named('Delete Branch 1')).toBeNull();
+  });
+
+  it('comparing two branches shows the first difference, the chosen values and the messages', SLOW, async () => {
+    await forkAt(200, 1000);
+    await on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
+    await play(on, 20 * SECOND);
+    show(CompareDialog, { a: 1, b: 2 });
+    await settled();
+    const { textContent } = one('[role="dialog"]');
+    expect(textContent).toMatch(/\d+ events in common/);
+    expect(textContent).toContain('the network is partitioned: n1 and n2 | n3 and n4 | n5');
+    expect(textContent).toContain('prepare');
+    const rows = [...document.querySelectorAll('table[aria-label]:not(.facts, .messages) tbody tr')];
+    expect(rows.length).toBeGreaterThan(0);
+    expect(rows.some((row) => row.classList.contains('differs'))).toBe(true);
+  });
+
+  it('Undo reverts a command and reports it in a toast', async () => {
+    await on.run.command({ type: 'crash', node: 2 });
+    await settled();
+    useActions().perform('undo');
+    await settled();
+    expect(on.run.world!.nodes.get(2)!.up).toBe(true);
+    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: crash of n2');
+    expect(on.run.session!.branch).toBe(2);
+  });
+
+  it('Redo waits for an Undo that has not finished, and Undo for a Redo', SLOW, async () => {
+    await on.run.command({ type: 'crash', node: 2 });
+    await settled();
+    on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
+    const { perform, bind } = useActions();
+    for (const action of ['undo', 'redo']) perform(action);
+    await settled();
+    expect([on.run.world!.nodes.get(2)!.up, on.ui.toasts.at(-1)!.title]).toEqual([false, 'Redone: crash of n2']);
+    expect(bind('redo').blocked).toBe('There is nothing to redo.');
+    perform('undo');
+    await settled();
+    for (const action of ['redo', 'undo']) perform(action);
+    await settled();
+    expect([on.run.world!.nodes.get(2)!.up, on.ui.toasts.at(-1)!.title]).toEqual([true, 'Undone: crash of n2']);
+  });
+
+  it('Undo and Redo act although their labels have not arrived yet', SLOW, async () => {
+    await on.run.command({ type: 'crash', node: 2 });
+    await settled();
+    for (const action of ['undo', 'redo']) {
+      on.bridge.emit('undoLabels', { undo: '', redo: '' });
+      useActions().perform(action);
+      await settled();
+      expect(on.run.world!.nodes.get(2)!.up, action).toBe(action === 'undo');
+    }
+  });
+
+  it('Undo and Redo name their target, or the reason why they are blocked', async () => {
+    on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
+    await settled();
+    const { bind } = useActions();
+    expect(bind('undo')).toMatchObject({ title: 'Undo crash of n2', blocked: null });
+    expect(bind('redo')).toMatchObject({ title: 'Redo', blocked: 'There is nothing to redo.' });
+  });
+
+  it('Undo reports when there is nothing to undo', async () => {
+    useActions().perform('undo');
+    await settled();
+    expect(on.ui.toasts.at(-1)!.title).toBe('There is nothing to undo.');
+  });
+});
+
+describe('the branch tree', () => {
+  const branch = (id: number, parent: number | null, seq = 0) => ({
+    id,
+    name: `b${id}`,
+    parent,
+    forkedAt: parent === null ? null : { seq, at: seq },
+    seq: 100,
+    at: 100,
+    chosen: 0,
+    current: false,
+  });
+
+  it('lists parents before children and the latest fork first, so that no lines cross', () => {
+    const rows = treeRows([branch(1, null), branch(2, 1, 10), branch(3, 1, 50), branch(4, 2, 20)]);
+    expect(rows.map(({ branch: { id }, column, parentRow }) => [id, column, parentRow])).toEqual([
+      [1, 0, null],
+      [3, 1, 0],
+      [2, 1, 0],
+      [4, 2, 2],
+    ]);
+  });
+
+  it('shows a branch whose parent was deleted as a root', () => {
+    expect(treeRows([branch(2, 1, 10)]).map(({ column, parentRow }) => [column, parentRow])).toEqual([[0, null]]);
+  });
+});

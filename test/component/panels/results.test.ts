@@ -1,0 +1,323 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { ref } from 'vue';
+import { findableEntries } from '#renderer/actions/findable.ts';
+import LowerPanel from '#renderer/panels/lower/LowerPanel.vue';
+import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
+import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
+import { placeBands } from '#renderer/panels/timeline/bands.ts';
+import StageHeadline from '#renderer/stage/StageHeadline.vue';
+import { useFuture } from '#renderer/stores/future.ts';
+import { usePanes } from '#renderer/stores/panes.ts';
+import { usePeriods } from '#renderer/stores/periods.ts';
+import { protocols } from '#protocols/kits.ts';
+import { estimateText } from '#cluster/results/latencies.ts';
+import { inProcess } from '#test/released/in-process.ts';
+import { runOf } from '#test/support/scenarios.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
+import { opened } from '../support/headline.ts';
+import { advanceClock, clear, flushThrottled, one, play, scene, settled, show } from '../support/mounting.ts';
+import { unfoldStory } from '../support/unfold-story.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+const SPLIT = '{ at: 1 s, type: partition, groups: [[n1, n2], [n3, n4, n5]] }';
+const MINORITY = `{ synod: 1, title: Minority, protocol: paxos, nodes: 5, seed: 7, network: { latency: 500 ms }, commands: [
+  ${SPLIT},
+  { at: 2 s, type: propose, node: n1, value: red, slot: 1 },
+  { at: 20 s, type: propose, node: n3, value: blue, slot: 1 },
+  { at: 30 s, type: partition, groups: [[n1, n2, n3, n4, n5]] } ] }`;
+const ACTS = ['All five together', 'n1 n2 | n3 n4 n5', 'Healed'];
+
+async function played(scenario: string, seconds: number) {
+  const on = await scene();
+  on.run.begin(await on.bridge.service.begin({ title: 'Test', header: runOf(scenario).header, paused: true }));
+  await settled();
+  await play(on, seconds * SECOND);
+  return on;
+}
+
+const texts = (selector: string, root: ParentNode = document): string[] =>
+  [...root.querySelectorAll(selector)].map(({ textContent }) => textContent.trim());
+
+function rows(): Record<string, string>[] {
+  const titles = texts('thead th').slice(2);
+  return [...document.querySelectorAll('tbody tr')].map((row) =>
+    Object.fromEntries(texts('td', row).map((text, i) => [titles[i], text])),
+  );
+}
+
+describe('Results', () => {
+  for (const { name, leaders } of protocols)
+    it(`has the figures that synod run --json prints, in ${name}`, slowUnless(name === 'paxos'), async () => {
+      const scenario = `{ synod: 1, title: Test, protocol: ${name}, nodes: 5, seed: 7, until: 40 s,
+        ${leaders ? '' : 'client: { enabled: true },'} commands: [
+        { at: 9 s, type: partition, groups: [[n1, n2], [n3, n4, n5]] },
+        { at: 20 s, type: crash, node: n3 },
+        { at: 27 s, type: partition, groups: [[n1, n2, n3, n4, n5]] } ] }`;
+      const on = await played(scenario, 0);
+      show(ResultsPanel, { shown: true });
+      for (let step = 0; step < 8; step++) await play(on, 5 * SECOND);
+      const file = join(on.bridge.folder, 'test.yaml');
+      writeFileSync(file, scenario);
+      const { periods } = JSON.parse((await inProcess('run', file)).output.trim().split('\n').at(-1)!);
+      const time = ({ latency, answered, aborts }, figure: string) =>
+        aborts > 0 && answered === 0 ? 'no commit' : latency ? estimateText(latency[figure]) : '–';
+      expect(periods).toHaveLength(4);
+      expect(texts('.act')).toEqual(periods.map(({ act }) => act));
+      expect(
+        rows().map((row) => [
+          ...[row.Asked, row.Answered, row.Waiting, row.Failed ?? '0', row.Ballots ?? row.Elections ?? row.Aborts].map(
+            (cell) => parseInt(cell!),
+          ),
+          row['Time to answer'],
+          row.Worst,
+        ]),
+      ).toEqual(
+        periods
+          .flatMap(({ islands }) => islands)
+          .map((row) => [
+            row.asked,
+            row.answered,
+            row.waiting,
+            row.failed,
+            row.ballots ?? row.aborts,
+            time(row, 'median'),
+            time(row, 'worst'),
+          ]),
+      );
+    });
+
+  it('counts the minority’s waiting request, copies the table, and goes to a clicked period', async () => {
+    const on = await played(MINORITY, 40);
+    show(ResultsPanel, { shown: true });
+    await settled();
+    expect(rows().slice(1, 3)).toMatchObject([
+      { Island: 'n3 n4 n5', Asked: '1', Answered: '1', 'Time to answer': '2 s' },
+      { Island: 'n1 n2', Asked: '1', Waiting: '1', 'Time to answer': 'over 28 s' },
+    ]);
+    for (const [title, part] of [
+      ['spreadsheet', '1\t30\tn1 n2 | n3 n4 n5\tn1 n2\t'],
+      ['report', '| n1 n2 | 1 | 0 | 1 | over 28 s |'],
+    ]) {
+      await findableEntries()
+        .find((entry) => entry.title.includes(title!))!
+        .perform();
+      expect(on.bridge.copied).toEqual({ text: expect.stringContaining(part!) });
+    }
+    one('td', 'n1 n2').click();
+    await flushThrottled();
+    expect(on.run.world!.groups).toHaveLength(2);
+    expect(texts('.act')).toEqual(ACTS.slice(0, 2));
+    expect(rows()[1]).toMatchObject({ Answered: '1' });
+  });
+
+  it('follows a branch and an undo', async () => {
+    const on = await played(MINORITY, 40);
+    show(ResultsPanel, { shown: true });
+    await on.timeline.seekTime(10 * SECOND);
+    await flushThrottled();
+    await Promise.all([on.run.command({ type: 'crash', node: 5, point: 'now' }), flushThrottled()]);
+    await play(on, SECOND);
+    expect(texts('.act')).toEqual([...ACTS.slice(0, 2), 'n5 crashed']);
+    await on.branches.undo();
+    await flushThrottled();
+    expect(texts('.act').slice(0, 2)).toEqual(ACTS.slice(0, 2));
+    expect(texts('.act')).not.toContain('n5 crashed');
+  });
+
+  it('fetches only the current period, and nothing while the run is paused', async () => {
+    const on = await played(MINORITY, 35);
+    show(ResultsPanel, { shown: true });
+    await flushThrottled();
+    on.bridge.requests.length = 0;
+    await play(on, SECOND);
+    await advanceClock(10_000);
+    expect(on.bridge.requests).toMatchObject([{ channel: 'timeline:periods', argument: { skip: 2 } }]);
+  });
+
+  it('shows steps and no times By hand', async () => {
+    await play(await opened('trace-erased-disk'), 1);
+    const panel = show(ResultsPanel, { shown: true });
+    await flushThrottled();
+    expect(texts('.from').at(-1)).toMatch(/^step \d+$/);
+    expect(panel.text()).not.toMatch(/time|\d m?s\b|\d:\d/i);
+  });
+
+  it('opens in a layout that was saved with Service', async () => {
+    await scene();
+    localStorage.setItem('synod.lower-view', '"service"');
+    const panel = show({
+      setup() {
+        const { lowerTab } = usePanes(ref(false), () => {});
+        return () => lowerTab.value;
+      },
+    });
+    expect(panel.text()).toBe('results');
+  });
+});
+
+it('Results and the story offer the periods before the latest hundred', SLOW, async () => {
+  const on = await played(MINORITY, 0.5);
+  for (let i = 1; i <= 102; i++)
+    on.bridge.cluster.command({ type: 'network', settings: { loss: { probability: i % 2 } } });
+  await play(on, 1);
+  for (const panel of [show(ResultsPanel, { shown: true }), show(StoryPanel)]) {
+    await settled();
+    await panel
+      .findAll('button')
+      .find((button) => button.text() === 'Show 3 earlier periods')!
+      .trigger('click');
+    expect(panel.findAll('.act')).toHaveLength(103);
+  }
+});
+
+it('an open question hides Results and the story’s verdicts, but not what was done', async () => {
+  const on = await played(MINORITY, 40);
+  on.ui.showBelow('results');
+  useFuture().askWhile(() => true);
+  for (const panel of [LowerPanel, StoryPanel]) show(panel);
+  await flushThrottled();
+  one('.story .act', ACTS[1]).click();
+  await settled();
+  expect(texts('.act')).toEqual(ACTS);
+  expect(one('.story').textContent).toContain('n3 wants blue');
+  expect(one('.story').textContent).not.toMatch(/chose|lost|quorum|caught/);
+});
+
+describe('the periods of the story', () => {
+  it('a minority’s retries are one sentence, until the period is unfolded', async () => {
+    await played(MINORITY, 29);
+    show(StoryPanel);
+    await flushThrottled();
+    expect(one('.current .sentences').textContent).toMatch(/n1 tried \d+ ballots.* at most 2 of the 3 promises/);
+    expect(texts('.title').join()).not.toContain('n1 prepares');
+    one('.current .act').click();
+    await settled();
+    expect(texts('.title').join()).toMatch(/n1 prepares \d+ ballots/);
+  });
+
+  it('a bridge in two-phase commit is not told as a lack of servers', async () => {
+    const cuts = '[{ from: n1, to: n3 }, { from: n3, to: n1 }]';
+    await played(
+      `{ synod: 1, title: Bridge, protocol: twophase, nodes: 3, commands: [{ at: 1 s, type: cut, links: ${cuts} }] }`,
+      2,
+    );
+    show(StoryPanel);
+    await flushThrottled();
+    expect(one('.current .sentences').textContent).toContain(
+      'The cluster has no coordinator that reaches every server.',
+    );
+  });
+
+  it('a split without any quorum is summed up once it is over, and told by island when unfolded', async () => {
+    await played(MINORITY.replace('[n3, n4, n5]', '[n3, n4], [n5]'), 31);
+    show(StoryPanel);
+    await flushThrottled();
+    const sentences = () => texts('.chapter:nth-child(2) .sentences p');
+    const brief = sentences();
+    await unfoldStory();
+    const [first, second] = sentences()
+      .flatMap((text) => /tried (\d+)/.exec(text)?.[1] ?? [])
+      .map(Number);
+    expect(brief).toEqual([
+      'No island had a quorum.',
+      `${first! + second!} ballots chose nothing.`,
+      '2 requests were still waiting.',
+    ]);
+  });
+
+  it(
+    'a reopened run of an hour has every heading, and unfolds events that the window does not hold',
+    SLOW,
+    async () => {
+      const on = await played(MINORITY, 40);
+      // With little gossip, a quiet hour is cheap. The client then pushes its start out of the window's events.
+      await on.run.command({ type: 'configure', config: { learnEvery: 60 * SECOND } });
+      await play(on, 3300 * SECOND);
+      await on.run.command({ type: 'client', settings: { enabled: true } });
+      await play(on, 300 * SECOND);
+      await on.files.save(false);
+      await on.run.newRun({ protocol: 'paxos', nodes: 3, seed: 1 });
+      await on.files.open();
+      await play(on, 0);
+      show(StoryPanel);
+      await flushThrottled();
+      expect(on.run.world!.at).toBeGreaterThan(3600 * SECOND);
+      expect(on.run.rows.at(on.run.rows.start)!.event.at).toBeGreaterThan(40 * SECOND);
+      expect(texts('.act').slice(0, 3)).toEqual(ACTS);
+      one('.act', ACTS[1]).click();
+      await flushThrottled();
+      expect(texts('.chapter:nth-child(2) .title')).toEqual(expect.arrayContaining(['n1 wants red', 'Blue is chosen']));
+    },
+  );
+});
+
+describe('the headline after a heal', () => {
+  it('tells who catches up, what must be adopted and what lost, and then moves on', SLOW, async () => {
+    const on = await played(MINORITY.replace('seed: 7,', 'seed: 7, config: { learnEvery: 20 s },'), 30);
+    show(StageHeadline, { slotNumber: 1 });
+    const told: string[] = [];
+    for (let step = 0; step < 50; step++) told.push((await play(on, SECOND / 2), texts('.headline p').join(' / ')));
+    expect(told.join('\n')).toMatch(
+      /n1 and n2 are behind.*n1 must propose blue, not red\..*n1 and n2 caught up on 1 value in [\d.]+ s\. \/ Red lost to blue\./s,
+    );
+    expect(told.at(-1)).not.toContain('caught up');
+  });
+
+  for (const [protocol, leader] of [
+    ['raft', 1],
+    ['multipaxos', 1],
+    ['zab', 3],
+  ] as const)
+    it(
+      `tells, as the story does, which write a leader of ${protocol} lost`,
+      slowUnless(protocol === 'zab'),
+      async () => {
+        const rest = [1, 2, 3].filter((node) => node !== leader);
+        const campaign = protocol === 'zab' ? '' : '{ at: 0 s, type: request, node: n1, request: { type: campaign } },';
+        const scenario = `{ synod: 1, title: T, protocol: ${protocol}, nodes: 3, clients: 2, seed: 3, commands: [${campaign}
+        { at: 15 s, type: partition, groups: [[${leader}, c1], [${rest}, c2]] },
+        { at: 15 s, type: request, node: c1, request: { type: operate, operation: put x = red, server: ${leader} } },
+        { at: 40 s, type: partition, groups: [[n1, n2, n3, c1, c2]] } ] }`;
+        const on = await played(scenario, 40);
+        show(StageHeadline, { slotNumber: 1 });
+        show(StoryPanel);
+        const told: string[] = [];
+        for (let step = 0; step < 6; step++) told.push((await play(on, 2 * SECOND), one('.headline').textContent));
+        const loss = new RegExp(`n${leader} (overwrote|removed|dropped) \\d un[^.]*“put x = red”`);
+        expect(told.join()).toMatch(loss);
+        expect(one('.current .sentences').textContent).toMatch(loss);
+        await unfoldStory();
+        expect(texts('.title').join()).toMatch(new RegExp(`n${leader} (overwrote|removed|dropped) `));
+      },
+    );
+
+  it('stays long enough to be read, even if a fast run has left the recovery behind', async () => {
+    const on = await played(MINORITY, 29);
+    show(StageHeadline, { slotNumber: 1 });
+    await on.run.setPlayback({ playing: true });
+    await play(on, 30 * SECOND);
+    await advanceClock(5000);
+    expect(one('.headline').textContent).toMatch(/n1 and n2 caught up.*Red lost to blue/);
+    await advanceClock(3000);
+    expect(one('.headline').textContent).not.toContain('caught up');
+  });
+});
+
+it('the timeline has a band for each act, and does not name those that are still to come', async () => {
+  const { timeline } = await played(MINORITY, 40);
+  await timeline.seekTime(10 * SECOND);
+  await flushThrottled();
+  const periods = usePeriods();
+  await settled();
+  const { total } = timeline;
+  const labels = (position: number, isVeiled = false) =>
+    placeBands(periods.all, { total, position, isVeiled, width: 800, size: 12 }).map(({ label }) => label);
+  expect(labels(total)).toEqual(ACTS.slice(1));
+  expect(labels(timeline.position)).toEqual([ACTS[1], '']);
+  expect(labels(timeline.position, true)).toEqual([ACTS[1]]);
+});

@@ -1,0 +1,160 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
+import ProposeDialog from '#renderer/dialogs/ProposeDialog.vue';
+import ProposeField from '#renderer/panels/quick/ProposeField.vue';
+import { useOwnValue } from '#renderer/stores/own-value.ts';
+import { clear, one, play, scene, settled, show, type TestScene } from '../support/mounting.ts';
+
+const SECOND = 1_000_000;
+const SPLIT = [
+  [1, 4, 5],
+  [2, 3],
+];
+const WHOLE = [[1, 2, 3, 4, 5]];
+
+afterEach(clear);
+
+async function type(selector: string, text: string): Promise<void> {
+  const field = one<HTMLInputElement>(selector);
+  field.value = text;
+  field.dispatchEvent(new Event('input'));
+  await settled();
+}
+
+async function submit(selector: string): Promise<void> {
+  one(selector).dispatchEvent(new Event('submit'));
+  await settled();
+}
+
+async function propose(on: TestScene, node: number | null, value: string, us = 1000): Promise<void> {
+  on.selection.selectNode(node);
+  await type('.propose input', value);
+  await submit('.propose');
+  await play(on, us);
+}
+
+async function click(on: TestScene, text: string, us: number): Promise<void> {
+  one('button', text).click();
+  await settled();
+  await play(on, us);
+}
+
+async function emptyRun(): Promise<TestScene> {
+  const on = await scene({ seed: 7 });
+  await on.run.command({ type: 'client', settings: { enabled: false } });
+  await play(on, SECOND);
+  show(ProposeField);
+  return on;
+}
+
+const chosen = ({ run }: TestScene) => [...run.world!.chosen.values()].map(({ slot, value }) => `${slot} ${value}`);
+const endings = () => [...document.querySelectorAll('[role="status"]')].map((line) => line.textContent);
+const proposals = ({ bridge }: TestScene) => bridge.commands.flatMap((one) => (one.type === 'propose' ? one : []));
+
+describe('rival values', () => {
+  it('a value on each side of a partition has one winner, and the loser can be proposed again', async () => {
+    const on = await emptyRun();
+    await on.run.command({ type: 'partition', groups: SPLIT });
+    await propose(on, 5, 'blue', 4 * SECOND);
+    await propose(on, 2, 'red', 2 * SECOND);
+    await on.run.command({ type: 'partition', groups: WHOLE });
+    await play(on, 15 * SECOND);
+    expect(chosen(on)).toEqual(['1 blue']);
+    expect(endings()).toEqual(['Blue is chosen in instance 1', 'Red lost instance 1 to blue']);
+    expect(useOwnValue().current!.reason).toBe('That was chosen before n2 was asked.');
+    await click(on, 'Propose again', 5 * SECOND);
+    expect(chosen(on)).toEqual(['1 blue', '2 red']);
+    expect(endings()).toEqual(['Red is chosen in instance 2']);
+  });
+
+  it('proposals stay in one instance until the user asks for the next', async () => {
+    const on = await emptyRun();
+    await propose(on, 1, 'red', 5 * SECOND);
+    await propose(on, 1, 'blue', 5 * SECOND);
+    expect(chosen(on)).toEqual(['1 red']);
+    await click(on, 'Next instance', 1000);
+    await propose(on, 1, 'green');
+    await propose(on, 2, 'gold');
+    expect(proposals(on).map(({ slot }) => slot)).toEqual([1, 1, 2, 2]);
+  });
+
+  it('a second value goes to a free proposer, on the island of the selected one', async () => {
+    const on = await emptyRun();
+    await on.run.command({ type: 'partition', groups: SPLIT });
+    for (const [node, value] of [
+      [2, 'a'],
+      [2, 'b'],
+      [null, 'c'],
+      [null, 'd'],
+    ] as const)
+      await propose(on, node, value);
+    expect(proposals(on).map(({ node, slot }) => `n${node} ${slot}`)).toEqual(['n2 1', 'n3 1', 'n1 1', 'n4 1']);
+  });
+
+  it('a value that waits says for what', async () => {
+    const on = await emptyRun();
+    await on.run.command({ type: 'partition', groups: SPLIT });
+    await propose(on, 2, 'red', 1.6 * SECOND);
+    expect(useOwnValue().current!.reason).toBe('n2 has 2 of 3 promises, and is cut off from n1, n4 and n5.');
+    await on.run.command({ type: 'crash', node: 2, point: 'now' });
+    await play(on, 1000);
+    expect(endings()).toEqual(['Red is not chosen: n2 crashed']);
+    await click(on, 'Propose again', 5 * SECOND);
+    expect(chosen(on)).toEqual(['1 red']);
+  });
+
+  it('beside the built-in client, a cut-off node proposes in the first instance that it does not know', async () => {
+    const on = await scene({ seed: 7, us: 12 * SECOND });
+    show(ProposeField);
+    await on.run.command({ type: 'client', settings: { proposers: [1] } });
+    await on.run.command({ type: 'partition', groups: SPLIT });
+    await play(on, 20 * SECOND);
+    const known = [...on.run.world!.chosen.values()].filter(({ knownTo }) => knownTo.has(2)).length;
+    expect(chosen(on).length).toBeGreaterThan(known + 1);
+    await propose(on, 2, 'red');
+    expect(proposals(on).at(-1)).toMatchObject({ node: 2, slot: known + 1 });
+    expect(useOwnValue().current!.fate).toBe('lost');
+  });
+
+  it('beside the built-in client, a second value competes with one that is still open', async () => {
+    const on = await scene({ seed: 7 });
+    show(ProposeField);
+    await on.run.command({ type: 'partition', groups: SPLIT });
+    await play(on, 1000);
+    await propose(on, 2, 'red', 20 * SECOND);
+    expect(chosen(on).length).toBeGreaterThan(1);
+    await propose(on, 5, 'blue', 5 * SECOND);
+    expect(endings()).toEqual(['Red lost instance 1 to blue', 'Blue is chosen in instance 1']);
+  });
+
+  it('the Propose dialog takes another instance, and says what is wrong with one', async () => {
+    const on = await emptyRun();
+    await propose(on, 1, 'red');
+    show(ProposeDialog, { node: 1 });
+    await settled();
+    expect(one('[role="alert"]').textContent).toContain('n1 is already proposing red in instance 1.');
+    await type('#propose-slot', '1.5');
+    await submit('#propose');
+    expect(one('[role="alert"]').textContent).toContain('whole number');
+    await type('#propose-slot', '4');
+    await submit('#propose');
+    expect(proposals(on).map(({ slot }) => slot)).toEqual([1, 4]);
+  });
+
+  it('One decision starts a run without the built-in client', async () => {
+    const on = await scene();
+    show(NewRunDialog);
+    await settled();
+    document.getElementById(one<HTMLLabelElement>('label', 'One decision').htmlFor)!.click();
+    await submit('#new-run');
+    await expect.poll(() => on.run.session!.header.client.enabled).toBe(false);
+  });
+
+  it('each transaction of two-phase commit gets its own slot', async () => {
+    const on = await scene({ protocol: 'twophase' });
+    show(ProposeField);
+    await play(on, 1000);
+    await propose(on, null, 'red');
+    expect(proposals(on)).toEqual([{ type: 'propose', node: 1, value: 'red', priority: true }]);
+  });
+});

@@ -1,0 +1,206 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { defineComponent } from 'vue';
+import { SLOW } from '#test/support/tiers.ts';
+import { useKeyboard } from '#renderer/actions/keyboard.ts';
+import ViolationCard from '#renderer/panels/checks/ViolationCard.vue';
+import ServerRows from '#renderer/panels/rows/ServerRows.vue';
+import ProtocolPanel from '#renderer/panels/settings/ProtocolPanel.vue';
+import NextStep from '#renderer/panels/steps/NextStep.vue';
+import StageNote from '#renderer/stage/StageNote.vue';
+import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useLecture } from '#renderer/stores/lecture.ts';
+import { advanceClock, one, play, settled, show, type TestScene } from '../../support/mounting.ts';
+import { clearStage, stage, stubStageLayout } from '../../stage/stage-scene.ts';
+
+beforeEach(stubStageLayout);
+afterEach(clearStage);
+
+const TRACE = `synod: 1
+title: Lecture
+protocol: paxos
+names: [A, B, C, P1, P2]
+acceptors: [A, B, C]
+trace:
+  - P1 prepares 1 for red with A, B
+  - P1 sends accept to A
+  - P2 prepares 2 for blue with A, B
+  - P2 sends accept to A
+`;
+const QUESTION = 'notes: [{ step: 3, text: Which value, answers: [red, blue] }]';
+
+async function open(more = '', trace = TRACE): Promise<TestScene> {
+  const on = await stage(0, { nodes: 3 });
+  show(StageNote);
+  show(defineComponent(() => (useKeyboard(), () => null)));
+  on.bridge.picked = 'lecture.yaml';
+  writeFileSync(join(on.bridge.folder, on.bridge.picked), trace + more);
+  await on.files.open();
+  await settled();
+  await play(on, 1);
+  return on;
+}
+
+async function press(...keys: string[]): Promise<void> {
+  for (const key of keys) {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    await settled();
+  }
+}
+
+/** Returns the step that is shown in each second, until the walk stops. */
+async function walked(): Promise<number[]> {
+  const seen = [useByHand().count];
+  while (useLecture().isWalking && seen.length < 60) {
+    await advanceClock(1000);
+    seen.push(useByHand().count);
+  }
+  return seen;
+}
+
+const distinct = (steps: number[]) => [...new Set(steps)];
+const texts = (selector: string) => [...document.querySelectorAll(selector)].map((each) => each.textContent.trim());
+
+describe('Play', () => {
+  it('rests on each step, and stops at a question and at the end', async () => {
+    const on = await open(QUESTION);
+    await press('Home', ' ');
+    expect([distinct(await walked()), on.run.withholds]).toEqual([[1, 2, 3], true]);
+    await press(' ');
+    expect([distinct(await walked()), on.run.playing, useByHand().active]).toEqual([[3, 4], false, true]);
+  });
+
+  it('starts again at the end, follows the speed, and pauses', SLOW, async () => {
+    await open();
+    await press(' ');
+    const slow = await walked();
+    expect(distinct(slow)).toEqual([0, 1, 2, 3, 4]);
+    await press(']', ' ');
+    expect((await walked()).length).toBeLessThan(0.7 * slow.length);
+    await press('Home', ' ', ' ');
+    await advanceClock(20_000);
+    expect(useByHand().count).toBe(1);
+  });
+
+  it('lets a trace with an until run after its last step', SLOW, async () => {
+    const on = await open('until: 8 s');
+    await press('ArrowLeft', 'ArrowLeft', ' ');
+    expect([useByHand().count, on.run.playing]).toEqual([4, false]);
+    await walked();
+    expect([useByHand().active, on.run.playing]).toEqual([false, true]);
+  });
+
+  it('continues in time after the steps, and walks again where more follow', SLOW, async () => {
+    const on = await open();
+    await useByHand().leave();
+    await play(on, 1_000_000);
+    await useByHand().enter();
+    for (const node of [1, 2]) {
+      await settled();
+      await useByHand().take({ type: 'crash', nodes: [node] });
+    }
+    await settled();
+    await press('Home', ' ');
+    const seen = new Set<number | string>();
+    for (let i = 0; i < 100 && on.timeline.isPast; i++) {
+      await advanceClock(400);
+      seen.add(useByHand().active ? useByHand().count : 'time');
+    }
+    expect([...seen].join()).toMatch(/^1,2,3,4,time,5/);
+    expect([on.timeline.isPast, on.run.playing]).toEqual([false, false]);
+  });
+});
+
+describe('Present', () => {
+  it('shows the step, withholds the outcome for a question, and adds no step at the end', async () => {
+    await open(QUESTION);
+    await press('F5', 'End', 'PageUp');
+    expect(texts('.headline p')).toEqual(['P2 prepares 2 for blue with A, B', 'Step 3 of 4', 'What do you think?']);
+    expect(texts('.arrows text').join(' ')).toContain('promise 2.P2: red');
+    await press('PageDown');
+    expect(one('.headline').textContent).toMatch(/Step 3 of 4.*must send red/s);
+    await press('ArrowRight', 'ArrowRight', 'PageDown', '.');
+    expect(texts('.progress')).toEqual(['Step 4 of 4']);
+  });
+
+  it('shows every note of a step, its question first', SLOW, async () => {
+    await open('notes: [{ step: 3, text: Because }, { step: 3, text: Why, answers: [a, b] }]');
+    await press('F5', 'End');
+    const seen = [];
+    for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowRight']) {
+      await press(key);
+      seen.push(texts('.progress, .note .text').join());
+    }
+    expect(seen).toEqual(['Step 3 of 4,Why', 'Step 3 of 4,Because', 'Step 4 of 4']);
+  });
+
+  it.each([2, 4])('a detour from step %i returns to that step of the whole script', SLOW, async (step) => {
+    const on = await open(QUESTION);
+    await press('F5', 'End');
+    useByHand().show(step);
+    await settled();
+    for (const type of ['crash', 'restart'] as const) {
+      void useByHand().take({ type, nodes: [2] });
+      await settled();
+      await settled();
+      expect(on.run.withholds).toBe(false);
+    }
+    expect([texts('.progress'), on.branches.list.length]).toEqual([[`What if: step ${step + 2}`], 2]);
+    one('[data-action="back-to-script"]').click();
+    await settled();
+    await settled();
+    expect(texts('.progress, [data-action="back-to-script"]')).toEqual([`Step ${step} of 4`]);
+  });
+});
+
+it('a count lists its messages newest first, and folds those of outdated ranks', async () => {
+  await open();
+  one('[aria-label="5 waiting at C"]').click();
+  await settled();
+  expect(texts('.inbox .text')).toEqual(['accept 2.P2 red', 'prepare 2.P2']);
+  one('.inbox .fold', '2 outdated').click();
+  await settled();
+  one('[aria-label="Drop prepare 1.P1, from P1"]').click();
+  await settled();
+  expect([texts('.arrows text').join(' '), texts('[aria-label$="waiting at C"]')]).toEqual([
+    'lost: prepare 1.P1',
+    ['4 waiting'],
+  ]);
+});
+
+it('a later violation keeps its title in the past, and a presentation hides it until its step', SLOW, async () => {
+  const steps = ['B crashes', 'B restarts', 'P1 sends accept to A, B', 'P2 sends accept to B, C'];
+  const trace = TRACE.replace(/P1 sends.*/s, ['P2 prepares 2 for blue with B, C', ...steps].join('\n  - '));
+  const { ui, run } = await open('\nmutant: promises-lost-at-restart', trace);
+  await run.setPlayback({ playing: false });
+  await settled();
+  show(ViolationCard);
+  const card = () => texts('[aria-label="A rule is broken"]').join();
+  await press('ArrowLeft');
+  expect(card()).toMatch(/^Two values are chosen/);
+  ui.presenting = true;
+  await press('ArrowLeft');
+  expect(card()).toBe('');
+  await press('ArrowRight', 'ArrowRight');
+  expect(card()).toMatch(/^Two values are chosen/);
+});
+
+it('a node that only accepts can crash, but is offered no ballot', async () => {
+  await open();
+  show(NextStep);
+  expect(texts('.next button')).toContain('Prepare');
+  one('.next button', 'A').click();
+  await settled();
+  expect(texts('.next button').filter((text) => /Prepare|crashes/.test(text))).toEqual(['crashes']);
+});
+
+it('long names stay distinct beside a status, and a setting names its server', SLOW, async () => {
+  const head = 'synod: 1\ntitle: T\nprotocol: twophase\nnames: [Boss, Participant1, Participant2]\n';
+  await open('config: { refuses: 2 }\ntrace: [Participant2 crashes]', head);
+  show(ServerRows);
+  show(ProtocolPanel);
+  await settled();
+  expect(one('[role="grid"]').textContent).toMatch(/P2\s*down/);
+  expect(texts('[aria-label="Participant that votes no"]')).toEqual(['Participant1']);
+});

@@ -1,0 +1,216 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import LegendCard from '#renderer/stage/packets/LegendCard.vue';
+import {
+  packetCountsOf,
+  packetsPerValue,
+  perValueText,
+  packetsText,
+  purposeOf,
+} from '#renderer/stage/packets/counters.ts';
+import { TermMemory } from '#renderer/panels/timeline/terms.ts';
+import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
+import { TimeScale } from '#renderer/run/time-scale.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { readEvents } from '#cluster/events/packed-events.ts';
+import type { TimelineMark } from '#cluster/timeline.ts';
+import type { Term } from '#cluster/world/world.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { eventsOf } from '#test/support/past.ts';
+import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from '../../support/mounting.ts';
+import { SLOW } from '#test/support/tiers.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+/** Turns checkQuorum off, so that an isolated leader does not step down. */
+function busy(us: number): Promise<TestScene> {
+  return scene({
+    protocol: 'multipaxos',
+    seed: 3,
+    config: { checkQuorum: false, load: { sessions: 2, pause: 0 } },
+    us,
+  });
+}
+
+function sends(on: TestScene, wanted: (event: RunEvent) => boolean = () => true): number[] {
+  const counts = on.run.protocol.messages.map(() => 0);
+  for (const event of readEvents(eventsOf(on.bridge.cluster)))
+    if (event.type === 'send' && wanted(event)) counts[event.kind]!++;
+  return counts;
+}
+
+const term = (node: number, seq: number, from: number, until: number | null): Term => ({
+  node,
+  rank: { round: seq, node },
+  seq,
+  from,
+  until,
+});
+const leads = (node: number, seq: number, at: number): TimelineMark => ({ seq, at, node, kind: 'leader', text: '' });
+
+describe('leader terms', () => {
+  const face = faceOf({ name: 'multipaxos' });
+
+  it('leader terms share one lane, and use a second while two leaders overlap', () => {
+    const memory = new TermMemory();
+    memory.learn([term(1, 10, 100, 200), term(2, 30, 200, 500), term(3, 60, 400, null), term(2, 90, 600, null)]);
+    expect(memory.spans(face, []).map(({ text, lane }) => [text, lane])).toEqual([
+      ['n1 10.1', 0],
+      ['n2 30.2', 0],
+      ['n3 60.3', 1],
+      ['n2 90.2', 0],
+    ]);
+  });
+
+  it('leader terms are kept after the world drops them or shows an earlier moment', () => {
+    const memory = new TermMemory();
+    memory.learn([term(1, 10, 100, 200), term(2, 30, 200, 500)]);
+    memory.learn([term(2, 30, 200, null)]);
+    expect(memory.spans(face, []).map(({ node, until }) => [node, until])).toEqual([
+      [1, 200],
+      [2, 500],
+    ]);
+    expect(memory.learn([])).toBe(true);
+    memory.clear();
+    expect(memory.spans(face, [])).toEqual([]);
+  });
+
+  it('leader terms that the window missed are reconstructed from timeline marks', () => {
+    const memory = new TermMemory();
+    memory.learn([term(3, 90, 900, null)]);
+    const crash: TimelineMark = { seq: 20, at: 250, node: 1, kind: 'crash', text: '' };
+    const marks = [leads(1, 10, 100), crash, leads(2, 30, 300), leads(3, 90, 900)];
+    expect(memory.spans(face, marks).map(({ text, from, until }) => [text, from, until])).toEqual([
+      ['n1', 100, 250],
+      ['n2', 300, 900],
+      ['n3 90.3', 900, null],
+    ]);
+  });
+
+  it('the timeline describes leader terms, including that of an isolated leader', SLOW, async () => {
+    const on = await busy(30 * SECOND);
+    show(TimelineStrip);
+    await settled();
+    const told = () => one('.band .sr-only').textContent;
+    const first = on.run.world!.terms.at(-1)!;
+    expect(told()).toMatch(
+      new RegExp(`^Leaders: n${first.node} led in ballot ${first.rank.round}\\.${first.node} from 0:[\\d.]+ on$`),
+    );
+    const rest = on.run.nodes.filter((node) => node !== first.node);
+    await on.run.command({ type: 'partition', groups: [[first.node], [...rest, ...on.run.clients]] });
+    await play(on, 20 * SECOND);
+    const second = on.run.world!.terms.at(-1)!;
+    expect(second.node).not.toBe(first.node);
+    expect(told().match(/ on(;|$)/g)).toHaveLength(2);
+    await on.run.command({ type: 'crash', node: first.node });
+    await settled();
+    expect(told()).toMatch(/led in ballot \S+ from 0:[\d.]+ to 0:[\d.]+; n/);
+  });
+
+  it('the timeline has no band of terms in a protocol without leaders', async () => {
+    await scene({ us: 10 * SECOND });
+    show(TimelineStrip);
+    await settled();
+    expect(document.querySelector('.band')).toBeNull();
+  });
+
+  it('Next mark stops at leader terms', SLOW, async () => {
+    const on = await busy(30 * SECOND);
+    on.bridge.flushTimeline();
+    on.timeline.seek(0);
+    await settled();
+    const kinds = new Set<string>();
+    for (let mark = on.timeline.markAfter(); mark !== null; mark = on.timeline.markAfter()) {
+      kinds.add(mark.kind);
+      on.timeline.seek(mark.seq + 1);
+      await settled();
+      if (on.run.past === null) break;
+    }
+    expect(kinds).toContain('leader');
+  });
+});
+
+describe('the time scale', () => {
+  it('the time scale converts between event numbers and times in both directions', () => {
+    const scale = new TimeScale();
+    scale.add(10, 1000);
+    scale.add(30, 5000);
+    for (const seq of [0, 5, 10, 17, 30]) expect(scale.seqAt(scale.at(seq))).toBeCloseTo(seq);
+    expect(scale.seqAt(9999)).toBe(30);
+  });
+});
+
+describe('message counts', () => {
+  it('messages are counted by kind and purpose, in total and for the current term', SLOW, async () => {
+    const on = await busy(60 * SECOND);
+    const counters = packetCountsOf(on.run.world!, on.run.protocol);
+    const kinds = counters.purposes.flatMap((one) => one.kinds);
+    const all = sends(on);
+    const recent = sends(on, ({ seq }) => seq >= counters.term!.seq);
+    on.run.protocol.messages.forEach((kind, index) => {
+      const found = kinds.find((one) => one.kind === kind)!;
+      expect([found.total, found.recent], kind.name).toEqual([all[index], recent[index]]);
+    });
+    expect(counters.purposes.map(({ purpose }) => purpose)).toEqual(['agreement', 'clients', 'rest']);
+    for (const { total, kinds } of counters.purposes)
+      expect(total).toBe(kinds.reduce((sum, one) => sum + one.total, 0));
+    const clients = on.run.protocol.messages.filter((kind) => purposeOf(kind) === 'clients').map(({ name }) => name);
+    expect(clients).toEqual(['request', 'response', 'redirect']);
+  });
+
+  it('a stable leader needs one round trip per follower and slot, and no phase 1', SLOW, async () => {
+    const on = await busy(300 * SECOND);
+    const counters = packetCountsOf(on.run.world!, on.run.protocol);
+    expect(counters.recentlyChosen).toBeGreaterThan(500);
+    expect(packetsPerValue(counters, 'phase1')).toBeLessThan(0.05);
+    // One round trip to each of four followers; a few are still in flight.
+    expect(packetsPerValue(counters, 'phase2')).toBeCloseTo(8, 0);
+  });
+
+  it('message counts appear in the legend', SLOW, async () => {
+    const on = await busy(60 * SECOND);
+    show(LegendCard);
+    await advanceClock(250);
+    const counters = packetCountsOf(on.run.world!, on.run.protocol);
+    const agreement = counters.purposes[0]!;
+    expect(one('.cost').textContent).toBe(`${perValueText(agreement.each)} messages per slot`);
+    const row = [...document.querySelectorAll('tbody tr')].find(
+      (each) => each.querySelector('.name')?.textContent === 'accept',
+    )!;
+    const accept = agreement.kinds.find(({ kind }) => kind.name === 'accept')!;
+    const cells = [...row.querySelectorAll('td')].map((cell) => cell.textContent);
+    expect(cells).toEqual([packetsText(accept.total), packetsText(accept.recent), perValueText(accept.each)]);
+  });
+
+  it('during a question, the legend counts messages but no decisions', SLOW, async () => {
+    const on = await scene({ us: 12 * SECOND });
+    Object.defineProperty(on.run, 'withholds', { value: true });
+    show(LegendCard);
+    await advanceClock(250);
+    expect([one('thead').textContent, document.querySelector('.costs')]).toEqual(['MessagesTotal', null]);
+  });
+
+  it('single-decree Paxos counts phase-1 messages for every instance', SLOW, async () => {
+    const on = await scene({ us: 60 * SECOND });
+    show(LegendCard);
+    await advanceClock(250);
+    const counters = packetCountsOf(on.run.world!, on.run.protocol);
+    expect(counters.term).toBeNull();
+    expect(packetsPerValue(counters, 'phase1')).toBeGreaterThan(4);
+    expect(document.querySelectorAll('thead th')).toHaveLength(3);
+    expect(document.body.textContent).toContain('Each instance starts with phase 1');
+  });
+
+  it.each([
+    [null, '–'],
+    [0, '0.00'],
+    [9.996, '10.00'],
+    [25.31, '25.3'],
+  ])('a message count of %s per slot is formatted as %s', (each, text) => expect(perValueText(each)).toBe(text));
+
+  it('large message counts are abbreviated', () => {
+    expect(packetsText(12_345)).toBe('12,345');
+    expect(packetsText(1_234_567)).toBe('1.23 M');
+  });
+});

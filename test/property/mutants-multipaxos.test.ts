@@ -1,4 +1,0 @@
-// @module-tag slow
-import { testMutants } from '../support/mutant-tests.ts';
-
-testMutants('multipaxos');

@@ -1,0 +1,4 @@
+// @module-tag slow
+import { testMutants } from '#test/support/mutant-tests.ts';
+
+testMutants('multipaxos');

@@ -1,0 +1,70 @@
+import { periodStory } from '#cluster/results/period-story.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { recoveryOf } from '#view/model/recovery.ts';
+import { situationOf } from '#view/model/situation.ts';
+import type { AuditScene } from './scene.ts';
+import { checkStatement, chosenIn } from './truth.ts';
+
+const serversIn = (text: string): number[] =>
+  [...text.replaceAll(/“.*?”/g, '').matchAll(/\bn(\d+)\b/g)].map(([, id]) => Number(id));
+
+/** Checks that a duel, and each sentence about the current period, names the servers of one island only. */
+export function checkOneIsland(scene: AuditScene, period: Period): void {
+  const { groups } = scene.cluster.scheduler.router;
+  const duels = [...situationOf(scene.world).truths].filter((text) => text.includes('overtaking'));
+  for (const text of [...periodStory(period, scene.protocol, true), ...duels]) {
+    const touched = groups.filter((group) => serversIn(text).some((node) => group.includes(node)));
+    scene.recordClaim('story: one island', touched.length <= 1, { text, groups });
+  }
+}
+
+/** Counts the decided slots that the server has not learned since it got its disk. */
+function decisionsLacked({ ledger }: AuditScene, node: number): number {
+  const own = ledger.events.filter((event) => event.node === node);
+  const since = own.slice(own.findLastIndex(({ type, disk }) => type === 'start' && ['new', 'erased'].includes(disk)));
+  const knows = (slot: number): boolean =>
+    since.some((one) =>
+      one.type === 'apply' ? one.to >= slot : ['chosen', 'decided'].includes(one.type) && one.slot === slot,
+    );
+  const slots = [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings].map(({ slot }) => slot);
+  return [...new Set(slots)].filter((slot) => !knows(slot)).length;
+}
+
+/** Checks by how many decisions a server is said to lag. */
+export function checkLags(scene: AuditScene, period: Period): void {
+  for (const { node, count } of period.islands.flatMap(({ behind }) => behind)) {
+    const lacked = decisionsLacked(scene, node);
+    scene.recordClaim('story: behind', count === lacked, { node, count, lacked });
+  }
+}
+
+/** Checks the headline after a heal against the events. */
+export function checkRecovery(scene: AuditScene, period: Period): void {
+  const recovery = recoveryOf(scene.world, period);
+  if (recovery === null || !scene.isSound) return;
+  const { events } = scene.ledger;
+  for (const forced of recovery.forced) checkStatement(scene, 'recovery', forced);
+  const hasLearned = (node: number): boolean =>
+    events
+      .slice(period.seq)
+      .some((event) => event.node === node && ['chosen', 'decided', 'apply'].includes(event.type));
+  if (recovery.lead.includes('caught up'))
+    scene.recordClaim('recovery: caught up', serversIn(recovery.lead).every(hasLearned), recovery);
+  if (recovery.lead.includes('behind'))
+    scene.recordClaim(
+      'recovery: behind',
+      serversIn(recovery.lead).every((node) => decisionsLacked(scene, node) > 0),
+      recovery,
+    );
+  const proposals = events.filter(({ type }) => type === 'request').map(({ body }) => JSON.parse(body));
+  for (const [, loser, winner] of recovery.details.join(' ').matchAll(/(\w+)”? lost to “?(?!others)(\w+)/g)) {
+    const slots = proposals
+      .filter(({ value }) => value?.toLowerCase().endsWith(loser!.toLowerCase()))
+      .map((one) => one.slot ?? one.instance);
+    scene.recordClaim(
+      'recovery: lost',
+      slots.some((slot) => chosenIn(scene, slot)[0]?.startsWith(winner!)),
+      recovery,
+    );
+  }
+}

@@ -1,0 +1,69 @@
+/** Checks that *Why?* offers remedies exactly when they are needed and would do, and that it leaves out no follower. */
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import type { Explanation, Remedy } from '#view/model/why/reason.ts';
+import { configurationsOf, quorumTests } from './islands.ts';
+import { nodesOf } from './ledger.ts';
+import type { AuditScene } from './scene.ts';
+
+/** The servers with which a node can exchange packets after the remedies. */
+function reachedAfter(scene: AuditScene, from: NodeId, remedies: readonly Remedy[]): NodeId[] {
+  const { ledger } = scene;
+  const has = (action: string, node: NodeId | null = null) =>
+    remedies.some((one) => one.action === action && one.node === node);
+  const isOpen = (a: NodeId, b: NodeId) =>
+    a === b || (!scene.losesAll(a, b) && (has('heal') || (!ledger.isCut(a, b) && scene.shareIsland(a, b))));
+  return nodesOf(
+    [...ledger.servers.values()].filter((one) =>
+      one.up ? ledger.responsiveServers().includes(one) : has('restart', one.node),
+    ),
+  ).filter((to) => isOpen(from, to) && isOpen(to, from));
+}
+
+/** @param seekers the servers of which one must reach a quorum */
+export function checkRemedies(scene: AuditScene, { reasons, remedies }: Explanation, seekers: readonly NodeId[]): void {
+  const { ledger, cluster } = scene;
+  if (seekers.length === 0 || !scene.isSound || ledger.servers.size < cluster.scheduler.servers.length) return;
+  const claims = reasons.flatMap((reason) => reason.claims);
+  /** Whether the seekers can proceed. During a change of members, `quantifier` says in which configurations. */
+  const proceed = (after: readonly Remedy[], quantifier: 'some' | 'every'): boolean[] =>
+    seekers.map((node) => {
+      const own = claims.filter((claim) => 'node' in claim && claim.node === node);
+      const answered = own.flatMap((one) =>
+        one.type === 'replies' && one.slot !== null && one.state === 'answered' ? one.nodes : [],
+      );
+      const reached = [...answered, ...reachedAfter(scene, node, after)];
+      const awaited = own.find((one) => one.type === 'awaits')?.nodes;
+      return (
+        awaited?.every((one) => reached.includes(one)) ??
+        quorumTests(scene, node)[quantifier]((suffice) => suffice(reached))
+      );
+    });
+  const about = { remedies, reasons: reasons.map(({ text }) => text) };
+  const helps = (before: boolean[], after: boolean[]): boolean =>
+    (scene.protocol.votes === undefined || !before.includes(true)) && after.some((can, i) => can && !before[i]);
+  if (remedies.length > 0) {
+    const joinsClient = claims.some((one) => one.type === 'separated' && isClient(one.nodes[0]));
+    const isForClient = joinsClient && remedies.every(({ action }) => action === 'heal');
+    return scene.recordClaim(
+      'why: remedy',
+      isForClient || helps(proceed([], 'every'), proceed(remedies, 'some')),
+      about,
+    );
+  }
+  const all = [
+    { action: 'heal', node: null },
+    ...[...ledger.servers.keys()].map((node) => ({ action: 'restart', node })),
+  ];
+  scene.recordClaim('why: no remedy', !helps(proceed([], 'some'), proceed(all, 'every')), about);
+}
+
+export function checkFollowers(scene: AuditScene, { reasons }: Explanation): void {
+  for (const { node, claims, text } of reasons) {
+    if (!claims.some(({ type }) => type === 'tally') || !scene.isSound || !scene.isSteady(node!)) continue;
+    const named = [node, ...claims.flatMap((claim) => (claim.type === 'replies' ? claim.nodes : []))];
+    const isWhole = configurationsOf(scene, [node!]).some((groups) =>
+      nodesOf(groups.flat()).every((voter) => named.includes(voter) || !scene.ledger.servers.has(voter)),
+    );
+    scene.recordClaim('why: every follower', isWhole, text);
+  }
+}

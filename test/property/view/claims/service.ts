@@ -1,0 +1,180 @@
+import { hasAbleIsland, headline, canDecideAt } from '#renderer/features/experiments/headline.ts';
+import { latencyIn, type Service } from '#cluster/results/summary.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { Measures } from '#features/experiments/compare/measures.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import { survivalQuantile } from '#test/support/survival.ts';
+import { configurationsOf } from './islands.ts';
+import { isMembershipChange, type DiskHolder } from './ledger.ts';
+import type { AuditScene } from './scene.ts';
+
+const FAULTS = ['crash', 'partition', 'cut', 'mend', 'fault', 'hold'];
+/** Event types that are too frequent to recheck the leader after each one. */
+const ROUTINE = ['send', 'deliver', 'lost', 'timer', 'setTimer', 'cancelTimer', 'save', 'decided', 'apply'];
+
+export class ServiceAudit {
+  readonly #scene: AuditScene;
+  readonly #measures: Measures;
+  /** The alternating times at which the cluster gained and lost a leader with a quorum. */
+  readonly #turns: number[] = [];
+  #groups: readonly (readonly NodeId[])[];
+  /** The stalled servers after the last complete instant, and whether each still works. */
+  #stalled = new Map<NodeId, boolean>();
+  #instant: { at: number; stalled: Map<NodeId, boolean>; isLed: boolean } | null = null;
+
+  constructor(scene: AuditScene) {
+    this.#scene = scene;
+    this.#measures = new Measures(scene.header);
+    this.#groups = [scene.header.nodes];
+  }
+
+  take(event: RunEvent): void {
+    const { protocol, ledger } = this.#scene;
+    this.#measures.take(event);
+    if ('groups' in event) this.#groups = event.groups;
+    if (!protocol.leaders) return;
+    if (this.#instant !== null && this.#instant.at < event.at) {
+      this.#turn(this.#instant.isLed, this.#instant.at);
+      [this.#stalled, this.#instant] = [this.#instant.stalled, null];
+    }
+    if (!ROUTINE.includes(event.type)) this.#turn(this.#isLed(ledger.groupsAt(0)), event.at);
+    const { electionMin, syncLimit } = this.#scene.world.config as Record<string, number>;
+    const stalled = new Map(
+      [...ledger.servers.values()]
+        .filter(({ unsynced, sync }) => unsynced.length > 0 && sync.us >= (electionMin ?? syncLimit!))
+        .map(({ node, sync }) => [node, sync.background]),
+    );
+    const isSame = String([...stalled]) === String([...this.#stalled]);
+    this.#instant = isSame ? null : { at: event.at, stalled, isLed: this.#isLed(ledger.groupsAt(0), stalled) };
+  }
+
+  #turn(isLed: boolean, at: number): void {
+    if (isLed !== (this.#turns.length % 2 === 1)) this.#turns.push(at);
+  }
+
+  /** @param printed the numbers to check, if not the window's own */
+  check(printed?: Service, now = this.#scene.world.at): void {
+    const scene = this.#scene;
+    const { world, ledger, protocol } = scene;
+    const { service: shown, leaderless, median, decisions, aborts = 0 } = this.#measures.measured(now, []);
+    const service = printed ?? shown;
+    // Without leaders, the headline repeats the island captions, which are checked separately.
+    if (!protocol.leaders) {
+      const learned = ledger.events.filter((event) => event.type === 'chosen' || event.type === 'decided');
+      const count = (some: readonly { slot: number }[]): number => new Set(some.map(({ slot }) => slot)).size;
+      const counts =
+        protocol.votes === undefined
+          ? ['commit ', 'abort '].map((word) => count(learned.filter(({ value }) => value.startsWith(word))))
+          : [count(ledger.decided.map(({ entry }) => entry)), 0];
+      if (scene.isSound) scene.equal('service: decisions', [decisions, aborts], counts, null);
+      return;
+    }
+    const { answered, unfinished, outage, failover } = service;
+    scene.equal(
+      'service: operations',
+      {
+        answered,
+        unfinished,
+        latency: latencyIn(service, 'median'),
+        slowest: latencyIn(service, 'max'),
+        wait: median,
+        outage: outage?.us ?? 0,
+      },
+      operationNumbers(ledger.events, now),
+      null,
+    );
+    if (!scene.isSound) return;
+
+    const text = headline([
+      { title: 'It', able: canDecideAt(world, this.#measures.gaps, world.at), leaderless: hasAbleIsland(world) },
+    ]);
+    const can = text === 'It can decide.';
+    const isTrue = configurationsOf(scene, [...ledger.servers.keys()]).some((groups) => this.#isLed(groups) === can);
+    scene.recordClaim(`compare: ${can ? 'can' : 'cannot'} decide`, isTrue, text);
+
+    // The time without a leader cannot be checked exactly here: no event marks the end of a freeze, and a membership
+    // change takes effect at no single moment.
+    if (
+      ledger.votes.some(isMembershipChange) ||
+      ledger.events.some((one) => one.type === 'fault' && one.fault === 'freeze')
+    )
+      return;
+    const times = [0, ...this.#turns];
+    const gaps = times.flatMap((from, i) => (i % 2 === 0 ? (times[i + 1] ?? now) - from : []));
+    scene.equal(
+      'service: no leader',
+      leaderless,
+      gaps.reduce((sum, us) => sum + us),
+      times,
+    );
+    if (gaps.length > 1 || failover !== null)
+      scene.equal('service: failover', failover?.us, Math.max(...gaps.slice(1)), times);
+  }
+
+  #isLed(voters: DiskHolder[][], stalled = this.#stalled): boolean {
+    const scene = this.#scene;
+    const reaches = (from: NodeId, to: NodeId): boolean =>
+      from === to ||
+      (this.#groups.some((group) => group.includes(from) && group.includes(to)) &&
+        !scene.ledger.isCut(from, to) &&
+        !scene.losesAll(from, to));
+    const up = scene.ledger.responsiveServers();
+    return up.some(
+      ({ node, leads }) =>
+        leads !== null &&
+        stalled.get(node) !== false &&
+        scene.ledger.formQuorum(
+          voters,
+          up.filter((other) => !stalled.has(other.node) && reaches(node, other.node) && reaches(other.node, node)),
+        ),
+    );
+  }
+}
+
+function operationNumbers(events: readonly RunEvent[], now: number) {
+  const ends = events
+    .filter((event) => event.type === 'return' || event.type === 'crash')
+    .filter(({ node }) => isClient(node));
+  const all = events
+    .filter((event) => event.type === 'invoke')
+    .map(({ seq, at, node, session, sequence, operation }) => {
+      const end = ends.find(
+        (one) =>
+          one.seq > seq &&
+          one.node === node &&
+          (one.type === 'crash' || (one.session === session && one.sequence === sequence)),
+      );
+      return {
+        seq,
+        at,
+        isWrite: JSON.parse(operation).type !== 'get',
+        end: end ?? { type: 'none', seq: Infinity, at: now },
+      };
+    });
+  const answered = all.filter(({ end }) => end.type === 'return');
+  const times = all.flatMap(({ isWrite, at, end }) =>
+    isWrite && (end.type === 'return' || end.at > at) ? { us: end.at - at, open: end.type !== 'return' } : [],
+  );
+  const waitingAfter = (seq: number) => all.filter((one) => one.seq <= seq && seq < one.end.seq);
+  const reliefs = all
+    .filter(({ isWrite, end }) => {
+      const rest = waitingAfter(end.seq);
+      return rest.length === 0 || (end.type === 'return' && (isWrite || rest.every((one) => !one.isWrite)));
+    })
+    .map(({ end }) => end)
+    .sort((a, b) => a.seq - b.seq);
+  const writes = answered.flatMap(({ isWrite, end }) => (isWrite ? end.at : []));
+  const fault = events.find(({ type, at }) => FAULTS.includes(type) || (at > 0 && ['network', 'link'].includes(type)));
+  const start = writes.length === 0 ? 0 : Math.min(...writes, fault?.at ?? Infinity);
+  const waits = [...all, ...reliefs]
+    .filter(({ seq }) => waitingAfter(seq).length > 0)
+    .map(({ seq, at }) => reliefs.find((relief) => relief.seq > seq)!.at - Math.max(at, start));
+  return {
+    answered: answered.length,
+    unfinished: all.length - answered.length,
+    latency: survivalQuantile(times, 0.5),
+    slowest: survivalQuantile(times, 1),
+    wait: survivalQuantile(times, 0.5),
+    outage: Math.max(0, ...waits),
+  };
+}

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { ViolationPauses } from '#cluster/threads/violation-pauses.ts';
+import { library } from '#scenario/library.ts';
+import { eventsOf } from '#test/support/events.ts';
+import { libraryRun } from '#test/support/scenarios.ts';
+
+const HARMS = /^(Agreement|StateMachineSafety|Atomicity|OnceInEffect|Ids\w+)$/;
+
+/** The stale result that each of these stories returns. */
+const STALE: Record<string, string> = {
+  'stale-read': 'old',
+  'raft-stale-read': 'old',
+  'zab-stale-read': 'red',
+  'trace-stale-read': 'old',
+};
+
+it.each(Object.entries(STALE))('%s pauses at the reply %s, also after a fork', (name, result) => {
+  const { header, until } = libraryRun(name);
+  for (const from of [0, 10_000_000].filter((time) => time < until!)) {
+    const cluster = new InlineCluster(header);
+    cluster.runUntil(from);
+    const pauses = new ViolationPauses(cluster.scheduler);
+    const repliesAtPauses = [];
+    for (let { seq } = cluster.scheduler.log; cluster.runNextSlice(until!); { seq } = cluster.scheduler.log)
+      if (pauses.isDue())
+        repliesAtPauses.push(
+          eventsOf(cluster.scheduler.log)
+            .slice(seq)
+            .find(({ type }) => type === 'return'),
+        );
+    expect(repliesAtPauses).toMatchObject([{ result: expect.stringContaining(result) }]);
+  }
+});
+
+const others = library().flatMap(({ name }) => (name in STALE ? [] : name));
+
+it.each(others)('the story %s pauses once if it is unsafe, at the violation that does harm if there is one', (name) => {
+  const { header, until } = libraryRun(name);
+  const cluster = new InlineCluster(header);
+  const pauses = new ViolationPauses(cluster.scheduler);
+  const paused: number[] = [];
+  const found: { check: string; at: number }[] = [];
+  while (cluster.runNextSlice(until!)) {
+    for (const { check } of cluster.scheduler.violations.slice(found.length)) found.push({ check, at: cluster.now });
+    if (pauses.isDue()) paused.push(cluster.now);
+  }
+  const worst = found.find(({ check }) => HARMS.test(check)) ?? found[0];
+  expect(paused).toEqual(worst === undefined ? [] : [worst.at]);
+});

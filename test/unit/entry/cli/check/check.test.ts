@@ -1,0 +1,232 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { UsageError } from '#session/terminal/options/values.ts';
+import { readArguments } from '#entry/cli/arguments.ts';
+import { check } from '#entry/cli/check/check.ts';
+import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { historyText } from '#cluster/checks/linearizability/file.ts';
+import { runFileText } from '#cluster/run-file/run-file.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { Refusal } from '#util/refusal.ts';
+import { libraryText } from '#scenario/library.ts';
+import { historyFromNotation } from '#test/support/histories.ts';
+import { runOf } from '#test/support/scenarios.ts';
+
+let folder = '';
+beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'synod-check-'))));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.restoreAllMocks());
+
+const usual = {
+  type: 'check',
+  branch: null,
+  cluster: null,
+  model: null,
+  initial: null,
+  seconds: 60,
+  megabytes: 1000,
+  states: null,
+  json: false,
+  svg: null,
+  requireComplete: false,
+  strict: false,
+} as const;
+
+async function checked(text: string, options: object = {}): Promise<{ code: number; printed: string }> {
+  const file = join(folder, 'history.json');
+  writeFileSync(file, text);
+  let printed = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((printed += String(chunk)), true));
+  const code = await check({ ...usual, file, ...options });
+  return { code, printed };
+}
+
+const noted = (text: string) => historyText(historyFromNotation(text));
+
+describe('synod check', () => {
+  const write = (end: string) =>
+    ['invoke', end].map((type) => `{:process 0 :type :${type} :f :write :value 1}`).join('\n');
+
+  it('synod check --require-complete exits with 7 only if no operation succeeded', async () => {
+    expect((await checked(write('info'))).code).toBe(EXIT_OK);
+    expect((await checked(write('ok'), { requireComplete: true })).code).toBe(EXIT_OK);
+    for (const text of [write('info'), write('fail'), noted('c1 1- put x = 1')])
+      expect(await checked(text, { requireComplete: true })).toEqual({
+        code: EXIT_UNKNOWN,
+        printed: expect.stringContaining('No operation succeeded'),
+      });
+  });
+
+  it("synod check finds the history in a test's, a workload's or a store's folder", async () => {
+    const inStore = (path: string) => checked('', { file: join(folder, 'store', path) });
+    for (const name of ['lin-kv', 'other']) mkdirSync(join(folder, 'store', name, 'latest'), { recursive: true });
+    await expect(inStore('.')).rejects.toThrow('is a folder without a history.edn');
+    writeFileSync(join(folder, 'store/lin-kv/latest/history.edn'), write('ok'));
+    for (const path of ['.', 'lin-kv', 'lin-kv/latest']) expect((await inStore(path)).code).toBe(EXIT_OK);
+    writeFileSync(join(folder, 'store/other/latest/history.edn'), write('ok'));
+    await expect(inStore('.')).rejects.toThrow('holds 2 histories');
+  });
+
+  it('synod check parses a file, a model and search limits', () => {
+    expect(readArguments(['check', 'a.json'])).toEqual({ ...usual, file: 'a.json' });
+    expect(
+      readArguments([
+        'check',
+        '--json',
+        '--model',
+        'register',
+        '--states',
+        '100000000',
+        '--seconds',
+        '5',
+        '--memory',
+        '7',
+        'a.json',
+      ]),
+    ).toEqual({
+      type: 'check',
+      requireComplete: false,
+      strict: false,
+      branch: null,
+      initial: null,
+      cluster: null,
+      file: 'a.json',
+      model: 'register',
+      seconds: 5,
+      megabytes: 7,
+      states: 100_000_000,
+      json: true,
+      svg: null,
+    });
+    expect(() => readArguments(['check'])).toThrow('missing required argument');
+    expect(() => readArguments(['check', 'a', 'b'])).toThrow(UsageError);
+    expect(() => readArguments(['check', 'a', '--model', 'queue'])).toThrow('database, register, transactions');
+  });
+
+  it('synod check prints a linearization of a linearizable history', async () => {
+    const { code, printed } = await checked(noted('c1 1-9 put x = 1: done; c2 2-3 get x: nothing'));
+    expect(code).toBe(EXIT_OK);
+    expect(
+      printed
+        .split('\n')
+        .slice(1, 4)
+        .map((line) => line.trim()),
+    ).toEqual([
+      'Linearizable: this order explains every answer (3 states)',
+      '1  c2  get x: nothing, from 2 to 3',
+      '2  c1  put x = 1: done, from 1 to 9',
+    ]);
+  });
+
+  it('synod check names the operation that cannot be linearized', async () => {
+    const stale = noted('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1');
+    const { code, printed } = await checked(stale);
+    expect(code).toBe(EXIT_VIOLATION);
+    expect(printed).toContain(
+      'c2  get x: 1, from 5 to 6 fits nowhere; after 2 operations in this order it would be answered 2',
+    );
+    vi.restoreAllMocks();
+    const json = await checked(stale, { json: true });
+    expect(JSON.parse(json.printed)).toMatchObject({
+      verdict: 'violation',
+      model: 'database',
+      order: null,
+      violation: {
+        property: 'Linearizability',
+        objects: ['key x'],
+        calls: [0, 1, 2],
+        longest: [{ order: [0, 1], blocked: 2 }],
+      },
+    });
+  });
+
+  it('synod check reports a linearizable history as JSON', async () => {
+    const { printed } = await checked(noted('c1 1-2 put x = 1: done'), { json: true });
+    expect(JSON.parse(printed)).toMatchObject({
+      type: 'summary',
+      verdict: 'linearizable',
+      operations: 1,
+      order: [0],
+      violation: null,
+    });
+  });
+
+  it('synod check reports an unknown verdict with the limit reached and the option that raises it', async () => {
+    const history = noted('c1 1-2 put x = 1: done; c2 3-4 get x: 1');
+    const { code, printed } = await checked(history, { states: 1 });
+    expect(code).toBe(EXIT_UNKNOWN);
+    expect(printed).toContain('Not known: no order of 2 operations was found, and not all were tried (1 state, ');
+    expect(printed).toContain('The search stopped at its limit of states. Raise it with --states.');
+    vi.restoreAllMocks();
+    const json = await checked(history, { states: 1, json: true });
+    expect(JSON.parse(json.printed)).toMatchObject({
+      verdict: 'unknown',
+      limit: { reached: 'states', option: '--states' },
+    });
+  });
+
+  it('synod check gives the verdict "none" for an empty history', async () => {
+    const { code, printed } = await checked(noted(''), { json: true });
+    expect(code).toBe(EXIT_UNKNOWN);
+    expect(JSON.parse(printed)).toMatchObject({
+      verdict: 'none',
+      operations: 0,
+      states: 0,
+      order: null,
+      violation: null,
+    });
+  });
+
+  it('synod check rejects an invalid history and operations that the model lacks', async () => {
+    await expect(checked('{}')).rejects.toThrow(Refusal);
+    await expect(checked(noted('c1 1-2 begin: #1'), { model: 'register' })).rejects.toThrow('has no operation begin');
+  });
+});
+
+describe('synod check on a saved run', () => {
+  function savedRun(name: string, change: (text: string) => string = (text) => text): string {
+    const { title, header, until } = runOf(change(libraryText(name)));
+    const cluster = new InlineCluster(header);
+    cluster.runUntil(until!);
+    const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
+    return runFileText({ title, app: '', run: cluster.run(), end, digest: cluster.digest, marks: [], expect: null });
+  }
+
+  it('synod check checks the client history of the run', async () => {
+    const stale = await checked(savedRun('stale-read'), { json: true });
+    expect(stale.code).toBe(EXIT_VIOLATION);
+    expect(JSON.parse(stale.printed)).toMatchObject({ operations: 4, violation: { property: 'Linearizability' } });
+    vi.restoreAllMocks();
+    const careful = await checked(
+      savedRun('stale-read', (text) => text.replace('reads: local', 'reads: log')),
+      { json: true },
+    );
+    expect(careful.code).toBe(EXIT_OK);
+    expect(JSON.parse(careful.printed)).toMatchObject({ operations: 4, violation: null });
+  });
+
+  it('synod check gives the verdict "none" for a run without clients', async () => {
+    const { code, printed } = await checked(savedRun('majority-and-minority'), { json: true });
+    expect(code).toBe(EXIT_UNKNOWN);
+    expect(JSON.parse(printed)).toMatchObject({ verdict: 'none', operations: 0 });
+  });
+
+  it('synod check --svg draws the faults and the operation that cannot be linearized', async () => {
+    const svg = join(folder, 'history.svg');
+    expect((await checked(savedRun('stale-read'), { svg })).code).toBe(EXIT_VIOLATION);
+    expect(readFileSync(svg, 'utf8')).toMatch(/^<svg [^]*n1 n2 c1 \| n3 n4 n5 c2[^]*✕ get x → old[^]*<\/svg>\n$/);
+    await expect(checked(savedRun('stale-read'), { svg: join(folder, 'nowhere', 'a.svg') })).rejects.toThrow('--svg: ');
+  });
+
+  it('synod check rejects a run that does not replay to its digest', async () => {
+    const changed = savedRun('stale-read').replace(
+      /"digest": "[0-9a-f]/,
+      (found) => found.slice(0, -1) + (found.endsWith('0') ? '1' : '0'),
+    );
+    await expect(checked(changed)).rejects.toThrow(
+      'it does not replay exactly; synod replay history.json says where it differs',
+    );
+  });
+});

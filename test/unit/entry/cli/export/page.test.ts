@@ -1,0 +1,54 @@
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { livePage, spoilerWarnings, unpackFile } from '#session/files/live-page.ts';
+import { pastedRun } from '#session/run/runs.ts';
+import { exportCommand } from '#entry/cli/export/options.ts';
+import { exportPage } from '#entry/cli/export/page.ts';
+import { runFileText } from '#cluster/run-file/run-file.ts';
+import { storyText } from '#session/launch/stories.ts';
+import { shortRunFile } from '#test/support/run-files.ts';
+
+const TEMPLATE = '<title>Synod</title><script type="text/plain" id="file"></script>';
+
+it('a page needs its format by name, and no file', () => {
+  expect(exportCommand.read(['a', '--out', 'a.html']).format).toBe('handout');
+  expect(exportCommand.read(['--format', 'page'])).toMatchObject({ format: 'page', file: null });
+  expect(() => exportCommand.read(['a', '--format', 'page', '--until-event', '3'])).toThrow('--until-event cannot');
+});
+
+it('a file comes out of a page unchanged, and adds no markup to it', () => {
+  const text = `</title></script><!-- $& $' \u2028 \0 é 🙂 \ud800`;
+  const file = { name: text, text, seed: 3 };
+  const [, packed] = /^<title>[\w &#;]*<\/title><script[^>]*>([\w+/=]*)<\/script>$/.exec(
+    livePage(TEMPLATE, file, text),
+  )!;
+  expect(unpackFile(packed!)).toEqual(file);
+});
+
+it('a page over 7 MB is refused', () => {
+  const file = { name: 'long.synod', text: randomBytes(2000).toString('hex'), seed: null };
+  expect(() => livePage(TEMPLATE.padEnd(6_999_000), file, '')).toThrow('long.synod is too large');
+});
+
+it('a challenge that names its hidden flaw, or holds moves, gets a warning', () => {
+  const { header } = pastedRun(storyText('find-the-flaw'));
+  const spoilers = (mutant: string, ...journal: object[]) =>
+    spoilerWarnings({ name: 'a.yaml', text: `mutant: ${mutant}`, seed: null }, header, journal as never).join();
+  expect(spoilers(header.mutant!, { scripted: 0 })).toBe('');
+  expect(spoilers('votes-lost')).toContain(`Write "mutant: ${header.mutant}"`);
+  expect(spoilers(header.mutant!, {})).toContain('shows the moves');
+});
+
+it.each([
+  ['a.yaml, line 3', 'synod: 1\ntitle: A\nnodes: 40\nprotocol: paxos'],
+  ['runs a program', 'synod: 1\ntitle: A\nprogram: node a.mjs'],
+  ['changed or damaged', runFileText({ ...shortRunFile(7, 10_000_000), digest: '0'.repeat(16) })],
+])('a file that the page could not use is refused: %s', async (message, text) => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'a.yaml'), text);
+  await expect(exportPage(exportCommand.read([join(folder, 'a.yaml'), '--format', 'page']))).rejects.toThrow(message);
+});

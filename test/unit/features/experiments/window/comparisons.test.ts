@@ -1,0 +1,386 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { RecentRunList } from '#session/files/recent.ts';
+import { parseSource, readRunOrScenario } from '#session/run/runs.ts';
+import { SweepCache } from '#electron/main/files/sweep-cache.ts';
+import { createHeader } from '#cluster/run.ts';
+import { comparisonStartOf, type ComparisonStart } from '#features/experiments/compare/run/start.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { protocols } from '#protocols/kits.ts';
+import { sweepIn } from '#features/experiments/sweep/read.ts';
+import { parseComparison } from '#scenario/comparison.ts';
+import { Comparisons, type ComparisonDeps } from '#features/experiments/window/comparisons.ts';
+import type { RunToLoad } from '#session/run/run-start.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
+import type { LiveComparison } from '#features/experiments/compare/run/live-comparison.ts';
+import { runInline } from '#test/support/inline-jobs.ts';
+import { inlineComparison } from '#test/support/inline-comparison.ts';
+import { replay } from '#cluster/inline/replay.ts';
+import { SLOW } from '#test/support/tiers.ts';
+import { diskAccess } from '#electron/main/files/disk-access.ts';
+import { journalsIn } from '#electron/main/files/journal-folder.ts';
+
+/** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
+function setUp() {
+  let wall = 0;
+  let live: LiveComparison | null = null;
+  let running = 0;
+  const sent: { readonly channel: string; readonly message: unknown }[] = [];
+  const opened: RunToLoad[] = [];
+  const problems: MainProblem[] = [];
+  let lost = (_error: Error): void => {};
+  const root = mkdtempSync(join(tmpdir(), 'synod-comparisons-'));
+  const folder = join(root, 'sessions');
+  const parts: ComparisonDeps = {
+    journals: journalsIn(folder),
+    version: '1.0.0',
+    service: {
+      open: async (_what: string, earlier: RunToLoad) => opened.push(earlier),
+      tasks: {
+        run: (_title: string, work: (control: unknown) => unknown) =>
+          work({ progress: () => undefined, signal: new AbortController().signal }),
+      },
+      showProblem: (problem: MainProblem) => problems.push(problem),
+      setPlayback: async () => null,
+      dialogHold: { released: async () => {} },
+    } as ComparisonDeps['service'],
+    start: (data, listener) => {
+      const own = inlineComparison(data, listener, () => wall);
+      [live, lost] = [own.live, listener.onLost];
+      running++;
+      return { ...own, acknowledge: () => undefined, close: async () => void running-- };
+    },
+    runList: runInline,
+    sweepCache: new SweepCache(join(root, 'sweeps'), import.meta.filename, expect.unreachable),
+    send: (channel, message) => void sent.push({ channel, message }),
+    mayDiscard: async () => false,
+    report: () => undefined,
+  };
+  const pass = (ms: number): void => {
+    for (const end = wall + ms; wall < end; wall += 5) live!.turn();
+  };
+  const comparisons = new Comparisons(parts);
+  onTestFinished(() => comparisons.close().then(() => rmSync(root, { recursive: true, force: true })));
+  const path = join(root, 'saved.synod');
+  return {
+    comparisons,
+    parts,
+    service: parts.service,
+    recent: new RecentRunList({ ...parts, comparisons, onList: () => {} } as never),
+    folder,
+    path,
+    reopen: async () =>
+      comparisons.begin(
+        ((await readRunOrScenario(diskAccess({} as never), path, null)) as { start: ComparisonStart }).start,
+      ),
+    problems,
+    sent,
+    opened,
+    pass,
+    running: () => running,
+    lose: (error: Error) => lost(error),
+  };
+}
+
+const save = ({ document }: Comparisons, path: string) =>
+  document.save(false, diskAccess({ save: async () => path, open: expect.unreachable, replace: expect.unreachable }));
+
+const choices = { clusters: [{ protocol: 'raft' }, { protocol: 'paxos' }], nodes: 3, clients: 1, seed: 6, network: {} };
+
+test('a comparison starts with the chosen clusters and is sent to the window', async () => {
+  const { comparisons, sent } = setUp();
+  const info = await comparisons.beginFromChoices(choices);
+  expect(
+    info.clusters.map(({ title, session: { header } }) => [title, header.protocol, header.seed, header.clients]),
+  ).toEqual([
+    ['Raft', 'raft', 6, 1],
+    ['Single-decree Paxos', 'paxos', 6, 0],
+  ]);
+  expect(sent).toEqual([{ channel: 'comparison', message: info }]);
+  expect(comparisons.state).toEqual(info);
+});
+
+test('of comparisons opened at once, one stays and the other threads are closed', async () => {
+  const { comparisons, sent, running } = setUp();
+  await comparisons.beginFromChoices(choices);
+  const infos = await Promise.all([7, 8, 9].map((seed) => comparisons.beginFromChoices({ ...choices, seed })));
+  expect(running()).toBe(1);
+  expect(infos).toContainEqual(comparisons.state);
+  expect(sent.at(-1)).toEqual({ channel: 'comparison', message: comparisons.state });
+});
+
+test('a cluster opens as a single run at its position, verified by its digest', async () => {
+  const { comparisons, opened, pass } = setUp();
+  await comparisons.beginFromChoices(choices);
+  pass(3000);
+  await comparisons.openAsRun(0);
+  const [earlier] = opened;
+  const again = replay(earlier!.run, earlier!.end.at);
+  expect(again.scheduler.log.seq).toBe(earlier!.end.seq);
+  const loaded = { divergence: null, digest: again.digest, seq: earlier!.end.seq, marks: [] } as never;
+  expect(earlier!.judge(loaded).readOnly).toBe('');
+  expect(earlier!.judge({ ...(loaded as object), digest: '0000000000000000' } as never).readOnly).not.toBe('');
+  expect(comparisons.state).not.toBeNull();
+});
+
+test('repeating a comparison with other seeds gives the range of each measure for each cluster', SLOW, async () => {
+  const { comparisons, pass } = setUp();
+  await comparisons.beginFromChoices(choices);
+  await expect(comparisons.repeat()).rejects.toThrow('there is nothing to repeat yet');
+  pass(1000);
+  const { seeds, spreads } = await comparisons.repeat();
+  expect([seeds, spreads.length]).toEqual([200, 2]);
+  expect(spreads[0]!.elections).toMatchObject({ of: 200 });
+  expect(spreads[1]!.elections).toBeNull();
+});
+
+test('a comparison whose thread closes or meets a bug is removed, and the window is notified', async () => {
+  const { comparisons, sent, running, lose, problems } = setUp();
+  await comparisons.beginFromChoices(choices);
+  await comparisons.close();
+  expect([comparisons.state, running(), sent.at(-1)]).toEqual([null, 0, { channel: 'comparison', message: null }]);
+  expect(() => comparisons.thread).toThrow('no comparison is open');
+  await comparisons.beginFromChoices(choices);
+  lose(new Error('a bug'));
+  expect(comparisons.state).toBeNull();
+  expect(problems).toMatchObject([{ title: 'The comparison has ended' }]);
+});
+
+const crash = (node: number) => ({ type: 'crash', node, point: 'now' }) as const;
+const regions = [
+  { name: 'East', nodes: [1, 2], roundTrips: [0, 800_000] },
+  { name: 'West', nodes: [3, 16], roundTrips: [800_000, 0] },
+];
+const note = { at: 4_000_000, seq: 0, text: 'n2 is "down"\nin one', answers: ['yes', 'no'] };
+
+/** Gives commands to all clusters and to one, some in the same microsecond, undoes one, adds a note and seeks back. */
+async function work(comparisons: Comparisons, protocol = 'zab') {
+  await comparisons.beginFromChoices({ ...choices, clusters: [{ protocol: 'paxos' }, { protocol }], regions });
+  const { thread } = comparisons;
+  await thread.ask('advance', { by: 4_000_000 });
+  await comparisons.command({ cluster: 0, all: true, command: { type: 'propose', node: 1, value: 'red' } });
+  await comparisons.command({ cluster: 1, all: false, command: crash(2) });
+  await comparisons.command({ cluster: 1, all: true, command: { type: 'partition', groups: [[1, 2], [3]] } });
+  await thread.ask('advance', { by: 3_000_000 });
+  await comparisons.command({ cluster: 0, all: true, command: crash(1) });
+  await comparisons.undo({ redo: false });
+  await thread.ask('advance', { by: 2_000_000 });
+  await comparisons.document.setNotes([note]);
+  await thread.ask('seek', { at: 5_000_000 });
+  return thread.ask('whole', null);
+}
+
+test('the commands of one gesture reach every cluster, and one undo takes all back', async () => {
+  const { comparisons } = setUp();
+  await comparisons.beginFromChoices({ ...choices, clusters: [{ protocol: 'paxos' }, { protocol: 'raft' }] });
+  const journals = async () =>
+    (await comparisons.thread.ask('runs', null)).map(({ run }) => run.journal.map(({ command }) => command.type));
+  await comparisons.command({
+    cluster: 0,
+    all: true,
+    command: { type: 'cut', links: [{ from: 1, to: 2 }] },
+    rest: [{ type: 'partition', groups: [[1, 2], [3]] }],
+  });
+  expect(await journals()).toEqual(Array(2).fill(['cut', 'partition']));
+  await comparisons.undo({ redo: false });
+  expect(await journals()).toEqual([[], []]);
+});
+
+test.each(protocols)(
+  'a comparison with $name gives the same runs when restored from a file, the journal or a scenario',
+  async ({ name }) => {
+    const { comparisons, recent, path, reopen } = setUp();
+    const before = await work(comparisons, name);
+    const { starts, until } = comparisonStartOf(parseComparison(await comparisons.scenario(), 'a.yaml'), null, 0);
+    expect(starts.map(({ header }) => replay({ header, journal: [] }, until!).digest)).toEqual(
+      before.runs.map(({ digest }) => digest),
+    );
+    await save(comparisons, path);
+    for (const open of [reopen, async () => recent.open((await recent.list())[0]!.id)]) {
+      await open();
+      expect(await comparisons.thread.ask('whole', null)).toEqual(before);
+      expect(comparisons.state!.document.notes).toEqual([note]);
+    }
+    expect(await recent.list()).toEqual([]);
+  },
+);
+
+test.each(protocols)(
+  'a run of $name can be turned into a comparison, even between two events of the same microsecond',
+  async (protocol) => {
+    const { comparisons, service } = setUp();
+    const single = new InlineCluster(createHeader(protocol, { nodes: 3, seed: 2 }));
+    single.step();
+    single.command(crash(3));
+    for (let i = 0; i < 30; i++) single.step();
+    const now = { run: single.run(), end: { at: single.now, seq: single.scheduler.log.seq }, digest: single.digest };
+    Object.assign(service, {
+      document: {
+        title: '',
+        session: now.run,
+        assertSavable() {},
+        contents: () => ({ ...now, expected: null, extras: {} }),
+      },
+    });
+    await comparisons.beginFromRun(1_000_000);
+    expect(await comparisons.thread.ask('runs', null)).toMatchObject([now]);
+    expect((await comparisons.thread.ask('shown', { cluster: 0 })).digest).toBe(replay(now.run, 1_000_000).digest);
+  },
+);
+
+test.each([
+  ['"type":"crash","node":2', '"type":"crash","node":1', /“ZAB” does not replay exactly/],
+  ['"type":"crash","node":2', '"type":"crash","node":99', /line \d\d: clusters\[1\].commands\[1\].command.node/],
+  ['"version": 1', '"version": 9', /update it to open the file/],
+  ['"end": {"at":9000000', '"end": {"at":9000001', /as in the first cluster/],
+])('a file with %s changed to %s is refused, and the open comparison stays', SLOW, async (from, to, error) => {
+  const { comparisons, path, reopen, running } = setUp();
+  await work(comparisons);
+  await save(comparisons, path);
+  writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
+  await expect(reopen()).rejects.toThrow(error);
+  expect([comparisons.state!.comparison, running()]).toEqual([1, 1]);
+});
+
+test(
+  'a failing autosave is reported once, makes closing ask for confirmation, and later catches up',
+  SLOW,
+  async () => {
+    const { comparisons, folder, problems, recent } = setUp();
+    writeFileSync(folder, 'a file in place of the folder');
+    await work(comparisons);
+    expect(problems).toMatchObject([{ title: 'The comparison cannot be saved automatically' }]);
+    await expect(comparisons.closeWithConsent()).rejects.toThrow('cancelled');
+    rmSync(folder);
+    await expect.poll(() => comparisons.atRisk).toBe(false);
+    await comparisons.closeWithConsent();
+    expect(await recent.list()).toMatchObject([{ commands: 3, at: 9_000_000, closed: true }]);
+  },
+);
+
+test('a journal survives damage to one of its two copies', async () => {
+  const { comparisons, folder, recent } = setUp();
+  await work(comparisons);
+  await comparisons.close();
+  const journal = join(folder, readdirSync(folder)[0]!);
+  for (const name of ['Comparison: Single-decree Paxos, ZAB', 'Damaged run']) {
+    writeFileSync(journal, readFileSync(journal, 'utf8').replace('Comparison:', 'Xomparison:'));
+    expect(await recent.list()).toMatchObject([{ name }]);
+  }
+});
+
+test('playback pauses exactly at a question, and a fault on one cluster names that cluster', async () => {
+  const { comparisons, pass, sent } = setUp();
+  await comparisons.beginFromChoices(choices);
+  await comparisons.document.setNotes([{ ...note, at: 123_456 }]);
+  pass(1000);
+  await comparisons.command({ cluster: 0, all: true, command: crash(1) });
+  await comparisons.command({ cluster: 1, all: false, command: crash(2) });
+  pass(1000);
+  expect(sent.at(-1)!.message).toHaveProperty('faults', [
+    { at: 123_456, command: crash(1) },
+    { at: 123_456, command: crash(2), only: ['Single-decree Paxos'] },
+  ]);
+});
+
+test('a command given in the past keeps the abandoned later commands available under Recent runs', SLOW, async () => {
+  const { comparisons, recent } = setUp();
+  const { runs } = await work(comparisons);
+  await comparisons.thread.ask('seek', { at: 1_000_000 });
+  for (const node of [1, 2]) await comparisons.command({ cluster: 0, all: true, command: crash(node) });
+  const listed = await recent.list();
+  expect(listed).toMatchObject([{ name: 'Earlier branch: Single-decree Paxos, ZAB' }]);
+  await recent.open(listed[0]!.id);
+  expect(await comparisons.thread.ask('runs', null)).toEqual(runs);
+});
+
+test('the last sweep is saved with the comparison, for the window and the command line', SLOW, async () => {
+  const { comparisons, path, reopen } = setUp();
+  await work(comparisons);
+  const spec = { vary: { loss: ['0 %', '5 %'] }, seeds: 2 };
+  expect(await comparisons.sweeps.start({ spec, until: '6 s' })).toBeNull();
+  await save(comparisons, path);
+  await reopen();
+  expect(await comparisons.sweeps.setup()).toMatchObject({ spec, until: '6 s' });
+  const { cells, until } = sweepIn(readFileSync(path, 'utf8'), 'saved.synod');
+  expect([cells.length, until]).toEqual([4, 6_000_000]);
+});
+
+test('a sweep reads and writes durations as the window does', SLOW, async () => {
+  const { comparisons, path, reopen } = setUp();
+  const { sweeps } = comparisons;
+  await work(comparisons);
+  const spec = { vary: { latency: ['0.8 s', '1 min 0 s'] }, seeds: 1 };
+  expect(await sweeps.start({ spec, until: '61.5 s' })).toBeNull();
+  expect(sweeps.state('messages').report!.axes[0]!.values.map(({ label }) => label)).toEqual(['800 ms', '1 min 0 s']);
+  await save(comparisons, path);
+  await reopen();
+  expect((await sweeps.setup()).until).toBe('1 min 1.5 s');
+});
+
+test('the results of a sweep outlive the comparison, and are used only for the same runs', SLOW, async () => {
+  const { comparisons, parts, folder, path, reopen } = setUp();
+  const { sweeps } = comparisons;
+  let [played, job] = [0, Promise.resolve(true)];
+  parts.runList = (plan, onNews, signal) =>
+    (job = runInline(
+      plan,
+      (news) => {
+        played++;
+        onNews(news);
+      },
+      signal,
+    ));
+  const runsPlayed = async (seeds: number, until = '6 s'): Promise<number> => {
+    played = 0;
+    await sweeps.start({ spec: { vary: { loss: ['5 %'] }, seeds }, until });
+    await job;
+    return played;
+  };
+  await work(comparisons);
+  expect(await runsPlayed(2)).toBe(4);
+  const { report } = sweeps.state('messages');
+  comparisons.showSweep({ measure: 'messages' });
+  await save(comparisons, path);
+  await reopen();
+  expect((await sweeps.setup()).spec.measure).toBe('messages');
+  expect(await runsPlayed(2)).toBe(0);
+  expect(sweeps.state('messages').report).toEqual(report);
+  expect([await runsPlayed(3), await runsPlayed(1), await runsPlayed(1, '5 s'), await runsPlayed(3)]).toEqual([
+    2, 0, 2, 0,
+  ]);
+
+  const cache = join(folder, '..', 'sweeps');
+  for (const name of readdirSync(cache))
+    writeFileSync(join(cache, name), readFileSync(join(cache, name)).fill(7, 40, 48));
+  expect(await runsPlayed(1)).toBe(2);
+
+  await comparisons.command({ cluster: 0, all: true, command: { type: 'cut', links: [{ from: 1, to: 3 }] } });
+  await sweeps.setup();
+  expect(sweeps.state('messages').report.warnings[0]).toContain('have changed since this sweep');
+  expect(await runsPlayed(1)).toBe(2);
+});
+
+test("a comparison supplies the window's title only while it is shown", async () => {
+  const { comparisons, path } = setUp();
+  await comparisons.beginFromChoices(choices);
+  expect(comparisons.shownState).toBeNull();
+  comparisons.setShown(true);
+  expect(comparisons.shownState).toEqual({ title: 'Raft, Single-decree Paxos', path: null, edited: true });
+  await save(comparisons, path);
+  expect(comparisons.shownState).toMatchObject({ path, edited: false });
+  await comparisons.close();
+  expect(comparisons.shownState).toBeNull();
+});
+
+test('a story and its saved comparison say that their expectations are not judged', async () => {
+  const { comparisons, path } = setUp();
+  await comparisons.beginStory('blocked');
+  expect(comparisons.document.info.hasExpectations).toBe(true);
+  await save(comparisons, path);
+  expect(parseSource({ name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
+    start: { remarks: [expect.stringContaining('ignores "expect"')] },
+  });
+});

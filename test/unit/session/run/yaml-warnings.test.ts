@@ -1,0 +1,31 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readRunOrScenario } from '#session/run/runs.ts';
+import { diskAccess } from '#electron/main/files/disk-access.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-warnings-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test.each([
+  ['scenario', 'protocol: paxos'],
+  ['lesson', 'protocol: paxos\nsteps: { say: Look. }'],
+  ['challenge', 'protocol: paxos\nuntil: 1 s\nchallenge: { goal: n1 crashes, moves: crash, par: 1 }'],
+  ['comparison', 'compare: [raft, zab]'],
+  ['sweep', 'protocol: raft\nsweep: { vary: { loss: 1 % } }'],
+])('the window gets one warning about a # in the title of a %s', async (kind, rest) => {
+  const path = join(folder, `${kind}.yaml`);
+  writeFileSync(path, `synod: 1\ntitle: Lab #3\n${rest}\n`);
+  expect(await readRunOrScenario(diskAccess({} as never), path, 1)).toMatchObject({
+    start: { remarks: [expect.stringContaining('line 2: "#3" was read as a comment')] },
+  });
+});
+
+test('the window says that it ignores the expectations of a comparison, unless it is a built-in one', async () => {
+  const path = join(folder, 'expects.yaml');
+  writeFileSync(path, 'synod: 1\ntitle: Lab\ncompare: [raft, zab]\nuntil: 9 s\nexpect: [chosen]\n');
+  const open = (file: string) => readRunOrScenario(diskAccess({} as never), file, 1);
+  expect(await open(path)).toMatchObject({ start: { remarks: [expect.stringContaining('ignores "expect"')] } });
+  expect(await open('same-partition')).toMatchObject({ start: { remarks: [] } });
+});

@@ -1,0 +1,106 @@
+import * as fc from '#test/support/properties.ts';
+import { expect, it } from 'vitest';
+import { singleBranchTree } from '#cluster/run-file/branches.ts';
+import { packetInks } from '#view/picture/inks.ts';
+import { lightInk } from '#view/picture/svg.ts';
+import { demoValue } from '#cluster/client/demo-values.ts';
+import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { breadth } from '#test/support/breadth.ts';
+import { exported } from '#test/support/exported.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
+import { replayed } from '#test/support/traced.ts';
+import { Reader } from '#util/codec.ts';
+import { stepArrows } from '#view/stage/step/arrows.ts';
+import { serverRows } from '#view/model/server-rows.ts';
+import { slotContents } from '#view/stage/rows/cells.ts';
+import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
+
+it.each([
+  [['blue', 'Red', 'dark green', 'c1.1#1 put x = gold'], 'blue red green yellow'],
+  [['ruby', 'red'], 'magenta red'],
+  [['X', 'purple'], 'orange purple'],
+  [['Fred', 'lightblue'], 'orange blue'],
+])('the rivals %j are %s', (values, hues) => {
+  expect([...rivalInks(values).values()].join(' ').replaceAll('--value-', '')).toBe(hues);
+});
+
+it('rivals differ, and keep their colours when a value that names none joins them', () => {
+  const value = fc.oneof(fc.string(), fc.constantFrom('red', 'RED', 'ruby', 'blue', 'orange', 'amber', 'constructor'));
+  const rivals = fc.uniqueArray(value, { maxLength: 15, size: 'max' });
+  fc.assert(
+    fc.property(rivals, (values) => {
+      const inks = [...rivalInks([...values, 'a late proposal']).values()];
+      expect(new Set(inks.map(lightInk)).size).toBe(values.length + 1);
+      expect(inks.slice(0, -1)).toEqual([...rivalInks(values).values()]);
+    }),
+    { numRuns: breadth(100, 5000) },
+  );
+});
+
+/** n1 proposes the first value, and must later propose the second. */
+function duel(first: string, second: string) {
+  const trace = [
+    `n1 prepares 1 for ${first} with n1, n2`,
+    'n1 sends accept to n1',
+    `n3 prepares 2 for ${second} with n2, n3`,
+    'n3 sends accept to n2',
+    'n1 prepares 3 with n1, n2',
+    'n1 sends accept to n1, n3',
+  ];
+  return played(runOf(JSON.stringify({ synod: 1, title: 'Colours', protocol: 'paxos', nodes: 3, trace })));
+}
+
+it('a packet and a step’s arrow wear the value that they carry, whoever proposes it', () => {
+  const cluster = duel('red', 'blue');
+  const { world, trace } = replayed(cluster.scheduler.header, cluster);
+  const paxos = protocolNamed('paxos');
+  const inkOf = packetInks(paxos, faceOf(paxos), () => world);
+  const messages = trace.flights.map((flight) => ({
+    ink: inkOf(flight),
+    ...paxos.decode(flight.kind, new Reader(flight.body)),
+  }));
+  for (const { ink, ballot, acceptedValue, value = acceptedValue } of messages.filter(({ type }) =>
+    /prepare|promise|accept/.test(type),
+  ))
+    expect(ink).toBe(value ? `--value-${value}` : `--node-${ballot.node}`);
+  expect(new Set(stepArrows(world).map(({ ink }) => ink))).toEqual(new Set(['--value-blue']));
+});
+
+it.each([
+  ['red', 'blue', 'red', 'blue'],
+  // Alone, each of these would be orange.
+  ['A', 'E', 'orange', 'cyan'],
+])('exports paint the votes for %s and %s in %s and %s', async (first, second, ...hues) => {
+  const cluster = duel(first, second);
+  const [run, end] = [cluster.run(), { at: cluster.now, seq: cluster.scheduler.log.seq }];
+  const source = { run, end, tree: singleBranchTree(run, end, cluster.digest) };
+  const fills = hues.map((hue) => lightInk(solidOf(`--value-${hue}`).fill));
+  const { text: diagram } = await exported(source, { format: 'svg' });
+  expect(fills.map((fill) => diagram.match(new RegExp(`<circle[^>]* fill="${fill}"`, 'g'))?.length)).toEqual([1, 3]);
+  const { text: film } = await exported(source, { format: 'animation' });
+  const votes = [...film.matchAll(/data-state="voted"><rect[^>]* fill="(#\w+)".*?(\w+)<\/text>/g)];
+  expect(new Set(votes.map(([, fill, value]) => `${value} ${fill}`))).toEqual(
+    new Set([`${first} ${fills[0]}`, `${second} ${fills[1]}`]),
+  );
+});
+
+it.each(['multipaxos', 'raft', 'zab'])('in %s, only an entry that names a colour gives up its leader’s', (protocol) => {
+  const trace = ['n3 is elected by n2', 'n3 is asked to put x = blue', 'n3 is asked to put y = 5'];
+  const cluster = played(runOf(JSON.stringify({ synod: 1, title: 'Colours', protocol, nodes: 3, trace })));
+  const { world } = replayed(cluster.scheduler.header, cluster);
+  const source = { world, rows: serverRows(world), colourOf: rankColours(ledRanks(world)), withholds: false };
+  const cells = [1, 2, 3]
+    .map((slot) => slotContents(source, slot).cells[2])
+    .filter((cell) => cell?.label.includes('='));
+  expect(cells).toMatchObject([{ hue: '--value-blue', stripe: '--node-3' }, { hue: '--node-3' }]);
+});
+
+it('the client’s values of neighbouring slots differ in colour, even among eight rivals', () => {
+  for (let seed = 0; seed < 24; seed++) {
+    const inks = [0, 1].flatMap((slot) => [
+      ...rivalInks(Array.from({ length: 8 }, (_, used) => demoValue(seed, slot, used))).values(),
+    ]);
+    expect(new Set(inks).size).toBe(16);
+  }
+});
