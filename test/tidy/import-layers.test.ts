@@ -1,254 +1,74 @@
-/** Defines and enforces the import rules between folders (docs/internals/architecture.md, *Folders*). */
+/** Holds the source to the rules of layers.ts. */
 import { describe, expect, it } from 'vitest';
 import { importedPath } from '#build/check/imports.mjs';
 import { importsOf, read, repositoryFiles } from './files.ts';
+import { brokenRule, FEATURE_LISTS, IMPURE, isIn, ORDERS, RUN_TIME_ORDERS } from './layers.ts';
 
-const ENGINE = [
-  'src/util',
-  'src/protocols/kit',
-  'src/protocols/log-service',
-  'src/protocols',
-  'src/cluster/network',
-  'src/cluster',
-];
-/** Shared by the CLI and the main process, which must not import each other. */
-const BELOW_FRONT_ENDS = [
-  ...ENGINE,
-  'src/view/picture',
-  'src/cluster/checks',
-  'src/scenario',
-  'src/cluster/inline',
-  'src/util/system',
-  'src/features/search/futures',
-  'src/features/experiments',
-  'src/features/teaching',
-  'src/session/contract',
-  'src/view',
-  'src/session/launch',
-  'src/view/exports',
-  'src/entry/workers',
-];
-/** What the window may import of `src`: code that needs neither Node nor threads. */
-const SHARED = [
-  ...ENGINE,
-  'src/view/picture',
-  'src/cluster/checks',
-  'src/scenario/quantity.ts',
-  'src/scenario/sweep.ts',
-  'src/session/jobs/job.ts',
-  'src/features/fuzz/finding-text.ts',
-  'src/features/fuzz/checks.ts',
-  'src/features/fuzz/program/target.ts',
-  ...['coverage', 'report', 'stages'].map((name) => `src/features/fuzz/test/${name}.ts`),
-  'src/features/experiments/sweep',
-  'src/features/teaching/challenge/verdict.ts',
-  'src/session/contract',
-];
+const files = repositoryFiles(/^(src|electron|renderer)\/.*(?<!\.d)\.(ts|vue)$/);
+const importsByFile = new Map(files.map((from) => [from, importsIn(from)]));
+const imports = [...importsByFile.values()].flat();
 
-const WINDOW_BASE = ['src/view/model', 'renderer/lib', 'renderer/run'];
-
-/** The folders, files and packages that each layer may import, besides itself. */
-const allowedImports: Record<string, readonly string[]> = {
-  'src/util': [],
-  'src/protocols/kit': ['src/util'],
-  'src/protocols/log-service': ['src/util', 'src/protocols/kit'],
-  'src/protocols': ['src/util', 'src/protocols/kit', 'src/protocols/log-service'],
-  'src/cluster/network': ['src/util', 'src/protocols/kit'],
-  'src/cluster': [...ENGINE, 'zod', 'jsonc-parser', 'fflate'],
-  'src/view/picture': ENGINE,
-  'src/cluster/checks': [...ENGINE, 'src/view/picture', 'edn-data'],
-  'src/scenario': [...ENGINE, 'src/cluster/checks', 'yaml', 'zod'],
-  'src/cluster/inline': [...ENGINE, 'src/cluster/checks'],
-  'src/util/system': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/cluster/inline',
-    'node',
-    'classic-level',
-    'cross-spawn',
-    'which',
-  ],
-  'src/features/experiments/compare': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/view/picture',
-    'zod',
-  ],
-  'src/features/teaching/challenge': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/features/search/futures',
-  ],
-  'src/features/search/futures': [...ENGINE, 'src/cluster/checks', 'src/scenario', 'src/cluster/inline'],
-  'src/features/teaching/practice': [
-    ...ENGINE,
-    'src/view/picture',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/features/search/futures',
-    'src/features/teaching/lesson',
-    'yaml',
-  ],
-  'src/features/teaching/lesson': [...ENGINE, 'src/scenario', 'src/cluster/inline', 'src/features/search/futures'],
-  'src/features/experiments/atlas': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/features/search/futures',
-    'src/view/picture',
-  ],
-  'src/features/experiments/sweep': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/view/picture',
-    'src/features/experiments/compare',
-    'echarts',
-    'yaml',
-  ],
-  'src/session/contract': [
-    ...ENGINE,
-    'src/features/experiments/atlas',
-    'src/features/experiments/sweep',
-    'src/scenario/sweep.ts',
-    'src/cluster/checks',
-    'src/features/teaching/challenge/verdict.ts',
-    'src/features/experiments/compare',
-    'src/features/search/futures',
-    'src/view/picture',
-    'src/scenario/compared.ts',
-    'src/features/teaching/lesson/view.ts',
-    'src/features/teaching/practice/diagnosis.ts',
-    'zod',
-  ],
-  'src/session/launch': [...ENGINE, 'src/scenario', 'src/features/experiments', 'src/util/system', 'node:path'],
-  'src/view/exports': [
-    ...ENGINE,
-    'src/cluster/checks',
-    'src/scenario',
-    'src/cluster/inline',
-    'src/view/picture',
-    'src/session/contract',
-    'src/view',
-    'src/util/system/turn.ts',
-  ],
-  'src/entry/workers': [
-    ...ENGINE,
-    'src/scenario',
-    'src/cluster/checks',
-    'src/cluster/inline',
-    'src/util/system',
-    'src/features/search/futures',
-    'src/features/experiments',
-    'node:worker_threads',
-  ],
-  'src/session/terminal': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'yaml'],
-  'src/session/terminal': [
-    ...BELOW_FRONT_ENDS,
-    'src/session',
-    'src/session/terminal',
-    'package.json',
-    'node',
-    'zod',
-    'yaml',
-    'commander',
-    'yauzl',
-    'tinyglobby',
-  ],
-  'src/entry/library': [...BELOW_FRONT_ENDS, 'src/session/terminal', 'node'],
-  'src/session': [...BELOW_FRONT_ENDS, 'zod', 'fflate'],
-  'src/entry/page': [...BELOW_FRONT_ENDS, 'src/session', 'package.json', 'zod'],
-  'electron/main': [...BELOW_FRONT_ENDS, 'src/session', 'node', 'electron', 'zod', 'shell-path'],
-  'electron/dev': ['electron/main'],
-  'electron/preload': ['src/session/contract', 'electron'],
-  // The window's layers: model, then stores, then components.
-  'src/view/model': SHARED,
-  'src/view/stage': [...SHARED, 'src/view/model'],
-  'renderer/chart': [...SHARED, 'renderer/lib', 'vue'],
-  'renderer/stores': [...SHARED, ...WINDOW_BASE, 'vue', 'pinia'],
-  'renderer/components': [
-    ...SHARED,
-    ...WINDOW_BASE,
-    'renderer/actions',
-    'renderer/stores',
-    'vue',
-    'reka-ui',
-    '@lucide/vue',
-  ],
-  'renderer/actions': [...SHARED, ...WINDOW_BASE, 'renderer/stores', 'vue', '@lucide/vue'],
-  renderer: [
-    ...SHARED,
-    'src/view/model',
-    'src/view/stage',
-    'src/features/experiments/atlas',
-    'renderer',
-    'vue',
-    'pinia',
-    'marked',
-    'reka-ui',
-    'zod',
-    '@lucide/vue',
-  ],
-};
-
-const SOURCE = /^(src|electron|renderer)\/.*\.(ts|vue)$/;
-
-interface Import {
-  readonly from: string;
-  readonly to: string;
-}
-
-function importsIn(from: string): Import[] {
-  const own = importsOf(read(from)).filter((name) => !name.endsWith('.css') && !name.startsWith('@fontsource'));
-  return own.map((name) => ({ from, to: importedPath(from, name) }));
-}
-
-const layerOf = (path: string) => Object.keys(allowedImports).find((layer) => path.startsWith(`${layer}/`));
-
-function isAllowed({ from, to }: Import): boolean {
-  if (from === 'src/index.ts') return to.startsWith('src/entry/library/');
-  const layer = layerOf(from);
-  if (layer === undefined) return false;
-  return [layer, ...allowedImports[layer]!].some((one) => {
-    if (one === 'node') return to.startsWith('node:');
-    return to === one || to.startsWith(`${one}/`);
-  });
+function importsIn(from: string) {
+  const text = read(from);
+  const loaded = importsOf(text.replace(/^(import|export) type [^;]*;/gm, ''));
+  return importsOf(text)
+    .filter((name) => !name.endsWith('.css') && !name.startsWith('@fontsource'))
+    .map((name) => ({ from, name, to: importedPath(from, name), isType: !loaded.includes(name) }));
 }
 
 describe('import layers', () => {
-  it('every import form is parsed, and forbidden imports are rejected', () => {
+  it('every import form is parsed', () => {
     expect(
       importsOf(
         "import x, { type Y } from './a.ts';\nexport * from './b.ts';\nawait import('./c.ts');\nimport './d.css';",
       ),
     ).toEqual(['./a.ts', './b.ts', './c.ts', './d.css']);
-    expect(isAllowed({ from: 'src/kit/x.ts', to: 'src/engine/cluster/y.ts' })).toBe(false);
-    expect(isAllowed({ from: 'src/engine/cluster/x.ts', to: 'node:fs' })).toBe(false);
-    expect(isAllowed({ from: 'src/exports/x.ts', to: 'node:fs' })).toBe(false);
-    expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/session/terminal/files/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'src/api/x.ts', to: 'src/session/terminal/files/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/cluster/inline/inline.ts' })).toBe(false);
   });
 
-  it('every source file imports only from its allowed layers', () => {
-    const imports = repositoryFiles(SOURCE).flatMap(importsIn);
+  it.each([
+    ['src/protocols/kit/x.ts', 'src/cluster/y.ts', 'protocols comes before cluster'],
+    ['src/session/run/x.ts', 'src/features/fuzz/y.ts', 'session comes before features'],
+    ['src/features/search/x.ts', 'src/features/teaching/y.ts', 'search comes before teaching'],
+    ['renderer/features/search/x.ts', 'src/features/teaching/y.ts', 'search comes before teaching'],
+    ['src/entry/cli/main.ts', 'src/features/fuzz/y.ts', 'only the list'],
+    ['renderer/App.vue', 'renderer/features/fuzz/y.ts', 'only the list'],
+    ['src/cluster/scheduler/x.ts', 'node:fs', 'node is not among'],
+    ['src/view/exports/x.ts', 'node:fs', 'node is not among'],
+    ['src/view/stage/x.ts', 'vue', 'vue is not among'],
+    ['src/cluster/scheduler/x.ts', 'src/util/system/turn.ts', 'only pure code'],
+    ['electron/main/x.ts', 'src/session/terminal/output.ts', 'a wall'],
+    ['src/entry/library/x.ts', 'src/entry/cli/main.ts', 'a wall'],
+    ['renderer/App.vue', 'src/cluster/inline/inline.ts', 'a wall'],
+  ])('%s may not import %s', (from, to, rule) => expect(brokenRule(from, to)).toContain(rule));
+
+  it('no import of the source breaks a rule', () => {
     expect(imports.length).toBeGreaterThan(1000);
-    expect(imports.filter((one) => !isAllowed(one)).map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+    const broken = imports.flatMap(({ from, to, isType }) => {
+      const rule = brokenRule(from, to, isType);
+      return rule === null ? [] : [`${from} imports ${to}: ${rule}`];
+    });
+    expect(broken).toEqual([]);
   });
 
-  it('the handlers and the live page load nothing of Node, even through other modules', () => {
-    const reached = new Set(repositoryFiles(/^src\/(app|page)\/.*\.ts$/));
+  it.each(Object.entries({ ...ORDERS, ...RUN_TIME_ORDERS }))(
+    'every part of %s has its place in the order',
+    (folder, parts) => {
+      const inside = files.filter((file) => isIn(file, [folder]));
+      expect(new Set(inside.map((file) => file.slice(folder.length + 1).split('/')[0]))).toEqual(new Set(parts));
+    },
+  );
+
+  it('every list of features exists', () => {
+    expect(FEATURE_LISTS.filter((list) => !files.some((file) => isIn(file, [list])))).toEqual([]);
+  });
+
+  it('the window, its handlers and the live page load nothing of Node, even through other modules', () => {
+    const starts = ['renderer', 'src/session/run', 'src/features/*/window', 'src/entry/{window,page}'];
+    const reached = new Set(files.filter((file) => isIn(file, starts)));
     const found: string[] = [];
     for (const from of reached) {
-      for (const name of importsOf(read(from).replace(/^(import|export) type [^;]*;/gm, ''))) {
-        const to = importedPath(from, name);
-        if (to.endsWith('.ts')) reached.add(to);
+      for (const { to } of importsByFile.get(from)!.filter(({ isType }) => !isType)) {
+        if (importsByFile.has(to)) reached.add(to);
         else if (to.startsWith('node:')) found.push(`${from} imports ${to}`);
       }
       if (/\bBuffer\.|(?<![.\w])process\.(?:env|platform|pid|cwd|hrtime)|__dirname/.test(read(from))) found.push(from);
@@ -257,26 +77,67 @@ describe('import layers', () => {
     expect(found).toEqual([]);
   });
 
-  it('an import from another room, or from three folders up, uses the name of the room', () => {
-    const roomOf = (path: string) => /^(?:src\/)?[^/]+/.exec(path)![0];
-    const isNear = (from: string, name: string) =>
-      !name.startsWith('../../../') && roomOf(importedPath(from, name)) === roomOf(from);
-    const relative = repositoryFiles(SOURCE)
-      .filter((from) => from !== 'src/index.ts')
-      .flatMap((from) => importsOf(read(from)).map((name) => ({ from, name })))
-      .filter(({ name }) => /^\..*\.(?:ts|vue|mjs)$/.test(name));
+  it('an import from another top folder, or from three folders up, uses an alias', () => {
+    const topOf = (path: string) => /^(?:src\/)?[^/]+/.exec(path)![0];
+    const relative = imports.filter(({ from, name }) => from !== 'src/index.ts' && /^\..*\.(?:ts|vue|mjs)$/.test(name));
     expect(relative.length).toBeGreaterThan(1000);
-    expect(relative.filter(({ from, name }) => !isNear(from, name))).toEqual([]);
+    expect(relative.filter(({ from, name, to }) => name.startsWith('../../../') || topOf(to) !== topOf(from))).toEqual(
+      [],
+    );
   });
 
-  it('the rules follow the order of the folder table in the architecture page', () => {
-    const table = read('docs/internals/architecture.md');
-    const groups: string[] = table.match(/(?<=^\| `)(?:src\/\w+|electron|renderer)(?=`)/gm) ?? [];
-    const rowOf = (path: string) => groups.findIndex((group) => `${path}/`.startsWith(`${group}/`));
-    const wrong = Object.entries(allowedImports).flatMap(([layer, allowed]) =>
-      allowed.filter((one) => rowOf(one) > rowOf(layer)).map((one) => `${layer} may import ${one}`),
-    );
-    expect(Object.keys(allowedImports).filter((layer) => rowOf(layer) < 0)).toEqual([]);
-    expect(wrong).toEqual([]);
+  it('the architecture page lists the folders in their order', () => {
+    const rows = read('docs/internals/architecture.md').match(/(?<=^\| `src\/)\w+(?=`)/gm);
+    expect([...rows, 'index.ts']).toEqual(ORDERS.src);
   });
 });
+
+/** Runs must replay exactly, so pure code uses none of these. */
+const FORBIDDEN = [
+  /\bDate\.now\b/,
+  /\bnew Date\(\)/,
+  /\bperformance\.now\b/,
+  /\bMath\.random\b/,
+  /\bcrypto\b/,
+  /\bset(?:Timeout|Interval|Immediate)\s*\(/,
+  /\bqueueMicrotask\b/,
+  /(?<!\bthis\.)\bprocess\./,
+  /\bconsole\./,
+  /\bfetch\s*\(/,
+  /\bstructuredClone\b/,
+  /\bglobalThis\b/,
+  /\brequire\s*\(/,
+];
+/** A runner's checkpoint copies messages, whose shape only the protocol knows. */
+const CLONES = 'src/cluster/runner/runner.ts';
+// These would hide a forbidden global from the compiler. The Base64 functions are pure.
+const SILENCERS = /@ts-(?:ignore|expect-error|nocheck)|\bdeclare (?:const|function|global|var)\b(?! atob\(| btoa\()/;
+
+describe('pure source', () => {
+  const pure = files.filter((file) => isIn(file, ['src']) && !isIn(file, IMPURE));
+
+  it('the file pattern finds the pure source files', () => {
+    expect(pure.length).toBeGreaterThan(10);
+  });
+
+  it('pure source uses no clock, randomness or I/O', () => {
+    const found = pure.flatMap((name) =>
+      code(name === CLONES ? read(name).replaceAll('structuredClone', '') : read(name)).flatMap((line, index) => {
+        return FORBIDDEN.some((pattern) => pattern.test(line)) ? [`${name}:${index + 1} ${line.trim()}`] : [];
+      }),
+    );
+    expect(found).toEqual([]);
+  });
+
+  it('pure source suppresses no compiler errors and declares no globals', () => {
+    expect(pure.filter((name) => SILENCERS.test(read(name)))).toEqual([]);
+  });
+});
+
+function code(text: string): string[] {
+  const blank = (comment: string) => comment.replace(/[^\n]/g, ' ');
+  return text
+    .replace(/\/\*[\s\S]*?\*\//g, blank)
+    .replace(/(^|\s)\/\/.*$/gm, blank)
+    .split('\n');
+}

@@ -13,7 +13,7 @@ export const nodes: RuleTable = {
     {
       rule: 'a protocol reads no clock',
       edit: ['patience: (config) => config.patience!', 'patience: (config) => config.patience! + (Date.now() % 2)'],
-      test: ['tidy/purity.test.ts', 'pure source uses no clock, randomness or I/O'],
+      test: ['tidy/import-layers.test.ts', 'pure source uses no clock, randomness or I/O'],
     },
   ],
   'src/cluster/network/topology.ts': [
