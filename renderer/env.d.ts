@@ -1,4 +1,4 @@
-import type { SynodBridge } from '#session/contract/index.ts';
+import type { SynodBridge } from '#session/contract/contract.ts';
 
 declare global {
   interface Window {

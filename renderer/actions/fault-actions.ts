@@ -1,4 +1,4 @@
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { RunStore } from '../stores/run.ts';

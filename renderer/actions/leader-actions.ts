@@ -1,6 +1,6 @@
 /** Actions that apply a fault to the current leader, which can differ between compared clusters and between seeds. */
 import { Skull, Unlink } from '@lucide/vue';
-import { leaderFault } from '#session/contract/index.ts';
+import { leaderFault } from '#cluster/script/leader-faults.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action, ActionContext } from './action.ts';

@@ -1,5 +1,5 @@
 import { Waypoints } from '@lucide/vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import type { CutFault } from '#cluster/network/faults/fault.ts';
 import { cutFaults } from '#cluster/network/faults/registry.ts';
 import type { LinkOverride, presets } from '#cluster/network/settings.ts';

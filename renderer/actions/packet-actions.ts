@@ -1,6 +1,6 @@
 import { Copy, Hand, Play, Send, Trash2 } from '@lucide/vue';
 import type { Component } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import type { PacketAction } from '#cluster/commands/commands.ts';
 import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';

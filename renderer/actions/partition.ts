@@ -1,5 +1,5 @@
 /** Sends the commands that change the islands. If one is refused, the nodes on the stage return to where they were. */
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import type { ChallengeMove, CommandInput } from '#cluster/commands/moves.ts';
 import { shownIslands } from '#cluster/network/bridges.ts';
 import { unpartitioned, type Groups } from '#cluster/network/topology.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import type { ExportFormat } from '#session/contract/index.ts';
+import type { ExportFormat } from '#view/exports/names.ts';
 import { placeOfStep } from '#cluster/place.ts';
 import { typedMoment } from './typed-moment.ts';
 import { useFiles } from '../stores/files.ts';

@@ -1,6 +1,6 @@
 /** The operations that a compared cluster's stores delegate to the comparison. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
-import type { FoundFuture } from '#session/contract/index.ts';
+import type { FoundFuture } from '#features/search/window/contract.ts';
 
 export interface ComparisonHost {
   /** Seeks all clusters to the time at which this one had `seq` events. */

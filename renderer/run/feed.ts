@@ -3,14 +3,8 @@
  * notifies the stores. A hidden window neither commits nor acknowledges, so the main process later sends it a snapshot
  * instead of an unbounded queue.
  */
-import {
-  logRow,
-  lossIn,
-  mainMessages,
-  type LogRow,
-  type MainProblem,
-  type SynodBridge,
-} from '#session/contract/index.ts';
+import { logRow, lossIn, type LogRow } from '#view/text/log.ts';
+import { mainMessages, type MainProblem, type SynodBridge } from '#session/contract/contract.ts';
 import type { LossCause } from '#cluster/events/events.ts';
 import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
 import { splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';

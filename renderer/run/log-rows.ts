@@ -2,7 +2,7 @@
  * The latest log rows of a live run, packed in pages and unpacked on demand. As objects, they would take most of the
  * renderer's memory.
  */
-import { rowWith, type LogRow } from '#session/contract/index.ts';
+import { rowWith, type LogRow } from '#view/text/log.ts';
 import { readEvent } from '#cluster/events/packed-events.ts';
 import type { PacketWorld } from '#cluster/world/world.ts';
 import { Reader, Writer } from '#util/codec.ts';

@@ -1,5 +1,5 @@
 /** A past moment of the run, built by folding the events around it as for the live run. */
-import { lossIn, type LogRow } from '#session/contract/index.ts';
+import { lossIn, type LogRow } from '#view/text/log.ts';
 import type { TimelineMoment } from '#cluster/timeline.ts';
 import { applyView, forkWorld, type World } from '#cluster/world/world.ts';
 import { partitionPoint } from '#util/bisect.ts';

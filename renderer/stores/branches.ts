@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages } from '#session/contract/index.ts';
+import { mainMessages } from '#session/contract/contract.ts';
 import type { Branch, Comparison, UndoLabels } from '#cluster/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';

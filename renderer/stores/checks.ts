@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { GroupedCheck } from '#session/contract/index.ts';
+import type { GroupedCheck } from '#protocols/kit/proofs/proofs.ts';
 import type { ViolationWorld } from '#cluster/world/world.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Operation, ReadMode } from '#protocols/log-service/operation.ts';
 import { canSendOperation } from './can-send-operation.ts';

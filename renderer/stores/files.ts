@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { mainMessages, type LibraryListing, type WindowArgument } from '#session/contract/index.ts';
+import { mainMessages, type LibraryListing, type WindowArgument } from '#session/contract/contract.ts';
 import type { RecentRun, TaskProgress } from '#cluster/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { commitTyping } from '../lib/commit-typing.ts';

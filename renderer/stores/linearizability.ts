@@ -10,7 +10,7 @@ import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { layOut, type HistoryPicture } from '#view/history/layout.ts';
-import type { IpcResult } from '#session/contract/index.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';

@@ -1,7 +1,7 @@
 /** The store for adding, removing and replacing servers. The engine carries out the steps. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import { foundersOf } from '#cluster/deployment.ts';
 import type { Membership } from '#cluster/members/membership.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';

@@ -1,7 +1,7 @@
 /** The step buttons while the cluster runs by itself: each press moves to a step that shows something new. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { newsIn, deliveriesText, nodeStepText, type StepRows } from '#view/model/step-text.ts';
 import { useBridge } from '../run/bridge.ts';

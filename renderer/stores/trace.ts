@@ -1,7 +1,7 @@
 /** The causal trace behind the diagram and the explanations. It is maintained only while a component uses it. */
 import { defineStore } from 'pinia';
 import { onMounted, onUnmounted, shallowRef, watch } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import { STRETCH_EVENTS, type Overview } from '#cluster/events/overview.ts';
 import { DiagramLog } from '#view/picture/diagram/trace.ts';
 import { useBridge } from '../run/bridge.ts';

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DisagreementForecast, FutureAnswer, FoundFuture } from '#session/contract/index.ts';
+import type { DisagreementForecast, FoundFuture } from '#features/search/window/contract.ts';
+import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import type { ViolationWorld } from '#cluster/world/world.ts';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { useBridge } from '../run/bridge.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, shallowRef } from 'vue';
-import type { AppInfo } from '#session/contract/index.ts';
+import type { AppInfo } from '#session/contract/contract.ts';
 import { useActions } from '../../actions/actions.ts';
 import { hostHas } from '../../lib/host.ts';
 

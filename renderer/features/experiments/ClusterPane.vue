@@ -2,7 +2,7 @@
 /** One compared cluster: its title, its leader, the votes in the latest round or term, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
-import type { ComparisonInfo } from '#session/contract/index.ts';
+import type { ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
 import { initialsOf } from '#protocols/kit/face/initials.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';

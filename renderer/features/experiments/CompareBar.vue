@@ -2,13 +2,10 @@
 import { Columns3, Download, FolderOpen, RotateCcw, X } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
-import {
-  tableCsv,
-  singleRunNotes,
-  tableSvg,
-  type TitledMeasurement,
-  type ComparisonInfo,
-} from '#session/contract/index.ts';
+import { tableCsv, tableSvg } from '#features/experiments/compare/table.ts';
+import { singleRunNotes } from '#features/experiments/compare/summary.ts';
+import type { TitledMeasurement } from '#features/experiments/compare/columns.ts';
+import type { ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
 import { momentText } from '#util/format.ts';
 import MenuButton from '#renderer/components/MenuButton.vue';
 import UiSegments from '#renderer/components/UiSegments.vue';

@@ -2,7 +2,7 @@
 /** Leader timelines of all clusters on one time axis, with leaderless gaps, decisions and faults. Drag to seek. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { briefCommandText } from '#view/text/command-text.ts';
-import type { ComparisonStatus } from '#session/contract/index.ts';
+import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';

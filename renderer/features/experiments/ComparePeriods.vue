@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** What each fault did in each cluster: a row for each period, cluster and island. */
 import { computed } from 'vue';
-import { mergedPeriods, type WindowResults } from '#session/contract/index.ts';
+import { mergedPeriods } from '#features/experiments/compare/periods.ts';
+import type { WindowResults } from '#session/contract/contract.ts';
 import PeriodTable from '#renderer/panels/results/PeriodTable.vue';
 import { useComparison } from './store.ts';
 

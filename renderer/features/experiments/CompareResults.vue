@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A comparison's metrics: as a table, by period, over time, or across seeds. The leaders' bars, in the slot, come first. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { TitledMeasurement } from '#session/contract/index.ts';
+import type { TitledMeasurement } from '#features/experiments/compare/columns.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import UiSegments from '#renderer/components/UiSegments.vue';
 import UiTip from '#renderer/components/UiTip.vue';

@@ -4,18 +4,17 @@ import { ArrowDown, ArrowUp } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
   columnNamed,
-  figureAt,
-  medianText,
-  rangeText,
-  singleRunNotes,
   sortedBy,
   tableColumns,
-  unchosenSettings,
   type Figure,
   type MeasureColumn,
   type TitledMeasurement,
-  type RepeatedComparison,
-} from '#session/contract/index.ts';
+} from '#features/experiments/compare/columns.ts';
+import { figureAt } from '#features/experiments/compare/ranking.ts';
+import { medianText, rangeText } from '#features/experiments/compare/spread.ts';
+import { singleRunNotes } from '#features/experiments/compare/summary.ts';
+import { unchosenSettings } from '#features/experiments/compare/fairness.ts';
+import type { RepeatedComparison } from '#features/experiments/window/compare-contract.ts';
 import { withMoments } from '#util/format.ts';
 import UiTip from '#renderer/components/UiTip.vue';
 import { MAIN_COLUMNS, tableCell } from './table.ts';

@@ -2,7 +2,8 @@
 /** Shows several clusters under the same faults: their stages, leader timelines and metrics. */
 import { Repeat2, X } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '#session/contract/index.ts';
+import { REPEAT_SEEDS, type ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
+import type { TitledMeasurement } from '#features/experiments/compare/columns.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { faceOf } from '#protocols/kits.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { JobState } from '#session/contract/index.ts';
+import type { JobState } from '#features/experiments/window/contract.ts';
 
 defineProps<{ state: JobState; done: number; total: number; text: string }>();
 const emit = defineEmits<{ cancel: []; resume: [] }>();

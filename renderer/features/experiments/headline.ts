@@ -1,5 +1,5 @@
 import { briefCommandText } from '#view/text/command-text.ts';
-import type { ComparisonStatus } from '#session/contract/index.ts';
+import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import type { World } from '#cluster/world/world.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { foundWith, tellViolations } from '#cluster/violations/telling.ts';

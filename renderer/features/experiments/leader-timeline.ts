@@ -1,5 +1,6 @@
 import { momentText } from '#util/format.ts';
-import type { ComparisonStatus, LeaderlessGap } from '#session/contract/index.ts';
+import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
+import type { LeaderlessGap } from '#features/experiments/compare/measured.ts';
 import type { Term, World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { compareRanks } from '#protocols/kit/votes/rank.ts';

@@ -2,19 +2,19 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { commandText } from '#view/text/command-text.ts';
-import {
-  mainMessages,
-  type IpcResult,
-  type ComparisonDocument,
-  type ComparisonEdit,
-  type ComparisonInfo,
-  type ComparisonStatus,
-  type ComparisonStory,
-  type ComparedCommandResult,
-  type FrameNumber,
-  type RepeatedComparison,
-  type WindowArgument,
-} from '#session/contract/index.ts';
+import { mainMessages, type IpcResult, type WindowArgument } from '#session/contract/contract.ts';
+import type {
+  ComparisonDocument,
+  ComparisonInfo,
+  ComparisonStory,
+  RepeatedComparison,
+} from '#features/experiments/window/compare-contract.ts';
+import type {
+  ComparisonEdit,
+  ComparisonStatus,
+  ComparedCommandResult,
+  FrameNumber,
+} from '#features/experiments/compare/live.ts';
 import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
 import { noteEditText } from '#cluster/run-file/note-edit.ts';
 import { useBridge } from '#renderer/run/bridge.ts';

@@ -4,7 +4,7 @@ import {
   type Figure,
   type MeasureColumn,
   type TitledMeasurement,
-} from '#session/contract/index.ts';
+} from '#features/experiments/compare/columns.ts';
 
 export const MAIN_COLUMNS: readonly string[] = ['decided', 'decisions', 'aborts', 'latency', 'outage', 'messages'];
 

@@ -1,6 +1,7 @@
 /** Polls a background job of the main process while its view is shown. */
 import { onUnmounted, shallowRef } from 'vue';
-import type { IpcResult, JobState } from '#session/contract/index.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import type { JobState } from '#features/experiments/window/contract.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { useComparison } from './store.ts';
 

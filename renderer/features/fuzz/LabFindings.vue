@@ -2,7 +2,7 @@
 import { ref } from 'vue';
 import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
 import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
-import type { LabFinding } from '#session/contract/index.ts';
+import type { LabFinding } from '#features/fuzz/window/contract.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { withMoments } from '#util/format.ts';
 import { useLab, type LabJobState } from './lab.ts';

@@ -2,7 +2,7 @@
 import { CircleCheck, CircleDashed, CircleSlash, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { eventLabel } from '#features/fuzz/event-label.ts';
-import type { LabKind } from '#session/contract/index.ts';
+import type { LabKind } from '#features/fuzz/window/contract.ts';
 import { capital, latencyText } from '#util/format.ts';
 import UiEmpty from '#renderer/components/UiEmpty.vue';
 import { countText } from '#view/model/moment-text.ts';

@@ -2,7 +2,7 @@
 /** Picks one of the user's programs. The main process asks for the file and for consent; the renderer sees only IDs. */
 import { FolderOpen, X } from '@lucide/vue';
 import { shallowRef } from 'vue';
-import type { KnownProgram } from '#session/contract/index.ts';
+import type { KnownProgram } from '#features/programs/window/contract.ts';
 import IconButton from '#renderer/components/IconButton.vue';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useRun } from '#renderer/stores/run.ts';

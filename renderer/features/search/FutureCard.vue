@@ -9,7 +9,7 @@ import {
   futurePathText,
   paperText,
   type FutureAnswer,
-} from '#session/contract/index.ts';
+} from '#features/search/futures/answer.ts';
 import UiTip from '#renderer/components/UiTip.vue';
 import { useRun } from '#renderer/stores/run.ts';
 

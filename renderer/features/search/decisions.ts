@@ -4,7 +4,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DecisionPoint } from '#session/contract/index.ts';
+import type { DecisionPoint } from '#features/search/window/contract.ts';
 import { isSafe } from '#protocols/kit/votes/quorum.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useComparisonHost } from '#renderer/run/comparison-host.ts';

@@ -3,7 +3,7 @@
 import { ArrowLeft, ArrowRight, Check, Play, RotateCcw, X } from '@lucide/vue';
 import { computed, nextTick, onMounted, onUnmounted, ref, watch } from 'vue';
 import { commandText } from '#view/text/command-text.ts';
-import type { LessonView } from '#session/contract/index.ts';
+import type { LessonView } from '#features/teaching/window/contract.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import HistorySteps from '#renderer/components/HistorySteps.vue';
 import NodeText from '#renderer/components/NodeText.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The end of a practice set: the score, and the misconception that explains the wrong answers. */
 import { computed, ref } from 'vue';
-import type { Diagnosis } from '#session/contract/index.ts';
+import type { Diagnosis } from '#features/teaching/practice/diagnosis.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { newPracticeSeed, useLesson } from './lesson.ts';
 

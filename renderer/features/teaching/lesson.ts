@@ -3,7 +3,9 @@
  */
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import type { Diagnosis, LessonView, WindowArgument } from '#session/contract/index.ts';
+import type { Diagnosis } from '#features/teaching/practice/diagnosis.ts';
+import type { LessonView } from '#features/teaching/window/contract.ts';
+import type { WindowArgument } from '#session/contract/contract.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useFuture } from '#renderer/stores/future.ts';
 import { useProgress } from './progress.ts';

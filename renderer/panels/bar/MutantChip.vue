@@ -2,7 +2,7 @@
 /** A permanent warning that the run uses a mutant, so that it is not mistaken for the real protocol. */
 import { Unplug } from '@lucide/vue';
 import { computed } from 'vue';
-import { mutantOf } from '#session/contract/index.ts';
+import { mutantOf } from '#view/text/checks.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 

@@ -2,7 +2,7 @@
 /** The run's branches as a tree, each with its fork point, event count and number of chosen values. */
 import { GitCompareArrows, Pencil, Trash2 } from '@lucide/vue';
 import { computed, nextTick, ref } from 'vue';
-import { BRANCH_NAME_MAX } from '#session/contract/index.ts';
+import { BRANCH_NAME_MAX } from '#session/contract/contract.ts';
 import type { Branch } from '#cluster/timeline.ts';
 import { momentText } from '#util/format.ts';
 import ActionButton from '../../components/ActionButton.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed, useTemplateRef, watchPostEffect } from 'vue';
-import { groupsOfChecks, type CheckGroup } from '#session/contract/index.ts';
+import { groupsOfChecks, type CheckGroup } from '#view/text/checks.ts';
 import { VIOLATIONS_KEPT_MAX } from '#cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { sortSending, uncheckedReports } from '#protocols/program/checks/unchecked.ts';

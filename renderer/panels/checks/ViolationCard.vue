@@ -5,7 +5,7 @@
  */
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { DisagreementForecast } from '#session/contract/index.ts';
+import type { DisagreementForecast } from '#features/search/window/contract.ts';
 import { earlierMistake } from '#cluster/by-hand/mistake.ts';
 import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/violations/telling.ts';
 import UiTip from '../../components/UiTip.vue';

@@ -1,6 +1,6 @@
 /** Describes the events that led to a violation, from cached log rows or else from the replayer thread. */
 import { reactive, watch } from 'vue';
-import { sentence, type LogRow } from '#session/contract/index.ts';
+import { sentence, type LogRow } from '#view/text/log.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { withDurations } from '#util/format.ts';

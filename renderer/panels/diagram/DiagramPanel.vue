@@ -4,7 +4,7 @@
  * keyboard and screen reader.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { packetText, shownSentence } from '#session/contract/index.ts';
+import { packetText, shownSentence } from '#view/text/log.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { drawDiagram } from '#view/picture/diagram/draw.ts';
 import { timesIn } from '#view/picture/diagram/view.ts';

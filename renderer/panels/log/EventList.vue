@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Every event that passes the filter. Scrolling up stops following; scrolling to the end or clicking Latest resumes. */
 import { computed, nextTick, onUnmounted, ref, watch } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { countText } from '#view/model/moment-text.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One line of the log, which unfolds into its events. */
 import { computed } from 'vue';
-import { shownSentence, type LogRow } from '#session/contract/index.ts';
+import { shownSentence, type LogRow } from '#view/text/log.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';

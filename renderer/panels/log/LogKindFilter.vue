@@ -8,7 +8,7 @@ import {
   DropdownMenuSeparator,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { logGroups, type LogGroup } from '#session/contract/index.ts';
+import { logGroups, type LogGroup } from '#view/text/log.ts';
 import TextMenu from '../../components/TextMenu.vue';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';

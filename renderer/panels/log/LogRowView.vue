@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import type { EventType } from '#cluster/events/events.ts';
 import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,6 +1,6 @@
 import { ArrowRightLeft, Check, HardDrive, MessageCircle, ShieldAlert, StickyNote, Timer, Zap } from '@lucide/vue';
 import type { Component } from 'vue';
-import type { LogGroup } from '#session/contract/index.ts';
+import type { LogGroup } from '#view/text/log.ts';
 
 export const logGroupStyles: Readonly<
   Record<LogGroup, { readonly icon: Component; readonly label: string; readonly meaning: string }>

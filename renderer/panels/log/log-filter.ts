@@ -1,4 +1,4 @@
-import { logGroups, type LogGroup, type LogRow } from '#session/contract/index.ts';
+import { logGroups, type LogGroup, type LogRow } from '#view/text/log.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 
 /** What *Events* lists: a line for each step, those and the folded gossip, or a row for each event. */

@@ -2,7 +2,7 @@
  * An incremental index of the log rows that pass the filter. It scans in time slices, newest first, so that neither a
  * filter change nor a burst of events blocks rendering. Each row is tested once per filter.
  */
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import type { RetainedList } from '../../run/retained-list.ts';
 import { passesLogFilter, type LogFilter, type TextTest } from './log-filter.ts';

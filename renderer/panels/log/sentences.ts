@@ -1,5 +1,5 @@
 /** Returns a function that formats a row's sentence, cached for as long as the row lives. */
-import { shownSentence, type LogRow } from '#session/contract/index.ts';
+import { shownSentence, type LogRow } from '#view/text/log.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { namedParts } from '#view/model/named-parts.ts';

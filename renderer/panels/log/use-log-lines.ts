@@ -1,6 +1,6 @@
 /** Keeps the lines of the log up to date with the run, live or past. It does nothing while they are not shown. */
 import { onUnmounted, shallowRef, watch } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { LogLines } from '#view/model/node-log/log-lines.ts';

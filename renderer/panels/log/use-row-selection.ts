@@ -1,5 +1,5 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The figures and charts of the whole run, up to the displayed moment. */
 import { computed, shallowRef, watch } from 'vue';
-import { serviceFacts, type ServiceSeries } from '#session/contract/index.ts';
+import { serviceFacts } from '#cluster/results/text.ts';
+import type { ServiceSeries } from '#cluster/results/series.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';

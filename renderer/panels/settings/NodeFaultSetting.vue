@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Edits one node fault. Changes apply immediately, except that a one-off fault waits for its button. */
 import { computed, shallowRef } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { defaultsOf, setFault } from '../../actions/fault-actions.ts';

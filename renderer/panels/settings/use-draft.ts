@@ -3,7 +3,7 @@
  * value is sent on release, or each value on its way would begin a period of the run.
  */
 import { computed, shallowRef, watch, type ShallowRef, type WritableComputedRef } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import { useRun } from '../../stores/run.ts';
 import { sameJson } from '#util/json.ts';
 import { deferToRelease } from '../../lib/slider-grip.ts';

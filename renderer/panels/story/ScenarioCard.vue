@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
 import { commandText } from '#view/text/command-text.ts';
-import type { LibraryListing } from '#session/contract/index.ts';
+import type { LibraryListing } from '#session/contract/contract.ts';
 import { patternText } from '#cluster/script/pattern-text.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { capital, latencyText, momentText } from '#util/format.ts';

@@ -5,7 +5,7 @@
 import { breachOf, tellViolations } from '#cluster/violations/telling.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import type { Period } from '#cluster/results/period.ts';
-import { isResumption, sentence, type LogRow } from '#session/contract/index.ts';
+import { isResumption, sentence, type LogRow } from '#view/text/log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';

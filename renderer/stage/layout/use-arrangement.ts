@@ -1,6 +1,6 @@
 /** Recomputes the layout when the islands or the stage's size change, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { CommandPlace } from '#session/contract/index.ts';
+import type { CommandPlace } from '#session/contract/contract.ts';
 import { groupsBehind, shownIslands } from '#cluster/network/bridges.ts';
 import { sameGroups, type Groups } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';

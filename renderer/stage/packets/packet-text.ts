@@ -1,4 +1,4 @@
-import { waitText } from '#session/contract/index.ts';
+import { waitText } from '#view/text/log.ts';
 import type { PacketWorld } from '#cluster/world/world.ts';
 import { say, type Statement } from '#protocols/kit/face/claim.ts';
 import { slotWord, type Face } from '#protocols/kit/face/face.ts';

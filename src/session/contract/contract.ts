@@ -45,8 +45,8 @@ import {
   type DecisionPoint,
   type AdversaryDelay,
   type DisagreementForecast,
-  type FutureAnswer,
 } from '#features/search/window/contract.ts';
+import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import { labUpdateShape, labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
 import { learnRequests, type LearnResults } from '#features/teaching/window/contract.ts';
 import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';

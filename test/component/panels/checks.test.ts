@@ -8,7 +8,7 @@ import { clusterMarks } from '#renderer/panels/timeline/mark-clusters.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
 import { useByHand } from '#renderer/stores/by-hand.ts';
 import { useChecks } from '#renderer/stores/checks.ts';
-import { mutantOf } from '#session/contract/index.ts';
+import { mutantOf } from '#view/text/checks.ts';
 import type { ViolationWorld } from '#cluster/world/world.ts';
 import { checksOf } from '#protocols/proofs.ts';
 import { mutants } from '#protocols/kits.ts';

@@ -14,7 +14,7 @@ import { useFuture } from '#renderer/stores/future.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
 import { useTrace } from '#renderer/stores/trace.ts';
 import { useWhy } from '#renderer/stores/why.ts';
-import type { DecisionPoint } from '#session/contract/index.ts';
+import type { DecisionPoint } from '#features/search/window/contract.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { eventually } from '#test/support/eventually.ts';
 import { eventsOf } from '#test/support/events.ts';

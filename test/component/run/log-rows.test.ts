@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { foldRows } from '#renderer/run/feed.ts';
 import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
-import type { LogRow } from '#session/contract/index.ts';
+import type { LogRow } from '#view/text/log.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { protocols } from '#protocols/kits.ts';
 import { InlineBridge } from '../support/harness.ts';

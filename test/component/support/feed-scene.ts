@@ -1,5 +1,5 @@
 import { createFeed } from '#renderer/run/feed.ts';
-import type { MainProblem } from '#session/contract/index.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
 import type { Frame } from '#cluster/events/frames.ts';
 import { InlineBridge } from './harness.ts';
 

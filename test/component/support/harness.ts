@@ -17,7 +17,7 @@ import type {
   WindowArgument,
   WindowChannel,
   WindowResults,
-} from '#session/contract/index.ts';
+} from '#session/contract/contract.ts';
 import type { Frame, Playback } from '#cluster/events/frames.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';

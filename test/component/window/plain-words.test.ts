@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import App from '#renderer/App.vue';
 import { useWhy } from '#renderer/stores/why.ts';
-import { shownSentence } from '#session/contract/index.ts';
+import { shownSentence } from '#view/text/log.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import type { ReportPart } from '#session/terminal/options/shared.ts';
 import { RunReport } from '#session/terminal/run/report.ts';

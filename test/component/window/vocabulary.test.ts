@@ -6,7 +6,7 @@ import { actions, useActions } from '#renderer/actions/actions.ts';
 import App from '#renderer/App.vue';
 import { leaderOf } from '#view/model/leader.ts';
 import { useWhy } from '#renderer/stores/why.ts';
-import { sentence } from '#session/contract/index.ts';
+import { sentence } from '#view/text/log.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventually } from '#test/support/eventually.ts';

@@ -19,7 +19,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const SCRIPT = `
   await import('./test/support/native/register.mjs');
   const { actions } = await import('./renderer/actions/actions.ts');
-  const { menuActions } = await import('./src/session/contract/index.ts');
+  const { menuActions } = await import('./src/session/contract/contract.ts');
   const { protocols } = await import('./src/protocols/kits.ts');
   console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));
 `;

@@ -3,7 +3,7 @@
 import { Download } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onMounted, watch } from 'vue';
-import { sweepColumns } from '#session/contract/index.ts';
+import { sweepColumns } from '#features/experiments/compare/columns.ts';
 import { measureOf, notesOf, scopeText } from '#features/experiments/sweep/text.ts';
 import type { ChartKind } from '#scenario/sweep.ts';
 import { defaultChart, keyText } from '#features/experiments/sweep/chart/option.ts';

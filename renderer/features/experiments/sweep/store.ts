@@ -1,7 +1,7 @@
 /** The sweep form's state, kept in a store so that it survives opening one of its runs. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { SweepSetup } from '#session/contract/index.ts';
+import type { SweepSetup } from '#features/experiments/window/contract.ts';
 import { SEEDS_DEFAULT } from '#features/experiments/sweep/limits.ts';
 import { splitValues } from '#features/experiments/sweep/values.ts';
 import type { ChartKind, SweepValue } from '#scenario/sweep.ts';

@@ -11,36 +11,6 @@ import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compar
 import { deploymentShape } from '#cluster/deployment.ts';
 import type { RepeatSummary } from '../compare/summary.ts';
 
-export { COMPARED_MAX, COMPARED_MIN };
-export type {
-  ComparisonEdit,
-  ComparisonStatus,
-  ComparedFault,
-  ComparedCommandResult,
-  FrameNumber,
-} from '../compare/live.ts';
-export type { LeaderlessGap, Measured } from '../compare/measured.ts';
-export { medianText, rangeText, type Spread, type Spreads } from '../compare/spread.ts';
-export {
-  cellText,
-  columnNamed,
-  figureOf,
-  type Figure,
-  sortedBy,
-  sweepColumns,
-  tableColumns,
-  type MeasureColumn,
-  type TitledMeasurement,
-} from '../compare/columns.ts';
-export { mergedPeriods } from '../compare/periods.ts';
-export { figureAt } from '../compare/ranking.ts';
-export { unchosenSettings } from '../compare/fairness.ts';
-export { singleRunNotes } from '../compare/summary.ts';
-export type { ServiceSeries } from '#cluster/results/series.ts';
-export { serviceFacts } from '#cluster/results/text.ts';
-export { leaderFault } from '#cluster/script/leader-faults.ts';
-export { tableCsv, tableSvg } from '../compare/table.ts';
-
 export const REPEAT_SEEDS = 200;
 
 export interface ComparisonInfo {

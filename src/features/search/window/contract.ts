@@ -2,16 +2,6 @@ import * as z from 'zod';
 import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
 import { clusterSchema } from '#features/experiments/window/compare-contract.ts';
 
-export {
-  basisText,
-  outcomeText,
-  futureVerdict,
-  futurePathText,
-  paperText,
-  type FutureAnswer,
-  type FutureOutcome,
-} from '../futures/answer.ts';
-
 const count = z.int().min(0);
 /** Targets a cluster of the comparison instead of the current run. */
 const cluster = clusterSchema.optional();

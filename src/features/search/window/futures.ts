@@ -2,7 +2,8 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
-import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureAnswer, FutureQuestion } from './contract.ts';
+import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureQuestion, FoundFuture } from './contract.ts';
+import type { FutureAnswer } from '../futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '../futures/can-change.ts';
 import { stepsOf } from '../futures/future-finding.ts';
 import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '#session/jobs/job.ts';
@@ -16,7 +17,6 @@ import { Halt } from '#session/run/halt.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 import { isHiddenFlaw, assertSearchable } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
-import type { FoundFuture } from '#session/contract/index.ts';
 import { runUpTo } from '#cluster/place.ts';
 import { withNames } from '#util/names.ts';
 

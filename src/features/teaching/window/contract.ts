@@ -5,8 +5,6 @@ import type { StepView } from '../lesson/view.ts';
 import type { Diagnosis } from '../practice/diagnosis.ts';
 import { progressSchema, type SavedProgress } from './progress.ts';
 
-export type { Diagnosis };
-
 export interface LearnEntry {
   readonly name: string;
   readonly title: string;

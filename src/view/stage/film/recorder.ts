@@ -1,4 +1,4 @@
-import { lossIn } from '#session/contract/index.ts';
+import { lossIn } from '#view/text/log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { canJoin } from '#cluster/by-hand/join.ts';
 import { stepAt } from '#cluster/place.ts';

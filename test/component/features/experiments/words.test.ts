@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ComparisonStatus } from '#session/contract/index.ts';
+import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import { columns } from '#features/experiments/compare/columns.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import { createWorld, applyEvent, applyView, type World } from '#cluster/world/world.ts';

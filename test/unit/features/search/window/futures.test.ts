@@ -3,7 +3,7 @@ import { ClusterService } from '#session/run/cluster-service.ts';
 import { Futures } from '#features/search/window/futures.ts';
 import type { StartJob } from '#features/fuzz/window/lab.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
-import type { FutureAnswer } from '#features/search/window/contract.ts';
+import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import { planOf, jobOf } from '#features/fuzz/plan.ts';
 import { libraryRun } from '#test/support/scenarios.ts';
 import { testService } from '#test/unit/session/cluster.ts';

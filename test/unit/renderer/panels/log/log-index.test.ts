@@ -11,7 +11,7 @@ import { LogIndex } from '#renderer/panels/log/log-index.ts';
 import { sentenceCache, sentenceParts } from '#renderer/panels/log/sentences.ts';
 import { foldRows } from '#renderer/run/feed.ts';
 import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
-import { logGroups, sentence, type LogRow } from '#session/contract/index.ts';
+import { logGroups, sentence, type LogRow } from '#view/text/log.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#cluster/run.ts';
