@@ -2,7 +2,7 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import type { MenuAction } from '#session/contract/contract.ts';
 import { dateText, recentText } from '#util/format.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 
 interface MenuOptions {
   act(action: MenuAction): void;

@@ -31,7 +31,7 @@ import { fileOrStory } from '#session/launch/file-or-story.ts';
 import { setUpShutdown } from './shutdown.ts';
 import { ProgressFile } from './files/progress-file.ts';
 import { createApp, type App } from '#entry/window/app.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { diskAccess } from './files/disk-access.ts';
 import { journalsIn } from './files/journal-folder.ts';
 

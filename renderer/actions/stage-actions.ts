@@ -1,5 +1,5 @@
 import { CircleDashed, Hand, RotateCcw, Slice, Users } from '@lucide/vue';
-import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action, ActionContext } from './action.ts';

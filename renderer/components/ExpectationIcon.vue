@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 
 const ICONS = {
   met: CircleCheck,

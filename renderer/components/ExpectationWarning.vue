@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 
 defineProps<{ of: ExpectationState }>();
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { TaskProgress } from '#cluster/timeline.ts';
+import type { TaskProgress } from '#cluster/replay/timeline.ts';
 
 defineProps<{ task: TaskProgress }>();
 defineEmits<{ cancel: [] }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import type { ExportFormat } from '#view/exports/names.ts';
-import { placeOfStep } from '#cluster/place.ts';
+import { placeOfStep } from '#cluster/world/place.ts';
 import { typedMoment } from './typed-moment.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';

@@ -2,9 +2,9 @@
 import { SlidersHorizontal } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
-import { givenProtocols } from '#cluster/given.ts';
-import { applyPresets } from '#cluster/presets.ts';
-import { programClients } from '#cluster/program.ts';
+import { givenProtocols } from '#cluster/setup/given.ts';
+import { applyPresets } from '#cluster/setup/presets.ts';
+import { programClients } from '#cluster/setup/program.ts';
 import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '#protocols/kit/protocol.ts';
 import { nodeCountOf, roleCountsProblem, roleOfEachNode, type RoleCounts } from '#protocols/kit/separate-roles.ts';
 import { hasQuorums, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';

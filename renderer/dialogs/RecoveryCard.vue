@@ -2,7 +2,7 @@
 /** A notice that offers to restore runs that were not closed properly. */
 import { ArchiveRestore, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { dateText, recentText } from '#util/format.ts';
 import IconButton from '../components/IconButton.vue';
 import { useFiles } from '../stores/files.ts';

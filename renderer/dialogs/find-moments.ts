@@ -1,11 +1,11 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times or steps. */
 import type { Period } from '#cluster/results/period.ts';
-import type { TimelineMark } from '#cluster/timeline.ts';
+import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import { capital, momentText } from '#util/format.ts';
 import { momentDecimals } from '#view/model/moment-text.ts';
 import { slotWord, withoutClient } from '#view/model/words.ts';
-import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/place.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/world/place.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { typedMoment } from './typed-moment.ts';
 import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';

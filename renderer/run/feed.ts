@@ -8,7 +8,7 @@ import { mainMessages, type MainProblem, type SynodBridge } from '#session/contr
 import type { LossCause } from '#cluster/events/events.ts';
 import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
 import { splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';
-import type { TimelineMoment } from '#cluster/timeline.ts';
+import type { TimelineMoment } from '#cluster/replay/timeline.ts';
 import { applyEvent, applyView, createWorld, type PacketWorld, type World } from '#cluster/world/world.ts';
 import { LogRows, type EventRecord } from './log-rows.ts';
 import { asSentences } from '#view/model/moment-text.ts';

@@ -1,6 +1,6 @@
 /** A past moment of the run, built by folding the events around it as for the live run. */
 import { lossIn, type LogRow } from '#view/text/log.ts';
-import type { TimelineMoment } from '#cluster/timeline.ts';
+import type { TimelineMoment } from '#cluster/replay/timeline.ts';
 import { applyView, forkWorld, type World } from '#cluster/world/world.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { foldRows, type RecentArrival, type RecentLoss } from './feed.ts';

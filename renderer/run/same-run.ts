@@ -1,5 +1,5 @@
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 
 /** Whether two headers belong to one run. All branches of a run share its header. */
 export function isSameRun(a: RunHeader, b: RunHeader): boolean {

@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
 import { violationText } from '#protocols/kit/proofs/violation-text.ts';
-import { foundWith, tellViolations } from '#cluster/violations/telling.ts';
+import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { breachText, isHarm } from '#view/model/disaster.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';

@@ -6,7 +6,7 @@ import type { World } from '#cluster/world/world.ts';
 import { bridgesOf } from '#cluster/network/bridges.ts';
 import { sameGroups, type Groups } from '#cluster/network/topology.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { foundWith, tellViolations } from '#cluster/violations/telling.ts';
+import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { chosenStatement, isDecided } from '#view/model/chosen.ts';

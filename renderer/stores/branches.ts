@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { mainMessages } from '#session/contract/contract.ts';
-import type { Branch, Comparison, UndoLabels } from '#cluster/timeline.ts';
+import type { Branch, Comparison, UndoLabels } from '#cluster/replay/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

@@ -1,9 +1,9 @@
 /** By hand: time stands still, every message waits, and the user takes the steps of a trace. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { isStepAllowed } from '#cluster/commands/challenge-rules.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { isStepAllowed } from '#cluster/execute/challenge-rules.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { stepForPacket, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { inboxesOf } from '#view/model/inboxes.ts';

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { CommandPlace } from '#session/contract/contract.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import type { Membership } from '#cluster/members/membership.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { membershipOf, nextServerNumber } from '#view/model/members.ts';

@@ -6,7 +6,7 @@ import type { RunNote } from '#cluster/run-file/notes.ts';
 import { momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { noteReached } from '#view/model/notes.ts';
-import { placeOfStep } from '#cluster/place.ts';
+import { placeOfStep } from '#cluster/world/place.ts';
 import { eventsUpTo } from '../run/past.ts';
 import { createNotebook, type NotePlace } from './notebook.ts';
 import { useTimeline } from './timeline.ts';

@@ -5,7 +5,7 @@ import { momentTexts } from '#cluster/results/period-table.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
-import { placeText } from '#cluster/place.ts';
+import { placeText } from '#cluster/world/place.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { useShownPlace, type ShownPlace } from './shown-place.ts';

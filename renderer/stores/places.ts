@@ -1,8 +1,8 @@
 /** Words the places of the current branch: by their step where it was played By hand, and otherwise by their time. */
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { afterEvent, NO_STEPS, placeText, stepAt, type StepHistory } from '#cluster/place.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import { afterEvent, NO_STEPS, placeText, stepAt, type StepHistory } from '#cluster/world/place.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { momentDecimals } from '#view/model/moment-text.ts';
 import { momentText } from '#util/format.ts';
 import { useRun } from './run.ts';

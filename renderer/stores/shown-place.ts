@@ -1,6 +1,6 @@
 /** Keeps an answer of the replayer up to date with the shown moment, one request at a time. */
 import { computed, onScopeDispose, watch } from 'vue';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { sameJson } from '#util/json.ts';
 import { throttledTogether } from '../lib/throttle.ts';
 import { useRun } from './run.ts';

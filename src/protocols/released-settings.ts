@@ -1,6 +1,6 @@
 /**
  * The names of the released faults and settings, by their `since`; the first entry has those without one. Only a release
- * adds to this list. Whatever it lacks must name the open engine (src/cluster/additions.ts).
+ * adds to this list. Whatever it lacks must name the open engine (src/cluster/setup/additions.ts).
  */
 
 interface ReleasedSettings {

@@ -1,7 +1,7 @@
 /** Finds the servers that a trace's `add D` brings in, before the file is validated and its steps are read. */
-import { isKeyword } from '#cluster/by-hand/vocabulary.ts';
-import { wordsOf } from '#cluster/by-hand/words.ts';
-import { hidesIds } from '#cluster/names.ts';
+import { isKeyword } from '#cluster/step-syntax/vocabulary.ts';
+import { wordsOf } from '#cluster/step-syntax/words.ts';
+import { hidesIds } from '#cluster/setup/names.ts';
 import { STEP_LENGTH_MAX } from './trace/read-step.ts';
 import { actorNamed, idOf, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';

@@ -1,5 +1,5 @@
 /** Finds the nodes that a file gives as a bare number which could also mean another node. */
-import { hasDoubtfulNumbers, numberDoubt } from '#cluster/names.ts';
+import { hasDoubtfulNumbers, numberDoubt } from '#cluster/setup/names.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { lazy } from '#util/lazy.ts';
 import { mapConfigNodes, mapFields } from './config-nodes.ts';

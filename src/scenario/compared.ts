@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { protocols } from '#protocols/kits.ts';
-import { timerNames } from '#cluster/timer-presets.ts';
+import { timerNames } from '#cluster/setup/timer-presets.ts';
 import { systemNamed, systemNames } from '#protocols/systems.ts';
-import { transports } from '#cluster/deployment.ts';
+import { transports } from '#cluster/setup/deployment.ts';
 import { nativeSchema } from './native.ts';
 
 export const COMPARED_MIN = 1;

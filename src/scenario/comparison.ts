@@ -18,7 +18,7 @@ import {
 import { translateShared } from './translate.ts';
 import type { Plain } from './units.ts';
 import { systemNamed } from '#protocols/systems.ts';
-import type { Presets } from '#cluster/deployment.ts';
+import type { Presets } from '#cluster/setup/deployment.ts';
 
 interface ComparedScenario {
   /** Unique within the comparison. */

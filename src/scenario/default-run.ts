@@ -1,7 +1,7 @@
-import type { Transport } from '#cluster/deployment.ts';
-import { applyPresets, timingFor } from '#cluster/presets.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
-import { longestRoundTrip, speedFor } from '#cluster/timer-presets.ts';
+import type { Transport } from '#cluster/setup/deployment.ts';
+import { applyPresets, timingFor } from '#cluster/setup/presets.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
+import { longestRoundTrip, speedFor } from '#cluster/setup/timer-presets.ts';
 import { REGION_NETWORK } from '#cluster/network/region-presets.ts';
 import { defaultNetwork } from '#cluster/network/settings.ts';
 import { roleCountsText, roleOfEachNode } from '#protocols/kit/separate-roles.ts';

@@ -1,6 +1,6 @@
 /** Warnings about a scenario's initial state (`given`). */
-import { givenReach, givenRecords } from '#cluster/given.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { givenReach, givenRecords } from '#cluster/setup/given.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import type { Scenario } from './schema.ts';

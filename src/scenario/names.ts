@@ -1,5 +1,5 @@
 /** Lets a scenario call its servers by its own `names`, by turning each name back into n1, n2, … */
-import { hidesIds } from '#cluster/names.ts';
+import { hidesIds } from '#cluster/setup/names.ts';
 import { actorNamed, idOf, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { protocols } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';

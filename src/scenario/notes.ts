@@ -1,7 +1,7 @@
 /** The field `notes`: each note stands at a time, or after a step of By hand. */
 import * as z from 'zod';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import { stepAtEnd, stepEntries } from '#cluster/place.ts';
+import { stepAtEnd, stepEntries } from '#cluster/world/place.ts';
 import { compareNotes, noteTexts, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { plural } from '#util/plural.ts';

@@ -1,7 +1,7 @@
 /** Scenarios whose servers run a user's program. Reading one starts nothing. */
 import * as z from 'zod';
-import { whyRefused } from '#cluster/program.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { whyRefused } from '#cluster/setup/program.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { COMMAND_LENGTH_MAX, isProgram, type ProgramConfig } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Plain } from './units.ts';

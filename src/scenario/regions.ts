@@ -1,6 +1,12 @@
 import * as z from 'zod';
-import { checkDeployment, foundersOf, regionNameSchema, transports, type Deployment } from '#cluster/deployment.ts';
-import { clientsOf } from '#cluster/run.ts';
+import {
+  checkDeployment,
+  foundersOf,
+  regionNameSchema,
+  transports,
+  type Deployment,
+} from '#cluster/setup/deployment.ts';
+import { clientsOf } from '#cluster/setup/run.ts';
 import { sameJson } from '#util/json.ts';
 import { ACTORS_MAX, idOf, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { assignToRegions, regionPresets } from '#cluster/network/region-presets.ts';

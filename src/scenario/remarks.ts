@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import { isRole } from '#cluster/script/leader.ts';
+import { isRole } from '#cluster/commands/leader.ts';
 import { nameOf } from '#protocols/kit/actors.ts';
 import { isShown } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
@@ -11,11 +11,11 @@ import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark } from './bare
 import { timeText } from './quantity.ts';
 import { nodesOf, type Scenario } from './schema.ts';
 import { fromUnits, isPlain, expandFaultShorthands, type Plain } from './units.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import { givenRemarks } from './given-remarks.ts';
 import { systemOf } from '#protocols/systems.ts';
-import { applyPresets } from '#cluster/presets.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { applyPresets } from '#cluster/setup/presets.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 
 interface Remark {
   readonly path: readonly PropertyKey[];

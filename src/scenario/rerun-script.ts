@@ -1,7 +1,7 @@
 /** The script with which an edited program gets the commands and steps of an earlier run. */
 import { isHostWritten, lastGiven } from '#cluster/commands/commands.ts';
 import type { Written } from '#cluster/run-file/written.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
 import { endOfScript } from './trace/lines.ts';

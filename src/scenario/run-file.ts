@@ -1,6 +1,6 @@
 import { runFileError } from '#cluster/run-file/error.ts';
 import { parseRunFile, type OpenedRunFile, type WrittenExpectations } from '#cluster/run-file/run-file.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { ConditionError, type ConditionVocabulary } from './conditions.ts';
 import { expectedOf, type Expected } from './expect.ts';

@@ -1,12 +1,12 @@
 import { protocolNamed } from '#protocols/kits.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { LineComment } from '#cluster/run-file/written.ts';
 import { flawCode } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { CHALLENGE_SEED_DEFAULT, challengeOf } from './challenge.ts';
 import { expectedOf, type Expected } from './expect.ts';
 import type { Scenario } from './schema.ts';
-import { deploymentOf } from '#cluster/deployment.ts';
+import { deploymentOf } from '#cluster/setup/deployment.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runNotes } from './notes.ts';
 import { scriptOf, TRACE_SEED_DEFAULT } from './trace.ts';

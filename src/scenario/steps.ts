@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { FileProblem } from '#cluster/run-file/error.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import { actorNamed } from '#protocols/kit/protocol.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';

@@ -4,7 +4,7 @@ import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
 import { isBlank, readTrace, type StepScope } from './trace/read-step.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
 import { operationFor } from '#cluster/by-hand/plan-step.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';

@@ -1,7 +1,7 @@
 /** Lists the scripted commands that had not run when a run ended, and says why. */
 import { isHandCommand, type Command } from '#cluster/commands/commands.ts';
-import type { Run } from '#cluster/run.ts';
-import { isRole } from '#cluster/script/leader.ts';
+import type { Run } from '#cluster/setup/run.ts';
+import { isRole } from '#cluster/commands/leader.ts';
 import { patternText } from '#cluster/script/pattern-text.ts';
 import type { ScriptProgress } from '#cluster/script/script.ts';
 import type { ScriptedCommand, Trigger } from '#cluster/script/scripted.ts';

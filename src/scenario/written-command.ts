@@ -5,7 +5,7 @@ import { idOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { isOneNode, type LinkEnd, type LinkEnds } from '#cluster/network/link-ends.ts';
-import { isRole } from '#cluster/script/leader.ts';
+import { isRole } from '#cluster/commands/leader.ts';
 import { timeText } from './quantity.ts';
 import { inUnits } from './units.ts';
 

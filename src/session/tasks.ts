@@ -1,5 +1,5 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
-import type { TaskProgress } from '#cluster/timeline.ts';
+import type { TaskProgress } from '#cluster/replay/timeline.ts';
 import { CANCELLED } from './contract/contract.ts';
 
 export const TASK_SHOWN_AFTER_MS = 500;

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { startPrograms } from '#features/programs/processes/processes.ts';
 import { makeWorkFolder } from '#util/system/work-folder.ts';

@@ -56,7 +56,7 @@ test('npm run dev updates a component in place, and restarts for the engine and 
     await windowOfStart(2);
     await expect.poll(() => [page.isClosed(), /^main was changed/m.test(output)]).toEqual([true, true]);
 
-    edit('src/cluster/scheduler/transport.ts', /$/, 'console.log("engine was changed");');
+    edit('src/cluster/state/transport.ts', /$/, 'console.log("engine was changed");');
     await windowOfStart(3);
     await expect.poll(() => output, BUILDING).toMatch(/^engine was changed/m);
   } finally {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import type { Branch, TimelineUpdate } from '#cluster/timeline.ts';
+import type { Branch, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { expect, test } from './fixtures.ts';
 import { programArguments, type SynodApp } from './app.ts';
 

@@ -16,7 +16,7 @@ import { headlineFigures } from './figures.ts';
 import { exampleRunFile } from './run-file.ts';
 import { ruleSource } from './source-parts.ts';
 import { code, table } from './table.ts';
-import { givenKitOf } from '#cluster/given.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
 
 /** Each generator takes the argument after its name in the marker and returns Markdown. */
 export const sections: { readonly [name: string]: (about: string) => string | Promise<string> } = {

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readTrace } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { headerWith } from '#test/support/trace.ts';
 
 const blocks = readFileSync(join(import.meta.dirname, 'spellings.tsv'), 'utf8')

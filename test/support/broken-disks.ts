@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { randomRun } from './random-run.ts';

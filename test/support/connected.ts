@@ -1,6 +1,6 @@
 /** Runs with ordered connections, and a check that each connection delivers in order without gaps, or breaks. */
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';

@@ -4,7 +4,7 @@
  */
 import type { RunEvent } from '#cluster/events/events.ts';
 import { isStep } from '#cluster/events/events.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '#protocols/kit/protocol.ts';

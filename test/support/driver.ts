@@ -7,7 +7,7 @@ import { protocolOf } from '#protocols/kits.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { NodeOutput } from '#cluster/scheduler/batch.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { Scheduler } from '#cluster/scheduler/scheduler.ts';
 import { NodeRunner } from '#cluster/runner/runner.ts';
 import type { RunnerData } from '#cluster/runner/data.ts';

@@ -6,7 +6,7 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { onTestFinished } from 'vitest';
 import type { Playback } from '#cluster/events/frames.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { NodeRunner } from '#cluster/runner/runner.ts';
 import type { FromNode, FromRouter, RouterRequest, RunStatus, ToNode } from '#cluster/threads/messages.ts';
 import { RouterServer } from '#cluster/threads/router-server.ts';

@@ -1,7 +1,7 @@
 import { AccountCursor } from '#cluster/results/account-cursor.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 
 /** Gives the periods of the events taken so far, as the replayer does for the window. */

@@ -1,6 +1,6 @@
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '#features/search/futures/can-change.ts';
 import { HEALTHY_NETWORK } from '#features/fuzz/healing.ts';

@@ -5,8 +5,8 @@
 import { parse } from 'yaml';
 import * as z from 'zod';
 import { commandSchema, isHostWritten, type Command } from '#cluster/commands/commands.ts';
-import { foundersOf } from '#cluster/deployment.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { FaultField } from '#cluster/network/faults/fault.ts';
 import { faults } from '#cluster/network/faults/registry.ts';
 import type { Setting } from '#protocols/kit/settings.ts';

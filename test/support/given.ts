@@ -1,7 +1,7 @@
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
-import { foundersOf } from '#cluster/deployment.ts';
-import { givenKitOf } from '#cluster/given.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { BrokenRule, type GivenServer, type GivenState } from '#protocols/kit/given.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';

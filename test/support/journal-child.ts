@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { SessionJournal } from '#session/files/session-journal.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';

@@ -9,7 +9,7 @@ import { onTestFinished } from 'vitest';
 import { countAnswers } from '#cluster/checks/linearizability/answered.ts';
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
-import { programExactness, programHeader, programNetwork } from '#cluster/program.ts';
+import { programExactness, programHeader, programNetwork } from '#cluster/setup/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { startPrograms } from '#features/programs/processes/processes.ts';
 import type { Programs } from '#protocols/kit/programs.ts';

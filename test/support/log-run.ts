@@ -1,7 +1,7 @@
 /** Seeded random Multi-Paxos runs with many decisions and every fault that the protocol must tolerate. */
 import type { Command } from '#cluster/commands/commands.ts';
 import { crashPoints } from '#cluster/events/events.ts';
-import { actorsOf, createHeader, type RunHeader } from '#cluster/run.ts';
+import { actorsOf, createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { cutFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
 import { completeNetwork, type NetworkSettings } from '#cluster/network/settings.ts';

@@ -1,7 +1,7 @@
 /** Programs that run in the test's own thread, for clusters that need no real process. */
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { ProcessOutput, Programs } from '#protocols/kit/programs.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';

@@ -3,7 +3,7 @@
  * value stays, also if it looks like a node or a rank.
  */
 import { expect } from 'vitest';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 
 const servers = (name: (node: number) => string) => Array.from({ length: 15 }, (_, at) => name(at + 1));
 

@@ -1,6 +1,6 @@
 import { crashPoints, restartDisks } from '#cluster/events/events.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { hasMembership } from '#features/fuzz/sample-log.ts';
 import { randomFault, randomFire, randomNode } from '#features/fuzz/sample-node.ts';
 import { nextInteger, nextItem, type Random } from '#util/random.ts';

@@ -1,5 +1,5 @@
 /** Builds run headers of an older engine, without the settings and faults that came later. */
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import type { DeclaredValues, SettingTable } from '#protocols/kit/config/declaration.ts';
 import { isKnownTo } from '#protocols/kit/engine.ts';

@@ -1,4 +1,4 @@
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import type { MultiPaxosConfig } from '#protocols/multipaxos/machine/config.ts';

@@ -1,6 +1,6 @@
 /** Plain replay without checkpoints, as a reference for the replayer's results. */
 import type { PackedEvents } from '#cluster/events/event-log.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 
 export interface RunPast {

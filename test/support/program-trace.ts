@@ -1,5 +1,5 @@
 /** Plays scenarios against programs. */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { driveResultOf } from '#session/terminal/drive/inline.ts';
 import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
 import { RunReport } from '#session/terminal/run/report.ts';

@@ -3,7 +3,7 @@
  * further actions, which run on arrival.
  */
 import { defineSettings, type SettingTable } from '#protocols/kit/config/table.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import type { Effect, Json, NodeId, Protocol, Reply, Saved } from '#protocols/kit/protocol.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';

@@ -6,7 +6,7 @@ import { checkHistory, LINEARIZABILITY } from '#cluster/checks/linearizability/c
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { CrashPoint } from '#cluster/events/events.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '#protocols/kit/protocol.ts';

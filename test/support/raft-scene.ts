@@ -1,5 +1,5 @@
-import { createHeader } from '#cluster/run.ts';
-import { nodeSetup } from '#cluster/scheduler/node-state.ts';
+import { createHeader } from '#cluster/setup/run.ts';
+import { nodeSetup } from '#cluster/state/node-state.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { diskRecord, entryRecord, termRecord } from '#protocols/raft/machine/records.ts';
 import type { ServerState } from '#protocols/raft/machine/state.ts';

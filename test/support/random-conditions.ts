@@ -1,5 +1,5 @@
 import type { Pattern } from '#cluster/script/patterns.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { ConditionalCommand } from '#cluster/script/scripted.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';

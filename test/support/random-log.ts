@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import { actorsOf, createHeader, type RunHeader } from '#cluster/run.ts';
+import { actorsOf, createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
 import { randomChange, randomGroups, randomServer } from '#features/fuzz/sample-log.ts';
 import { randomOperation } from '#protocols/log-service/sample.ts';

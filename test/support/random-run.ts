@@ -1,5 +1,5 @@
 /** Seeded random runs: a header and a script that uses every fault of the engine. */
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { restartDisks, crashPoints } from '#cluster/events/events.ts';
 import type { Command } from '#cluster/commands/commands.ts';

@@ -1,7 +1,7 @@
 /** Random traces of every protocol, for the oracles. */
 import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
-import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { stepForPacket, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { sampleStep } from '#features/fuzz/full/by-hand.ts';
 import { TRACE_UNTIL, type TraceStep } from '#protocols/kit/trace.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';

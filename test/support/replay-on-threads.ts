@@ -1,4 +1,4 @@
-import type { RunPlace, Run } from '#cluster/run.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import type { ThreadReplay } from '#cluster/threads/messages.ts';
 import { ThreadCluster, type ThreadClusterOptions } from '#cluster/threads/thread-cluster.ts';
 

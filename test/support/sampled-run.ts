@@ -1,7 +1,7 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { sampleStep } from '#features/fuzz/full/by-hand.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

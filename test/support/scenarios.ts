@@ -3,7 +3,7 @@ import { libraryFile, libraryText } from '#scenario/library.ts';
 import { ExpectationJudge } from '#scenario/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { eventsOf } from './events.ts';
 
 export function runOf(text: string, name = 'test.yaml'): ScenarioRun {

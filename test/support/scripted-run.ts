@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { createRandom, nextInteger, type Random } from '#util/random.ts';
 import { randomConditions } from './random-conditions.ts';

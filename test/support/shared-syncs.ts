@@ -1,4 +1,4 @@
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import { withHeader } from '#features/fuzz/full/extension.ts';
 import { withSlowSyncs } from '#features/fuzz/full/slow-syncs.ts';
 import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { ThreadCluster, type ThreadClusterOptions } from '#cluster/threads/thread-cluster.ts';
 import { realWorkers } from './workers.ts';
 

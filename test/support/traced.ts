@@ -1,5 +1,5 @@
 import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import { FIRST_LOG_MARK } from '#features/search/explore/replay-path.ts';
 import type { Command } from '#cluster/commands/commands.ts';

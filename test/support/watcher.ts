@@ -2,7 +2,7 @@
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { Frame } from '#cluster/events/frames.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
 import type { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 

@@ -1,5 +1,5 @@
 import { packetActions, type Command } from '#cluster/commands/commands.ts';
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { randomNetwork } from '#features/fuzz/sample-network.ts';
 import { cutFaults } from '#cluster/network/faults/registry.ts';

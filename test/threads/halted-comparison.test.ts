@@ -6,7 +6,7 @@ import { connectComparison, type ComparisonThread } from '#features/experiments/
 import { ResumingComparison } from '#features/experiments/window/resuming-comparison.ts';
 import { outDir } from '#build/setup/paths.mjs';
 import type { MainProblem } from '#session/contract/contract.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import { silenceError, threadFailure } from '#util/system/computer-failures.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -2,7 +2,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventually } from '../support/eventually.ts';

@@ -1,6 +1,6 @@
 /** A cluster can start late, so that the window is drawn first. */
 import { expect, test } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { startCluster } from '../support/thread-cluster.ts';
 

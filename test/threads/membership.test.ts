@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader, type RunPlace, type Run } from '#cluster/run.ts';
+import { createHeader, type RunPlace, type Run } from '#cluster/setup/run.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -1,6 +1,6 @@
 /** Holds what the window says of a user's Paxos against the references of test/property/view/claims. */
 import { expect, it } from 'vitest';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
 import { Story } from '#renderer/panels/story/story.ts';

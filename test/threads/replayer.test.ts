@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CommandError } from '#cluster/commands/commands.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
-import { createHeader, type RunPlace, type Run } from '#cluster/run.ts';
-import type { TimelineUpdate } from '#cluster/timeline.ts';
+import { createHeader, type RunPlace, type Run } from '#cluster/setup/run.ts';
+import type { TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
 import { ReplayerClient, ReplayerRequestError, type ReplayerOptions } from '#cluster/replayer/replayer-client.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '#cluster/commands/commands.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replay, replayTo } from '#cluster/inline/replay.ts';

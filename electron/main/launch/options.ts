@@ -15,7 +15,7 @@ import { splitOption } from './arguments.ts';
 import { didYouMean, parseCount, matchName } from '#util/spelling.ts';
 import { rolesProblem } from '#scenario/default-run.ts';
 import { systemNames } from '#protocols/systems.ts';
-import { transports, type Transport } from '#cluster/deployment.ts';
+import { transports, type Transport } from '#cluster/setup/deployment.ts';
 
 export interface WindowLaunchOptions {
   /** The path of a run or scenario as typed; null for the default run. */

@@ -1,6 +1,6 @@
 import { FINDING_TITLE } from '#features/fuzz/window/contract.ts';
 import type { Written } from '#cluster/run-file/written.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { rerunScript } from '#scenario/rerun-script.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';

@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { programHeader } from '#cluster/program.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { programHeader } from '#cluster/setup/program.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { MainProblem, WindowOutput } from '#session/contract/contract.ts';
 import type { ProgramResults } from '#features/programs/window/contract.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { TimerName } from '#cluster/timer-presets.ts';
+import type { TimerName } from '#cluster/setup/timer-presets.ts';
 import { regionPresets } from '#cluster/network/region-presets.ts';
 import { presets } from '#cluster/network/settings.ts';
 import { latencyText } from '#util/format.ts';

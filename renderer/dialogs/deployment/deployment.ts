@@ -1,7 +1,7 @@
 /** Converts the regions, network, transport, timers and non-voting members chosen in a dialog into run options. */
-import { timingFor, type PresetChoice } from '#cluster/presets.ts';
-import { clientsOf } from '#cluster/run.ts';
-import { longestRoundTrip, speedFor, timingOf, type TimerName } from '#cluster/timer-presets.ts';
+import { timingFor, type PresetChoice } from '#cluster/setup/presets.ts';
+import { clientsOf } from '#cluster/setup/run.ts';
+import { longestRoundTrip, speedFor, timingOf, type TimerName } from '#cluster/setup/timer-presets.ts';
 import { assignToRegions, REGION_NETWORK, type RegionPreset } from '#cluster/network/region-presets.ts';
 import { withNodeIn } from '#cluster/network/regions.ts';
 import { presets } from '#cluster/network/settings.ts';

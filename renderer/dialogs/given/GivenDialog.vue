@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Edits a given state and starts a run from it. Checks the protocol's rules while the user types. */
 import { computed, ref } from 'vue';
-import { givenKitOf, givenProtocols } from '#cluster/given.ts';
+import { givenKitOf, givenProtocols } from '#cluster/setup/given.ts';
 import type { GivenState } from '#protocols/kit/given.ts';
 import { NODES_MAX, NODES_MIN } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';

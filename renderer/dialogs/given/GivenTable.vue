@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { givenKitOf } from '#cluster/given.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
 import type { GivenState } from '#protocols/kit/given.ts';
 import { idOf } from '#protocols/kit/protocol.ts';
 import { rankColours } from '#view/stage/rows/rank-colour.ts';

@@ -1,4 +1,4 @@
-import { givenKitOf, givenReach } from '#cluster/given.ts';
+import { givenKitOf, givenReach } from '#cluster/setup/given.ts';
 import { BrokenRule, type GivenStart, type GivenState } from '#protocols/kit/given.ts';
 import { idOf, NODES_MAX, ProtocolError } from '#protocols/kit/protocol.ts';
 import type { Reachability } from '#protocols/kit/reachability.ts';

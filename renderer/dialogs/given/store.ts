@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia';
 import { reactive, ref } from 'vue';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { givenKitOf, givenProtocols } from '#cluster/given.ts';
+import { givenKitOf, givenProtocols } from '#cluster/setup/given.ts';
 import { draftOf } from './draft.ts';
 
 export const useGivenDrafts = defineStore('given-drafts', () => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The settings of a cluster that has not started yet. The model holds only those that differ from its presets. */
 import { computed } from 'vue';
-import { applyPresets, type PresetChoice } from '#cluster/presets.ts';
+import { applyPresets, type PresetChoice } from '#cluster/setup/presets.ts';
 import { effectiveConfig, withEngineDefaults } from '#protocols/kit/config/engines.ts';
 import type { SettingGroup } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';

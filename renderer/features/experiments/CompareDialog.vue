@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Compares two branches at the same time: first difference, state, chosen values and packet counts. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Comparison } from '#cluster/timeline.ts';
+import type { Comparison } from '#cluster/replay/timeline.ts';
 import { momentText } from '#util/format.ts';
 import UiDialog from '#renderer/components/UiDialog.vue';
 import UiSelect from '#renderer/components/UiSelect.vue';

@@ -3,7 +3,7 @@
 import { computed, reactive } from 'vue';
 import { briefCommandText } from '#view/text/command-text.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { MarkKind, TimelineMark } from '#cluster/timeline.ts';
+import type { MarkKind, TimelineMark } from '#cluster/replay/timeline.ts';
 import { momentText } from '#util/format.ts';
 import { momentDecimals } from '#view/model/moment-text.ts';
 import ActionButton from '#renderer/components/ActionButton.vue';

@@ -2,7 +2,7 @@ import { briefCommandText } from '#view/text/command-text.ts';
 import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import type { World } from '#cluster/world/world.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
-import { foundWith, tellViolations } from '#cluster/violations/telling.ts';
+import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { islandStatus } from '#view/model/islands.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeInspection } from '#cluster/setup/run.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 
 export interface NodeStderrLine {

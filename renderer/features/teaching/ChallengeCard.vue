@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { moveTexts } from '#cluster/commands/moves.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { scoreText } from '#features/teaching/challenge/verdict.ts';
 import { capital, latencyText, momentText } from '#util/format.ts';

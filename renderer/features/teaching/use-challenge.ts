@@ -1,6 +1,6 @@
 import { computed, shallowRef, watch, watchEffect } from 'vue';
 import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
-import { nextWait } from '#cluster/commands/challenge-rules.ts';
+import { nextWait } from '#cluster/execute/challenge-rules.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useBranches } from '#renderer/stores/branches.ts';

@@ -3,7 +3,7 @@
 import { GitCompareArrows, Pencil, Trash2 } from '@lucide/vue';
 import { computed, nextTick, ref } from 'vue';
 import { BRANCH_NAME_MAX } from '#session/contract/contract.ts';
-import type { Branch } from '#cluster/timeline.ts';
+import type { Branch } from '#cluster/replay/timeline.ts';
 import { momentText } from '#util/format.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';

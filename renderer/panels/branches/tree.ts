@@ -1,5 +1,5 @@
 /** Lays out the branch tree: one row per branch, one column to the right of its parent. */
-import type { Branch } from '#cluster/timeline.ts';
+import type { Branch } from '#cluster/replay/timeline.ts';
 
 export interface BranchRow {
   readonly branch: Branch;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -6,8 +6,8 @@
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { DisagreementForecast } from '#features/search/window/contract.ts';
-import { earlierMistake } from '#cluster/by-hand/mistake.ts';
-import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/violations/telling.ts';
+import { earlierMistake } from '#cluster/world/by-hand/mistake.ts';
+import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '#view/model/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';

@@ -13,7 +13,7 @@ import { placeOrder, type Bar, type HistoryPicture } from '#view/history/layout.
 import * as pictureView from '#view/history/view.ts';
 import { svgOf } from '#view/picture/svg.ts';
 import { tickText } from '#util/format.ts';
-import type { StepHistory } from '#cluster/place.ts';
+import type { StepHistory } from '#cluster/world/place.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import ZoomButtons from '../../components/ZoomButtons.vue';

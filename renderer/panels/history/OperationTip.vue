@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { Bar } from '#view/history/layout.ts';
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
-import type { StepHistory } from '#cluster/place.ts';
+import type { StepHistory } from '#cluster/world/place.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { timesText } from './history-text.ts';
 

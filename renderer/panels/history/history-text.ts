@@ -6,7 +6,7 @@ import { countOf } from '#cluster/checks/linearizability/sentences.ts';
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
 import { latencyText, momentText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { NO_STEPS, placeText, stepAt } from '#cluster/place.ts';
+import { NO_STEPS, placeText, stepAt } from '#cluster/world/place.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 
 export function shortText({ client, operation, result }: Call): string {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue';
 import { computed, reactive } from 'vue';
-import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeInspection } from '#cluster/setup/run.ts';
 import { stateTreeRows } from './json-rows.ts';
 
 const props = defineProps<{ inspection: NodeInspection; changed: ReadonlySet<string> }>();

@@ -1,5 +1,5 @@
 /** Flattens a node's memory and disk trees into aligned table rows. */
-import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeInspection } from '#cluster/setup/run.ts';
 import type { Json } from '#protocols/kit/protocol.ts';
 
 export interface StateTreeRow {

@@ -1,6 +1,6 @@
 /** Fetches the selected node's memory and disk, and refetches them after each of its steps. */
 import { onUnmounted, shallowRef, watch } from 'vue';
-import type { NodeInspection } from '#cluster/run.ts';
+import type { NodeInspection } from '#cluster/setup/run.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../lib/throttle.ts';

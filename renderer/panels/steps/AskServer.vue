@@ -3,7 +3,7 @@
 import { ChevronDown } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, shallowRef, useId, useTemplateRef } from 'vue';
-import { whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import MenuButton from '../../components/MenuButton.vue';

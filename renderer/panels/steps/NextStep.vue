@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The steps that begin at a node: a new rank, value or request, learning, a timeout, a crash or a restart. */
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
-import { nextRound } from '#cluster/by-hand/world-view.ts';
+import { nextRound } from '#cluster/world/by-hand/world-view.ts';
 import { slotWord } from '#protocols/kit/face/face.ts';
 import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Entries of the story. Clicking one jumps to its moment. */
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import NodeText from '../../components/NodeText.vue';
 import { usePlaces } from '../../stores/places.ts';
 import { useTimeline } from '../../stores/timeline.ts';

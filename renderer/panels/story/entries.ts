@@ -4,7 +4,7 @@ import { shortList } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { namesOf } from '#view/model/why/reason.ts';
 import { shownText } from '#view/model/withheld.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 
 /** One moment of the story. A later event gets an entry of its own, so that the story is always in order of time. */
 export interface StoryEntry {

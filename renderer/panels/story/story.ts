@@ -2,13 +2,13 @@
  * Turns log rows into the story's entries about requests, elections and decisions. An act has an entry only if there is
  * more to say than the heading of its period does.
  */
-import { breachOf, tellViolations } from '#cluster/violations/telling.ts';
+import { breachOf, tellViolations } from '#cluster/world/violations.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { isResumption, sentence, type LogRow } from '#view/text/log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';
+import { createSaves, savedBy } from '#cluster/disk/saves.ts';
 import { operationKey, type ChosenWorld, type World } from '#cluster/world/world.ts';
 import { phrase } from '#protocols/kit/face/claim.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
@@ -22,7 +22,7 @@ import { breachText } from '#view/model/disaster.ts';
 import { isScripted, wantedText } from '#view/model/own-value.ts';
 import { slotSuffix, valueInSentence } from '#view/model/phases.ts';
 import { fateOf, readable } from '#view/model/words.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { operationsOf } from '../database/operations.ts';
 import { valueMissedByRead } from '#protocols/log-service/stale-reads.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import type { Period } from '#cluster/results/period.ts';
-import type { TimelineMark } from '#cluster/timeline.ts';
+import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { momentText } from '#util/format.ts';
 import type { TimeScale } from '../../run/time-scale.ts';

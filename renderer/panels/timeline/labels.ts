@@ -1,5 +1,5 @@
 /** Places labels beside timeline marks where they overlap nothing. Lengths are in CSS pixels. */
-import type { TimelineMark } from '#cluster/timeline.ts';
+import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import { textWidth } from '#view/picture/shapes.ts';
 import type { MarkCluster } from './mark-clusters.ts';
 

@@ -1,5 +1,5 @@
 /** Positions timeline marks, and merges those that would overlap. Lengths are in CSS pixels. */
-import type { TimelineMark, MarkKind } from '#cluster/timeline.ts';
+import type { TimelineMark, MarkKind } from '#cluster/replay/timeline.ts';
 import { markStyles, type MarkStyle } from './mark-styles.ts';
 
 /** Padding at both ends of the track, so that marks there are not clipped. */

@@ -1,5 +1,5 @@
 /** The style of each kind of timeline mark. Shapes differ, so that colour is not the only cue. */
-import type { MarkKind } from '#cluster/timeline.ts';
+import type { MarkKind } from '#cluster/replay/timeline.ts';
 
 export type MarkShape =
   | 'dot'

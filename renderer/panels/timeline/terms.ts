@@ -3,7 +3,7 @@
  * here. Terms that the window never saw (the run was loaded, or the window was hidden) are inferred from marks, and
  * assumed to end when the leader crashes or another is elected.
  */
-import type { TimelineMark } from '#cluster/timeline.ts';
+import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import type { Term } from '#cluster/world/world.ts';
 import { inRank, type Face } from '#protocols/kit/face/face.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';

@@ -2,7 +2,7 @@
 /** The messages that wait at one node, newest first. A click delivers one. Outdated ones, gossip and timers are folded. */
 import { ChevronDown, ChevronRight, Copy, Timer, X } from '@lucide/vue';
 import { computed, reactive } from 'vue';
-import { stepForPacket } from '#cluster/by-hand/world-view.ts';
+import { stepForPacket } from '#cluster/world/by-hand/world-view.ts';
 import type { Inbox } from '#view/model/inboxes.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useByHand } from '../../stores/by-hand.ts';

@@ -2,7 +2,7 @@
 import { ENGINE_LINK_STEPS } from '#protocols/kit/engine.ts';
 import { namer, type HandView } from '#protocols/kit/trace.ts';
 import type { Packet } from '../network/packet.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster } from '../state/cluster.ts';
 import { MessageIndex } from './message-index.ts';
 import { standingOf } from './standings.ts';
 

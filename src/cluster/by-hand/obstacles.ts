@@ -8,7 +8,7 @@ import { faceOf, kitNamed } from '#protocols/kits.ts';
 import { shownNames } from '#util/names.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { CommandError } from '../commands/command-error.ts';
-import { messageName, rankText } from './step-text.ts';
+import { messageName, rankText } from '../step-syntax/step-text.ts';
 
 type At = { readonly node: NodeId };
 type Way = { readonly from: NodeId; readonly to: NodeId };

@@ -20,7 +20,7 @@ import { areConnected } from '../network/connection.ts';
 import { connected, directionsWhere, isolate } from '../network/topology.ts';
 import { directionsOfStep } from './link-step.ts';
 import { impossible } from './obstacles.ts';
-import { nodesIn, rankText } from './step-text.ts';
+import { nodesIn, rankText } from '../step-syntax/step-text.ts';
 import { planTalk } from './talk.ts';
 import { messageMeant, placeOf } from './waiting.ts';
 import { planRequest } from './request-step.ts';

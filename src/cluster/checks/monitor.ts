@@ -4,7 +4,7 @@
  * checker subscribes to, except timers and notes. A broadcast of identical messages is one fact.
  */
 import type { Monitor } from '../scheduler/monitor.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { eventTypes, type RunEvent } from '../events/events.ts';
 import { readEvent } from '../events/packed-events.ts';
 import type { AnyChecker, Fact, Violation } from '#protocols/kit/proofs/checker.ts';
@@ -30,7 +30,7 @@ import {
   STEP,
   treatmentsFor,
 } from './subscriptions.ts';
-import { foundersOf } from '../deployment.ts';
+import { foundersOf } from '../setup/deployment.ts';
 import { withoutNames } from '#util/names.ts';
 
 /** After so many violations, a run reports only the first of each check that has not failed yet. */

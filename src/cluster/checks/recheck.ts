@@ -5,7 +5,7 @@
 import { EventLog } from '../events/event-log.ts';
 import type { RunEvent } from '../events/events.ts';
 import { rewriteEvent } from '../events/rewrite.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import type { FoundViolation, Monitor } from '../scheduler/monitor.ts';
 import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';

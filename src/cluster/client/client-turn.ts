@@ -1,6 +1,6 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { linkedGroups, type Groups } from '../network/topology.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster } from '../state/cluster.ts';
 import type { Reservation } from './client.ts';
 
 /** The longest rest on a majority's island, in mean intervals. Cut links can keep a proposal open there for ever. */

@@ -9,9 +9,9 @@ import { lazy } from '#util/lazy.ts';
 import { completeNetwork, SettingsError } from '../network/settings.ts';
 import { clientSchemaWith } from '../client/client-settings.ts';
 import { crashPoints, restartDisks } from '../events/events.ts';
-import { stepSchema } from '../by-hand/step-schema.ts';
-import { isRole } from '../script/leader.ts';
-import { regionNameSchema } from '../deployment.ts';
+import { stepSchema } from '../step-syntax/step-schema.ts';
+import { isRole } from './leader.ts';
+import { regionNameSchema } from '../setup/deployment.ts';
 
 export { CommandError } from './command-error.ts';
 

@@ -4,7 +4,7 @@ import { whyUnavailable, type Feature } from '#protocols/program/availability.ts
 import { programOf } from '#protocols/program/config.ts';
 import { companionsOf } from '#protocols/program/names.ts';
 import { OUTPUT_TIMER } from '#protocols/program/server-state.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster } from '../state/cluster.ts';
 import { CommandError } from './command-error.ts';
 import type { Command, OutputCommand } from './commands.ts';
 

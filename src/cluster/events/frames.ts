@@ -6,7 +6,7 @@
 import type { ProofSummary } from '#protocols/kit/proofs/proofs.ts';
 import type { NodeView, NodeId } from '#protocols/kit/protocol.ts';
 import type { PackedEvents } from './event-log.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import type { RunNote } from '../run-file/notes.ts';
 import type { StagePlaces } from '../run-file/stage.ts';
 import type { World } from '../world/world.ts';

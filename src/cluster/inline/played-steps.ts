@@ -1,6 +1,6 @@
 import { readEvents } from '../events/event-log.ts';
-import { NO_STEPS, type StepHistory } from '../place.ts';
-import type { Run, RunPlace } from '../run.ts';
+import { NO_STEPS, type StepHistory } from '../world/place.ts';
+import type { Run, RunPlace } from '../setup/run.ts';
 import { isHandCommand } from '../commands/commands.ts';
 import { applyEvent, createUnshownWorld } from '../world/world.ts';
 import { InlineCluster } from './inline.ts';

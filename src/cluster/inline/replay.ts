@@ -1,6 +1,6 @@
 import type { JournalEntry } from '../commands/commands.ts';
-import { replaySlices, slicesTo } from '../replay.ts';
-import type { RunPlace, Run } from '../run.ts';
+import { replaySlices, slicesTo } from '../replay/replay.ts';
+import type { RunPlace, Run } from '../setup/run.ts';
 import type { TimeSlice } from '../scheduler/scheduler.ts';
 import { InlineCluster, type InlineOptions } from './inline.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { JournalEntry } from '../commands/commands.ts';
 import type { StretchCounts } from '../events/overview.ts';
-import type { RunPlace } from '../run.ts';
+import type { RunPlace } from '../setup/run.ts';
 import { forkWorld, type World } from '../world/world.ts';
 import { countUpTo } from '#util/bisect.ts';
 import type { ClusterCheckpoint } from '../inline/inline.ts';

@@ -8,7 +8,7 @@ import { faultsOf, isFaultEvent, type FaultEvent } from '../checks/linearizabili
 import { historyBefore, HistoryRecorder } from '../checks/linearizability/history.ts';
 import type { Linearization } from '../checks/linearizability/linearization.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunPlace } from '../run.ts';
+import type { RunPlace } from '../setup/run.ts';
 import { withDurations } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */

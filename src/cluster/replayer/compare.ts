@@ -1,14 +1,14 @@
 /** Compares two branches by executing both from their last common checkpoint to the end of the shorter one. */
 import { readEvents, type LogMark } from '../events/event-log.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { differencesOf } from '../world/world-differences.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '../world/world.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { InlineCluster } from '../inline/inline.ts';
 import { replayTo } from '../inline/replay.ts';
-import { stepAt } from '../place.ts';
+import { stepAt } from '../world/place.ts';
 import type { BranchRun, RawComparison, EventWithPacket } from './messages.ts';
 import type { PastCheckpoint } from './checkpoint-index.ts';
 import { eventWithPacket } from './stretch.ts';

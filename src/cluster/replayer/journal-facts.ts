@@ -1,8 +1,8 @@
 /** Journal data for timeline updates. Each entry is read once, since a program's output makes journals very long. */
-import { differenceOf } from '../program.ts';
-import type { Run } from '../run.ts';
+import { differenceOf } from '../setup/program.ts';
+import type { Run } from '../setup/run.ts';
 import { conditionalCommandSeqs } from '../script/scripted.ts';
-import type { Exactness } from '../timeline.ts';
+import type { Exactness } from '../replay/timeline.ts';
 
 export class JournalFacts {
   conditioned: readonly number[] = [];

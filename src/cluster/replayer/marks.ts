@@ -1,7 +1,7 @@
 import type { JournalEntry } from '../commands/commands.ts';
 import { chosenValues } from '../world/credits.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { TimelineMark, MarkKind } from '../timeline.ts';
+import type { TimelineMark, MarkKind } from '../replay/timeline.ts';
 import type { ChosenWorld, World } from '../world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#protocols/kit/protocol.ts';
@@ -12,7 +12,7 @@ import { bridgesOf, topologyAfter } from '../network/bridges.ts';
 import { connected } from '../network/topology.ts';
 import { sameJson } from '#util/json.ts';
 import { bridgeText, briefFaultSentence, faultLabel } from '../events/fault-text.ts';
-import { settingChanges } from '../events/setting-changes.ts';
+import { settingChanges } from '../results/setting-changes.ts';
 import { withDurations } from '#util/format.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */

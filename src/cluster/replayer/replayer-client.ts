@@ -1,8 +1,8 @@
 /** The main thread's handle on the replayer thread, which re-executes one run and answers queries about its past. */
 import type { Linearization } from '../checks/linearizability/linearization.ts';
 import type { Overview } from '../events/overview.ts';
-import type { NodeInspection, RunPlace, Run, RunHeader } from '../run.ts';
-import type { Comparison, MomentEvents, TimelineMoment, TimelineUpdate } from '../timeline.ts';
+import type { NodeInspection, RunPlace, Run, RunHeader } from '../setup/run.ts';
+import type { Comparison, MomentEvents, TimelineMoment, TimelineUpdate } from '../replay/timeline.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import { PendingRequests } from '#util/system/pending-requests.ts';

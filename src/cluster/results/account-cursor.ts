@@ -1,4 +1,4 @@
-import type { RunHeader, RunPlace } from '../run.ts';
+import type { RunHeader, RunPlace } from '../setup/run.ts';
 import { Account } from './account.ts';
 import type { Period } from './period.ts';
 import type { ServiceLog } from './service-log.ts';

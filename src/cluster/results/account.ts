@@ -1,5 +1,5 @@
 /** Divides a run into periods, and counts what happened on each island of each. docs/reference/results.md has the rules. */
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { bridgesOf } from '../network/bridges.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { withNames } from '#util/names.ts';

@@ -1,7 +1,7 @@
 /** Finds what the user or a scenario does to the cluster. One act consists of one or more changes. */
 import type { RunEvent } from '../events/events.ts';
 import { diskTexts, faultSentence } from '../events/fault-text.ts';
-import { settingChanges, type Settings, type SettingsEvent } from '../events/setting-changes.ts';
+import { settingChanges, type Settings, type SettingsEvent } from './setting-changes.ts';
 import type { World } from '../world/world.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
 import { directionKey, sameGroups, type Direction } from '../network/topology.ts';

@@ -1,5 +1,5 @@
 import type { RunEvent } from '../events/events.ts';
-import { createSaves, forkSaves, savedBy, type PendingSaves } from '../scheduler/saves.ts';
+import { createSaves, forkSaves, savedBy, type PendingSaves } from '../disk/saves.ts';
 import { durableRecordAt, readableRecordsOf } from '../world/node-disk.ts';
 import type { ChosenWorld, World } from '../world/world.ts';
 import type { AnyProtocol, NodeId, Saved, StoredVote, VoteReader } from '#protocols/kit/protocol.ts';

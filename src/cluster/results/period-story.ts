@@ -1,5 +1,5 @@
 /** Tells a period in a few sentences, for *Story* and the terminal. A sentence about nodes stays within one island. */
-import { breachSentences } from '../violations/telling.ts';
+import { breachSentences } from '../world/violations.ts';
 import { hidesVotes, slotWord } from '#protocols/kit/face/face.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import { isClient, nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';

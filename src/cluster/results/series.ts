@@ -1,5 +1,5 @@
 /** A cluster's service over time, reduced to what a chart can show. Times are virtual µs. */
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { periodsOf } from './account.ts';
 import type { ServiceRequest, ServiceRecord } from './service-log.ts';
 import { serviceOf, type Service } from './summary.ts';

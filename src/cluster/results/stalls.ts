@@ -1,6 +1,6 @@
 /** A disk has *stalled* while it is in a sync that takes at least as long as followers wait for their leader. */
 import type { RunEvent } from '../events/events.ts';
-import { waitsForDisk } from '../scheduler/saves.ts';
+import { waitsForDisk } from '../disk/saves.ts';
 import type { World } from '../world/world.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
 import { ENGINE_STALLED_DISKS } from '#protocols/kit/engine.ts';

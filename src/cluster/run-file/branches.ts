@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import type { JournalEntry } from '../commands/commands.ts';
-import type { RunPlace, Run } from '../run.ts';
+import type { RunPlace, Run } from '../setup/run.ts';
 import type { FileChecker } from './checker.ts';
 import { splitJournal, type SplitJournal } from './output.ts';
 import type { EntryReader } from './read-entries.ts';

@@ -7,7 +7,7 @@
  * written twice.
  */
 import type { JournalEntry } from '../commands/commands.ts';
-import type { RunPlace } from '../run.ts';
+import type { RunPlace } from '../setup/run.ts';
 import { branchInfoOf, sharedCommandCount, type SessionBranch } from './branches.ts';
 import type { RunFile, WrittenExpectations } from './run-file.ts';
 import { isOutput, packBlock, type OutputBlock } from './output.ts';

@@ -7,7 +7,7 @@ import { linkFaults } from '../network/faults/registry.ts';
 import { isOneNode } from '../network/link-ends.ts';
 import { clientAdditions } from '../client/client-settings.ts';
 import type { Command } from '../commands/commands.ts';
-import type { Run } from '../run.ts';
+import type { Run } from '../setup/run.ts';
 
 export function hasNewerCommands({ header, journal }: Run): boolean {
   const settings = protocolNamed(header.protocol).settingTable;

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { programOf } from '#protocols/program/config.ts';
 import { parsed } from '#protocols/program/json-text.ts';
 import { commandSchema, type JournalEntry } from '../commands/commands.ts';
-import type { RunPlace, RunHeader } from '../run.ts';
+import type { RunPlace, RunHeader } from '../setup/run.ts';
 import { fromBase64 } from './base64.ts';
 import type { FileChecker } from './checker.ts';
 import { OUTPUT_BYTES_MAX, type OutputBlock } from './output.ts';

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { programOf } from '#protocols/program/config.ts';
 import type { JournalEntry } from '../commands/commands.ts';
-import type { RunPlace, RunHeader } from '../run.ts';
+import type { RunPlace, RunHeader } from '../setup/run.ts';
 import { branchInfoFields, SESSION_BRANCHES_MAX, type SessionBranch } from './branches.ts';
 import { FileChecker, isFields } from './checker.ts';
 import { runFileError, RunFileError } from './error.ts';

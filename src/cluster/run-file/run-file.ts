@@ -9,7 +9,7 @@ import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { JournalEntry } from '../commands/commands.ts';
 import type { DigestMark } from '../events/digest.ts';
-import type { RunPlace, Run, RunHeader } from '../run.ts';
+import type { RunPlace, Run, RunHeader } from '../setup/run.ts';
 import {
   branchInfoSchema,
   checkBranches,

@@ -6,7 +6,7 @@ import { completeNetwork } from '../network/settings.ts';
 import { nodesAt } from '../network/link-ends.ts';
 import { clientSchema } from '../client/client-settings.ts';
 import { commandSchema, scriptCommandSchema, type Command, type JournalEntry } from '../commands/commands.ts';
-import { isRole } from '../script/leader.ts';
+import { isRole } from '../commands/leader.ts';
 import { namesRole } from '../script/leader-placeholder.ts';
 import {
   checkClients,
@@ -18,12 +18,12 @@ import {
   actorsOf,
   type RunPlace,
   type RunHeader,
-} from '../run.ts';
+} from '../setup/run.ts';
 import { isFields, type FileChecker } from './checker.ts';
-import { checkDeployment, deploymentShape, foundersOf } from '../deployment.ts';
-import { checkGiven } from '../given.ts';
-import { validateNames, namesSchema } from '../names.ts';
-import { nodesIn } from '../by-hand/step-text.ts';
+import { checkDeployment, deploymentShape, foundersOf } from '../setup/deployment.ts';
+import { checkGiven } from '../setup/given.ts';
+import { validateNames, namesSchema } from '../setup/names.ts';
+import { nodesIn } from '../step-syntax/step-text.ts';
 import { challengeSchema } from './challenge.ts';
 
 /** The longest virtual time in a file, about thirty years. */

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { ACTORS_MAX, TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { Pattern } from '../script/patterns.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import type { ScriptedCommand, Trigger } from '../script/scripted.ts';
 import { isFields, type FileChecker } from './checker.ts';
 import { canNodeExist, checkSavedCommand, noNodeText, RUN_TIME_MAX_US } from './schema.ts';

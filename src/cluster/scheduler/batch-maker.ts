@@ -12,7 +12,7 @@ import {
   writeHead,
 } from './batch.ts';
 import { writeChecksum } from './checksum.ts';
-import type { NodeInput, NodeState } from './node-state.ts';
+import type { NodeInput, NodeState } from '../state/node-state.ts';
 
 /** The encoded inputs of one node for one slice of virtual time. */
 export interface Batch {

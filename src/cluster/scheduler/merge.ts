@@ -26,14 +26,14 @@ import {
 import { checksumOf, readChecksum } from './checksum.ts';
 import type { CrashPoint } from '../events/events.ts';
 import { readRecords } from '../events/packed-events.ts';
-import { noteLabel, noteMessage, noteSave } from '../by-hand/hand.ts';
+import { noteLabel, noteMessage, noteSave } from '../execute/by-hand/hand.ts';
 import { withEntry } from '../by-hand/standings.ts';
 import { affectsRoles } from '../members/log-roles.ts';
-import type { NodeState } from './node-state.ts';
+import type { NodeState } from '../state/node-state.ts';
 import { isBreakNotice } from '../network/connection.ts';
 import type { Packet } from '../network/packet.ts';
-import type { Cluster } from '../cluster.ts';
-import { fireRouterTimer, logRouterEvents } from './transport.ts';
+import type { Cluster } from '../state/cluster.ts';
+import { fireRouterTimer, logRouterEvents } from '../state/transport.ts';
 import type { TimeSlice } from './scheduler-state.ts';
 
 interface Cursor {

@@ -5,7 +5,7 @@
  */
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 
 export interface Monitor {
   /** Receives the next encoded event, `bytes[from … to)`. Called once for every event, in order. */

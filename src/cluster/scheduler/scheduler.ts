@@ -20,15 +20,15 @@ import type { NodeOutput } from './batch.ts';
 import { BatchMaker, type Batch } from './batch-maker.ts';
 import { AutoClient } from '../client/client.ts';
 import { runClientTurn } from '../client/client-turn.ts';
-import type { Cluster } from '../cluster.ts';
-import { executeCommand } from '../commands/execute-command.ts';
+import type { Cluster } from '../state/cluster.ts';
+import { executeCommand } from '../execute/execute-command.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { isHandCommand, isHostWritten, lastGiven, type Command, type JournalEntry } from '../commands/commands.ts';
 import type { DiskAtStart, EndPoint } from '../events/events.ts';
 import { EventLog } from '../events/event-log.ts';
 import { LogRoles } from '../members/log-roles.ts';
 import { mergeOutputs } from './merge.ts';
-import { createRouter, fireRouterTimer, logRouterEvents } from './transport.ts';
+import { createRouter, fireRouterTimer, logRouterEvents } from '../state/transport.ts';
 import type { FoundViolation, Monitor, MonitorFactory } from './monitor.ts';
 import {
   INCARNATION_FIRST,
@@ -41,20 +41,20 @@ import {
   setConditions,
   type HostOperation,
   type NodeState,
-} from './node-state.ts';
-import { actorsOf, type RunHeader } from '../run.ts';
+} from '../state/node-state.ts';
+import { actorsOf, type RunHeader } from '../setup/run.ts';
 import type { SchedulerStart, SchedulerState, TimeSlice } from './scheduler-state.ts';
 import { requestText } from '../events/request-text.ts';
-import { retirementTurn } from '../members/retire.ts';
+import { retirementTurn } from '../execute/retire.ts';
 import { Retirements } from '../members/retirements.ts';
 import { Script, type RefusedCommand, type ScriptProgress } from '../script/script.ts';
-import { foundersOf } from '../deployment.ts';
-import { givenRecords } from '../given.ts';
+import { foundersOf } from '../setup/deployment.ts';
+import { givenRecords } from '../setup/given.ts';
 import { resolveRestart } from '../script/leader-faults.ts';
-import { advanceTurn, deliverBreaksNow, logRefusal } from '../by-hand/hand.ts';
-import type { HandState } from '../by-hand/hand-state.ts';
+import { advanceTurn, deliverBreaksNow, logRefusal } from '../execute/by-hand/hand.ts';
+import type { HandState } from '../state/hand-state.ts';
 import { afterCrash } from '../by-hand/standings.ts';
-import { stopTurn } from '../commands/stop.ts';
+import { stopTurn } from '../execute/stop.ts';
 
 export type { SchedulerStart, SchedulerState, TimeSlice } from './scheduler-state.ts';
 import { beat } from '#util/pulse.ts';

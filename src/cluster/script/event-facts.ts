@@ -5,10 +5,10 @@ import type { AnyProtocol, NodeId, Saved, VoteReader } from '#protocols/kit/prot
 import type { LogDecision } from '#protocols/kit/votes/log-votes.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
 import { directionKey, directionOf } from '../network/topology.ts';
-import { foundersOf } from '../deployment.ts';
+import { foundersOf } from '../setup/deployment.ts';
 import type { RunEvent } from '../events/events.ts';
 import { createNodeDisk, durableRecordsOf, restartNodeDisk, writeNodeDisk } from '../world/node-disk.ts';
-import { savedBy } from '../scheduler/saves.ts';
+import { savedBy } from '../disk/saves.ts';
 import {
   countGivenVotes,
   countVotes,

@@ -6,10 +6,10 @@ import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { isolate, type Groups } from '../network/topology.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { Command, JournalEntry } from '../commands/commands.ts';
-import type { Run } from '../run.ts';
+import type { Run } from '../setup/run.ts';
 import { namesFollower, namesLeader } from './leader-placeholder.ts';
-import { FOLLOWER, LEADER } from './leader.ts';
-import type { Cluster } from '../cluster.ts';
+import { FOLLOWER, LEADER } from '../commands/leader.ts';
+import type { Cluster } from '../state/cluster.ts';
 import { CommandError } from '../commands/command-error.ts';
 
 /** The command that crashes or isolates a server because it is the leader. */

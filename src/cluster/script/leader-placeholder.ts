@@ -2,7 +2,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { joinsNothing } from '../network/link-ends.ts';
 import { CommandError } from '../commands/command-error.ts';
 import type { Command } from '../commands/commands.ts';
-import { FOLLOWER, LEADER } from './leader.ts';
+import { FOLLOWER, LEADER } from '../commands/leader.ts';
 
 type CommandFields = { readonly [key: string]: unknown };
 

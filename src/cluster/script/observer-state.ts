@@ -2,9 +2,9 @@
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { forkNodeDisk, type NodeDisk } from '../world/node-disk.ts';
-import { createSaves, forkSaves, type PendingSaves } from '../scheduler/saves.ts';
+import { createSaves, forkSaves, type PendingSaves } from '../disk/saves.ts';
 import { createVotes, forkVotes, type VoteCounts } from '../world/votes.ts';
 import type { Pledged } from './pledges.ts';
 

@@ -12,10 +12,10 @@ import { Observer } from './conditions.ts';
 import { readEvents, type EventLog, type LogMark } from '../events/event-log.ts';
 import { namesRole, resolveRoles } from './leader-placeholder.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import type { ConditionalCommand, TimedCommand, Trigger } from './scripted.ts';
-import type { Cluster } from '../cluster.ts';
-import { runningVoters } from '../commands/stop.ts';
+import type { Cluster } from '../state/cluster.ts';
+import { runningVoters } from '../execute/stop.ts';
 import type { ObserverState } from './observer-state.ts';
 
 export interface RefusedCommand extends TimedCommand {

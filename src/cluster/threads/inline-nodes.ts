@@ -1,5 +1,5 @@
 /** Runs all nodes inside the router's thread, with their disks in memory. */
-import type { NodeInspection } from '../run.ts';
+import type { NodeInspection } from '../setup/run.ts';
 import type { Scheduler, TimeSlice } from '../scheduler/scheduler.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';

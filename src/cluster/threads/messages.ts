@@ -4,7 +4,7 @@ import type { Command, JournalEntry } from '../commands/commands.ts';
 import type { DigestMark } from '../events/digest.ts';
 import type { DiskAtStart } from '../events/events.ts';
 import type { Frame, Playback } from '../events/frames.ts';
-import type { RunPlace, Run, RunHeader } from '../run.ts';
+import type { RunPlace, Run, RunHeader } from '../setup/run.ts';
 import type { RefusedCommand, ScriptProgress } from '../script/script.ts';
 import type { World } from '../world/world.ts';
 import type { Inspection, NodeId, NodeSetup } from '#protocols/kit/protocol.ts';

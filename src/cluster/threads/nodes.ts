@@ -1,4 +1,4 @@
-import type { NodeInspection } from '../run.ts';
+import type { NodeInspection } from '../setup/run.ts';
 import type { Scheduler, TimeSlice } from '../scheduler/scheduler.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { FrameSource } from './frames.ts';

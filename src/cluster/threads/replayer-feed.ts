@@ -3,7 +3,7 @@
  * catches up from the event log, and compares by digest any events that the log has discarded.
  */
 import type { LogMark } from '../events/event-log.ts';
-import type { RunPlace } from '../run.ts';
+import type { RunPlace } from '../setup/run.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
 import type { FollowBatch, FollowCredit } from '../replayer/messages.ts';
 import { listen, type Port } from './port.ts';

@@ -3,7 +3,7 @@ import { Refusal } from '#util/refusal.ts';
 import { CommandError } from '../commands/command-error.ts';
 import type { Command, JournalEntry } from '../commands/commands.ts';
 import type { Frame, Playback } from '../events/frames.ts';
-import type { NodeInspection, Run, RunHeader, RunPlace } from '../run.ts';
+import type { NodeInspection, Run, RunHeader, RunPlace } from '../setup/run.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { PendingRequests } from '#util/system/pending-requests.ts';
 import type { Resumption } from '../replayer/messages.ts';

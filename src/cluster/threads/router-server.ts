@@ -2,12 +2,12 @@
  * The router thread drives the scheduler and the nodes, paces virtual time, produces frames and answers the main
  * thread. Commands take effect only between time slices.
  */
-import { whyAgainstRules } from '../commands/challenge-rules.ts';
+import { whyAgainstRules } from '../execute/challenge-rules.ts';
 import { CommandBug, CommandError } from '../commands/command-error.ts';
 import { isHandCommand, type Command, type JournalEntry } from '../commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Playback } from '../events/frames.ts';
-import { replaySlices, stepsTo, stepsToNews } from '../replay.ts';
-import type { RunPlace } from '../run.ts';
+import { replaySlices, stepsTo, stepsToNews } from '../replay/replay.ts';
+import type { RunPlace } from '../setup/run.ts';
 import { IDLE_SLICES_MAX, type Scheduler, type TimeSlice } from '../scheduler/scheduler.ts';
 import { refusalText } from '../script/script.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';

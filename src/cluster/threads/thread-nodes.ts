@@ -1,7 +1,7 @@
 import { createMonitor } from '../checks/monitor.ts';
-import type { NodeInspection } from '../run.ts';
+import type { NodeInspection } from '../setup/run.ts';
 import type { NodeOutput } from '../scheduler/batch.ts';
-import type { HostOperation } from '../scheduler/node-state.ts';
+import type { HostOperation } from '../state/node-state.ts';
 import { Scheduler, type TimeSlice } from '../scheduler/scheduler.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { FrameSource } from './frames.ts';

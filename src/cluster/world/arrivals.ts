@@ -5,7 +5,7 @@ import { kitNamed } from '#protocols/kits.ts';
 import { freeze } from '../network/faults/freeze.ts';
 import { connected } from '../network/topology.ts';
 import { decoded, goesBetween, slotOfMessage } from '../by-hand/waiting.ts';
-import { messagesIn } from '../by-hand/world-messages.ts';
+import { messagesIn } from './by-hand/world-messages.ts';
 import { isLinkOpen } from './open-links.ts';
 import type { PacketWorld, World } from './world-types.ts';
 

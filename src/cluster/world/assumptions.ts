@@ -4,10 +4,10 @@ import { isClient, idOf } from '#protocols/kit/protocol.ts';
 import { isSafe } from '#protocols/kit/votes/quorum.ts';
 import { protocols } from '#protocols/kits.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { readerOf } from './votes.ts';
 import type { World } from './world-types.ts';
-import { foundersOf } from '../deployment.ts';
+import { foundersOf } from '../setup/deployment.ts';
 
 export const CHECK_FAILED = 'a check has failed';
 

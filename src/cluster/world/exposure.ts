@@ -10,7 +10,7 @@ import { sameJson } from '#util/json.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
 import { connected } from '../network/topology.ts';
 import type { EventType, RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../run.ts';
+import type { RunHeader } from '../setup/run.ts';
 import { cutShape, HEALED } from './cut-shape.ts';
 import type { Disturbance, Exposure } from './exposure-types.ts';
 import { leaderOf } from './leader.ts';

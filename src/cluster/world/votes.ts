@@ -25,8 +25,8 @@ import {
   type SortedMap,
 } from '#util/sorted-map.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../run.ts';
-import { foundersOf } from '../deployment.ts';
+import type { RunHeader } from '../setup/run.ts';
+import { foundersOf } from '../setup/deployment.ts';
 
 /** The number of slots remembered; the oldest are evicted. */
 const SLOTS_MAX = 600;

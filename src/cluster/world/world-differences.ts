@@ -1,7 +1,7 @@
 import { inRank } from '#protocols/kit/face/face.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import type { BranchDifference } from '../timeline.ts';
+import type { BranchDifference } from '../replay/timeline.ts';
 import type { World } from './world-types.ts';
 
 const NOTHING = '–';

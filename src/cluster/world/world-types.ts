@@ -6,7 +6,7 @@ import type { NodeId, Reply, ValueSort, NodeView } from '#protocols/kit/protocol
 import type { Departure } from '#protocols/kit/mutants/departure.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
 import type { WaitCause } from '../network/tcp/events.ts';
-import type { Transport } from '../deployment.ts';
+import type { Transport } from '../setup/deployment.ts';
 import type { Groups } from '../network/topology.ts';
 import type { NetworkSettings } from '../network/settings.ts';
 import type { ClientSettings } from '../client/client-settings.ts';
@@ -14,7 +14,7 @@ import type { DiskAtStart, EventPlace, LossCause } from '../events/events.ts';
 import type { MemberChange } from '../members/membership.ts';
 import type { AttemptLog } from './attempt-log.ts';
 import type { NodeDisk } from './node-disk.ts';
-import type { PendingSaves } from '../scheduler/saves.ts';
+import type { PendingSaves } from '../disk/saves.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import type { VoteCounts } from './votes.ts';
 import type { Region } from '../network/regions.ts';

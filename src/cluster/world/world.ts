@@ -11,7 +11,7 @@ import { directionKey, directionOf, unpartitioned } from '../network/topology.ts
 import { settleArrivals } from './arrivals.ts';
 import { breachAtStart, breachBy } from './assumptions.ts';
 import type { RunEvent } from '../events/events.ts';
-import { actorsOf, type RunHeader } from '../run.ts';
+import { actorsOf, type RunHeader } from '../setup/run.ts';
 import {
   createNodeDisk,
   forkNodeDisk,
@@ -26,7 +26,7 @@ import { trackLabelledAttempts } from './labelled-attempts.ts';
 import { createSlotPackets, forkSlotPackets, trackSlotPackets } from './slot-packets.ts';
 import { trackUserRequest } from './user-request.ts';
 import { viewOfDisk } from './disk-view.ts';
-import { createSaves, forkSaves, savedBy } from '../scheduler/saves.ts';
+import { createSaves, forkSaves, savedBy } from '../disk/saves.ts';
 import {
   countGivenVotes,
   countVotes,
@@ -47,10 +47,10 @@ import {
   type PacketWorld,
   type World,
 } from './world-types.ts';
-import { foundersOf } from '../deployment.ts';
+import { foundersOf } from '../setup/deployment.ts';
 import { withNodeIn } from '../network/regions.ts';
 import { NO_ANSWERS } from '../by-hand/answers.ts';
-import { followSteps, forkOpenStep } from '../by-hand/played-steps.ts';
+import { followSteps, forkOpenStep } from './by-hand/played-steps.ts';
 import { createExposure, exposedTo } from './exposure.ts';
 
 export * from './world-types.ts';

@@ -5,7 +5,7 @@ import type { JournalStore } from '#session/files/journal-store.ts';
 import { sessionText, type JournalSession, type ProgressMark } from '#cluster/run-file/journal.ts';
 import { parseSession } from '#cluster/run-file/read-journal.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { COMPARISON_PREFIX, type ComparisonSlot } from '#session/files/comparison-journal.ts';
 import { isTouched, listingOf, RECENT_MAX, type RunListing } from '#session/files/run-listing.ts';
 import { Refusal } from '#util/refusal.ts';

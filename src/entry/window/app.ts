@@ -1,5 +1,5 @@
 /** Wires the parts behind the window. Electron, the live page and the tests differ only in their `AppHost`. */
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { Comparisons, type ComparisonDeps } from '#features/experiments/window/comparisons.ts';
 import type { DocumentKind, DocumentState } from '#session/files/document.ts';
 import type { FileAccess } from '#session/files/file-access.ts';

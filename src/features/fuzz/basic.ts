@@ -3,8 +3,8 @@
  * 2012), each run enables a random subset of fault kinds, because some bugs only show when a fault is absent. Released
  * seeds must keep giving the same runs.
  */
-import { deploymentOf, foundersOf } from '#cluster/deployment.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { deploymentOf, foundersOf } from '#cluster/setup/deployment.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { AnyFuzzProfile } from '#protocols/kit/proofs/fuzz.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -4,7 +4,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { describeOperation } from '#protocols/log-service/operation.ts';
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunPlace, Run, RunHeader } from '#cluster/run.ts';
+import type { RunPlace, Run, RunHeader } from '#cluster/setup/run.ts';
 import type { AnswerCounts } from '#cluster/checks/linearizability/answered.ts';
 import { checkHistory, LINEARIZABILITY, type LinearizabilityFailure } from '#cluster/checks/linearizability/check.ts';
 import { watchHistory } from '#cluster/checks/linearizability/history-watch.ts';

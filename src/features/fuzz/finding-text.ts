@@ -1,5 +1,5 @@
 /** Tells what a job has found in plain words, for the lab and the terminal alike. */
-import { breachHeadline, ruleSentence, tellViolations } from '#cluster/violations/telling.ts';
+import { breachHeadline, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { JOIN_TIME, LIVENESS, MESSAGE_COST, NO_EXCEPTION, RECOVERY, RESPONSE_TIME } from './checks.ts';

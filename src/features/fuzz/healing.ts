@@ -1,6 +1,6 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import { foundersOf } from '#cluster/deployment.ts';
-import { actorsOf, clientsOf, type RunHeader } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { actorsOf, clientsOf, type RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { originalDefaultsOf } from '#cluster/network/faults/fault.ts';
 import { nodeFaults } from '#cluster/network/faults/registry.ts';

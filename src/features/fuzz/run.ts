@@ -1,5 +1,5 @@
-import type { Deployment } from '#cluster/deployment.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { Deployment } from '#cluster/setup/deployment.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import type { FuzzRequest } from '#session/jobs/job.ts';
 import type { Driver, Pace } from './deep/driver.ts';

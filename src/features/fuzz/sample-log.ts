@@ -1,4 +1,4 @@
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
 import { NODES_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import { nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,5 +1,5 @@
 import { packetActions, type Command } from '#cluster/commands/commands.ts';
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
 import { latencyQuantile } from '#cluster/network/faults/latency.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
 import { directionsWhere, type Direction } from '#cluster/network/topology.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { nextItem, type Random } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';

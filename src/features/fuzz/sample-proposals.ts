@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';

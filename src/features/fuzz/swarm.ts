@@ -1,6 +1,6 @@
 import type { Command } from '#cluster/commands/commands.ts';
 import { crashPoints } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import type { FaultSettings } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';

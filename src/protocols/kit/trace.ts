@@ -121,7 +121,7 @@ export interface MessageStep {
 export type PhaseStep = PrepareStep | AcceptStep | LearnStep | RepliedStep | ChosenStep;
 
 export type TraceStep = StepBody & {
-  /** Set on a click that continues the line before it (src/cluster/by-hand/join.ts). */
+  /** Set on a click that continues the line before it (src/cluster/world/by-hand/join.ts). */
   readonly joins?: true;
   /** The nodes that the typed line calls leaders. They are checked, but neither printed nor stored in the event. */
   readonly leaders?: readonly NodeId[];

@@ -5,8 +5,8 @@
 import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ExpectationJudge, type Expected } from '../expect.ts';

@@ -1,7 +1,7 @@
 /** Collects the parts of a scenario, other than its expectations, that had no effect on a run. */
 import type { RunEvent } from '#cluster/events/events.ts';
-import { afterEvent, placeText, type StepHistory } from '#cluster/place.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { afterEvent, placeText, type StepHistory } from '#cluster/world/place.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { timeText } from '../quantity.ts';

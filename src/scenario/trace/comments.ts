@@ -1,7 +1,7 @@
 /** Reads the comments of a scenario's trace, and writes them back. */
 import { isMap, isNode, isScalar, isSeq, type Document, type Node, type YAMLSeq } from 'yaml';
 import { isBlank } from './read-step.ts';
-import { commentOf } from '#cluster/by-hand/words.ts';
+import { commentOf } from '#cluster/step-syntax/words.ts';
 import type { LineComment } from '#cluster/run-file/written.ts';
 import type { Scenario } from '../schema.ts';
 import { handLinesOf } from './lines.ts';

@@ -1,8 +1,8 @@
 /** A journal as *lines*: its steps, with clicks joined, and the other commands between and after them. */
 import { isHostWritten, lastGiven, type Command, type JournalEntry } from '#cluster/commands/commands.ts';
-import { joinedJournal } from '#cluster/by-hand/join.ts';
+import { joinedJournal } from '#cluster/world/by-hand/join.ts';
 import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 

@@ -5,7 +5,7 @@ import { TraceContext } from './grammar/context.ts';
 import { FORMS } from './grammar/forms.ts';
 import { isBlank, isDiagramNote } from './grammar/labels.ts';
 import { parseStep, StepError, type Reading } from './grammar/parse.ts';
-import { quoteInput, wordsOf } from '#cluster/by-hand/words.ts';
+import { quoteInput, wordsOf } from '#cluster/step-syntax/words.ts';
 
 export { STEP_LENGTH_MAX } from './grammar/parse.ts';
 export { isBlank, StepError, type StepScope };

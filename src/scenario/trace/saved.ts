@@ -1,8 +1,8 @@
 /** Prepares what was done By hand for a scenario file. */
 import { lastGiven, type JournalEntry } from '#cluster/commands/commands.ts';
-import { joinedJournal } from '#cluster/by-hand/join.ts';
+import { joinedJournal } from '#cluster/world/by-hand/join.ts';
 import type { LineComment, Written } from '#cluster/run-file/written.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { rowsOf } from './comments.ts';
 import { endOfScript, handLinesOf, skippedSteps } from './lines.ts';
 import { lineText } from './text.ts';

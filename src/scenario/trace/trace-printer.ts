@@ -2,8 +2,8 @@ import type { TraceStep } from '#protocols/kit/trace.ts';
 import { withNames } from '#util/names.ts';
 import { Roster, type StepScope } from './grammar/roster.ts';
 import { TraceContext } from './grammar/context.ts';
-import { hasDoubtfulNumbers } from '#cluster/names.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { hasDoubtfulNumbers } from '#cluster/setup/names.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 
 /** Returns a function that prints a trace's steps in turn. Its values and ranks read back without a warning. */
 export function tracePrinter(scope: StepScope): (step: TraceStep) => string {

@@ -10,7 +10,7 @@ import type { Overview } from '#cluster/events/overview.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { clientSchema } from '#cluster/client/client-settings.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#cluster/run.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '#cluster/setup/run.ts';
 import { noteSchema, RUN_NOTES_MAX } from '#cluster/run-file/notes.ts';
 import { ABOUT_MAX, RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
 import { stageSchema } from '#cluster/run-file/stage.ts';
@@ -27,7 +27,7 @@ import type {
   TimelineMoment,
   TimelineUpdate,
   UndoLabels,
-} from '#cluster/timeline.ts';
+} from '#cluster/replay/timeline.ts';
 import { stepsRequests, type StepsResults } from './steps.ts';
 import { experimentRequests, type ExperimentResults } from '#features/experiments/window/contract.ts';
 import {
@@ -50,7 +50,7 @@ import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import { labUpdateShape, labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
 import { learnRequests, type LearnResults } from '#features/teaching/window/contract.ts';
 import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';
-import { deploymentShape } from '#cluster/deployment.ts';
+import { deploymentShape } from '#cluster/setup/deployment.ts';
 import type { Period } from '#cluster/results/period.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
 

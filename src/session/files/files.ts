@@ -8,7 +8,7 @@ import type { SessionInfo } from '#cluster/events/frames.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
 import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import type { DigestMark } from '#cluster/events/digest.ts';
 import type { ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

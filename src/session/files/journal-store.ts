@@ -1,5 +1,5 @@
 import type { ComparisonRecord } from '#cluster/run-file/comparison-record.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import type { ComparisonSlot } from './comparison-journal.ts';
 import type { RecoveredSession } from './recent-runs.ts';
 

@@ -1,7 +1,7 @@
 /** Puts a file into the live page, and takes it out again. It travels as Base64, so none of its text can be markup. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate/browser';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { isHiddenFlaw } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { SourceFile } from '../run/run-start.ts';

@@ -5,8 +5,8 @@ import { parseComparisonRecord, type ComparisonRecord } from '#cluster/run-file/
 import { runFileError, RunFileError } from '#cluster/run-file/error.ts';
 import type { ParsedSession } from '#cluster/run-file/journal.ts';
 import { parseSession, readSummary } from '#cluster/run-file/read-journal.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { removeFile, renameFile } from '#util/system/busy-files.ts';
 import { COMPARISON_SUFFIX, isComparisonId } from './comparison-journal.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -1,5 +1,5 @@
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
 import { startOfSaved } from '#features/experiments/compare/run/start.ts';
 import { isComparisonId } from './comparison-journal.ts';

@@ -1,8 +1,8 @@
 /** What Recent runs says of a journal, wherever that is stored. */
-import { stepAtEnd } from '#cluster/place.ts';
+import { stepAtEnd } from '#cluster/world/place.ts';
 import { summaryOf, type JournalSession } from '#cluster/run-file/journal.ts';
-import type { RunHeader } from '#cluster/run.ts';
-import type { RecentRun } from '#cluster/timeline.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
+import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 

@@ -3,11 +3,11 @@
  * replayed.
  */
 import { CommandError } from '#cluster/commands/command-error.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import type { SessionBranch } from '#cluster/run-file/branches.ts';
 import type { Written } from '#cluster/run-file/written.ts';
-import type { Branch } from '#cluster/timeline.ts';
-import { runUpTo, stepAtEnd } from '#cluster/place.ts';
+import type { Branch } from '#cluster/replay/timeline.ts';
+import { runUpTo, stepAtEnd } from '#cluster/world/place.ts';
 import { momentText } from '#util/format.ts';
 import type { RunSoFar } from './handles.ts';
 

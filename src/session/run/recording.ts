@@ -1,7 +1,7 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import { outputSize, RECORDING_SIZE_MAX } from '#cluster/run-file/output.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';

@@ -5,7 +5,7 @@
  */
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Frame, type Playback } from '#cluster/events/frames.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import type { Resumption } from '#cluster/replayer/messages.ts';
 import type { RunMark } from '#cluster/threads/messages.ts';
 import { programOf } from '#protocols/program/config.ts';

@@ -1,7 +1,7 @@
 import type { BranchTree } from '#cluster/run-file/branches.ts';
 import type { RunFile } from '#cluster/run-file/run-file.ts';
 import type { LineComment } from '#cluster/run-file/written.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import type { RehearsedStep } from '#features/teaching/lesson/rehearsal.ts';

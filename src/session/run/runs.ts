@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { windowRequests } from '../contract/contract.ts';
 import { CommandError } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
 import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
@@ -30,7 +30,7 @@ import { Branches } from './branches.ts';
 import type { RunToLoad, LessonStart, ProgramScenario, RunStart, SourceFile } from './run-start.ts';
 import type { ReplayVerdict } from './session.ts';
 import { allStoryNames, storyText } from '../launch/stories.ts';
-import { deploymentOf } from '#cluster/deployment.ts';
+import { deploymentOf } from '#cluster/setup/deployment.ts';
 import { defaultRun, type LaunchChoices } from '#scenario/default-run.ts';
 import { basename } from '#util/system/file-name.ts';
 

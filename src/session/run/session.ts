@@ -10,7 +10,7 @@ import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
 import type { RunFile } from '#cluster/run-file/run-file.ts';
 import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
 import type { ProgressMark } from '#cluster/run-file/journal.ts';
-import type { RunPlace, RunHeader } from '#cluster/run.ts';
+import type { RunPlace, RunHeader } from '#cluster/setup/run.ts';
 import type { LinearizeQuery } from '#cluster/replayer/clients.ts';
 import { ReplayerRequestError } from '#cluster/replayer/replayer-client.ts';
 import type { SessionProgress } from '../files/session-journal.ts';

@@ -1,11 +1,11 @@
 /** Gives a branch's steps as text, and plays an edited text in their place. */
 import type { PlayedText, StepsText, TextRemark } from '../contract/steps.ts';
 import { CommandError, lastGiven, type Command, type JournalEntry } from '#cluster/commands/commands.ts';
-import { withoutJoin } from '#cluster/by-hand/join.ts';
-import { stepEntries } from '#cluster/place.ts';
+import { withoutJoin } from '#cluster/world/by-hand/join.ts';
+import { stepEntries } from '#cluster/world/place.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { Written } from '#cluster/run-file/written.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { rowsOf } from '#scenario/trace/comments.ts';
 import { endsByHand, handLinesOf, skippedSteps } from '#scenario/trace/lines.ts';
 import { commentedText, handText, lineText, readHandText, textLineOf } from '#scenario/trace/text.ts';

@@ -1,7 +1,7 @@
 /** Keeps each note at its step when the steps are edited, and when the user returns to the steps before an edit. */
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { Written } from '#cluster/run-file/written.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { handLinesOf } from '#scenario/trace/lines.ts';
 import { handText, lineText, readHandText } from '#scenario/trace/text.ts';
 import { alignLines } from '#util/align.ts';

@@ -1,6 +1,6 @@
 /** Accumulates the replayer's timeline updates, so that a window that attaches later gets them all. */
-import type { TimelineMark, TimelineUpdate } from '#cluster/timeline.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { TimelineMark, TimelineUpdate } from '#cluster/replay/timeline.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 
 interface SeqWaiter {
   readonly seq: number;

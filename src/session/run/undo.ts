@@ -2,7 +2,7 @@
 import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
 import { noteEditText, type NoteEdit } from '#cluster/run-file/note-edit.ts';
 import { gestureText } from '#view/text/command-text.ts';
-import { type RunHeader } from '#cluster/run.ts';
+import { type RunHeader } from '#cluster/setup/run.ts';
 import { withNames } from '#util/names.ts';
 import type { DeletedBranch } from './branches.ts';
 

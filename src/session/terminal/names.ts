@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { followNames } from '#util/names.ts';
 
 /** From now on, the command calls the servers by this run's names. Output for programs keeps their IDs, as released. */

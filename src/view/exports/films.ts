@@ -1,8 +1,8 @@
 import { plainSentence, type LogRow } from '../text/log.ts';
-import { newValuesText } from '#cluster/events/setting-changes.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { stepAt } from '#cluster/place.ts';
-import { tellViolations } from '#cluster/violations/telling.ts';
+import { newValuesText } from '#cluster/results/setting-changes.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { stepAt } from '#cluster/world/place.ts';
+import { tellViolations } from '#cluster/world/violations.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { animationOf } from '../stage/film/animation.ts';
 import type { Film, Reel } from '../stage/film/film.ts';

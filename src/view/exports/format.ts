@@ -3,8 +3,8 @@ import type { World } from '#cluster/world/world.ts';
 import type { StagePlaces } from '#cluster/run-file/stage.ts';
 import { sentence, type LogGroup, type LogRow } from '../text/log.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import { placeText, stepAt, type StepHistory } from '#cluster/place.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import { placeText, stepAt, type StepHistory } from '#cluster/world/place.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 
 /** A range of virtual time, both ends included, µs. */
 export interface ExportRange {

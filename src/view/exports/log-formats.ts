@@ -3,7 +3,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { csvOf } from '#util/csv.ts';
 import { eventLine } from './event-line.ts';
 import { printableLine } from '#util/printable.ts';
-import { stepAt } from '#cluster/place.ts';
+import { stepAt } from '#cluster/world/place.ts';
 import { withoutNames } from '#util/names.ts';
 import type { Exporter } from './format.ts';
 

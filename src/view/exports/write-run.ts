@@ -1,7 +1,7 @@
 /** Replays a run and writes it in one of the formats, for `synod export` and for the window. */
 import { finishInTurns, turn } from '#util/system/turn.ts';
 import { firstEvents, readEvents } from '#cluster/events/packed-events.ts';
-import { replaySlices } from '#cluster/replay.ts';
+import { replaySlices } from '#cluster/replay/replay.ts';
 import { applyEvent, applyView, createWorld } from '#cluster/world/world.ts';
 import type { ExportFormat } from './names.ts';
 import { logRow, type LogGroup } from '../text/log.ts';
@@ -14,11 +14,11 @@ import { handoutPage } from '../stage/film/page.ts';
 import { Refusal } from '#util/refusal.ts';
 import { watchOf } from '#scenario/digest-watch.ts';
 import { printable } from '#util/printable.ts';
-import { placeOfStep, stepAtEnd, type StepHistory } from '#cluster/place.ts';
+import { placeOfStep, stepAtEnd, type StepHistory } from '#cluster/world/place.ts';
 import { restoredNotes } from '#cluster/run-file/written.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { playedSteps } from '#cluster/inline/played-steps.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { withNames } from '#util/names.ts';
 import type { ExportRange } from './format.ts';
 import { formats } from './formats.ts';

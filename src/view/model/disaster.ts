@@ -6,7 +6,7 @@ import { clientHarms, isHarm } from '#protocols/kit/proofs/harm.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { breachHeadline } from '#cluster/violations/telling.ts';
+import { breachHeadline } from '#cluster/world/violations.ts';
 import { chosenWord, isBrief, slotWord } from './words.ts';
 
 export { isHarm };

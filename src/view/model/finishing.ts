@@ -8,7 +8,7 @@ import { phrase, type Finishing } from '#protocols/kit/face/claim.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { messagesIn } from '#cluster/by-hand/world-messages.ts';
+import { messagesIn } from '#cluster/world/by-hand/world-messages.ts';
 import { lowestOpenRound } from '#cluster/world/open-rounds.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { slotWord } from './words.ts';

@@ -30,7 +30,7 @@ import {
   slotWord,
   withoutSameStart,
 } from './words.ts';
-import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#cluster/disk/saves.ts';
 
 export interface HeadlineText {
   /** The highlighted opening, which states what is decided: `Red is chosen.` */

@@ -1,5 +1,5 @@
 /** What waits at each node while the run is played by hand. */
-import { textOfMessage } from '#cluster/by-hand/step-messages.ts';
+import { textOfMessage } from '#cluster/world/by-hand/step-messages.ts';
 import { decoded, placeOf } from '#cluster/by-hand/waiting.ts';
 import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';

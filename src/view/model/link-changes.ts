@@ -1,5 +1,5 @@
 /** How links differ from the network, with the links that are changed alike told together. */
-import { faultChanges } from '#cluster/events/setting-changes.ts';
+import { faultChanges } from '#cluster/results/setting-changes.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { FaultSettings } from '#cluster/network/faults/fault.ts';
 import { latencyQuantile, latencyRange } from '#cluster/network/faults/latency.ts';

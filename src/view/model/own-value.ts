@@ -1,5 +1,5 @@
 /** The fate of the user's values and writes. */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { chosenValues } from '#cluster/world/credits.ts';
 import { concerns } from '#cluster/world/user-request.ts';
 import type { UserRequest } from '#cluster/world/world-types.ts';

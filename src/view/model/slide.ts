@@ -1,6 +1,6 @@
 /** What an audience reads at one step of a trace, in a presentation and in a handout. */
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { stepAt } from '#cluster/place.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { stepAt } from '#cluster/world/place.ts';
 import type { PlayedStep, World } from '#cluster/world/world-types.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { questionHeadline } from './withheld.ts';

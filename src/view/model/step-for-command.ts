@@ -1,7 +1,7 @@
 import type { WindowArgument } from '#session/contract/contract.ts';
 import { stepForLinks } from '#cluster/by-hand/link-step.ts';
 import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
-import { handViewOf, stepForPacket } from '#cluster/by-hand/world-view.ts';
+import { handViewOf, stepForPacket } from '#cluster/world/by-hand/world-view.ts';
 import type { World } from '#cluster/world/world.ts';
 import { regionNamed } from '#cluster/network/regions.ts';
 import type { Direction } from '#cluster/network/topology.ts';

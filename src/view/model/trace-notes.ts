@@ -1,7 +1,7 @@
 /** Says what follows a trace, where its author may expect otherwise. These are no warnings: the run is as specified. */
 import { isHandCommand } from '#cluster/commands/commands.ts';
 import { moveNames, type ChallengeMove } from '#cluster/commands/moves.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { arrivalsOf } from '#cluster/world/arrivals.ts';
 import type { World } from '#cluster/world/world.ts';
 import { listText } from '#protocols/kit/face/listing.ts';

@@ -3,9 +3,9 @@ import { isOneNode, nodesAt } from '#cluster/network/link-ends.ts';
 import type { Direction } from '#cluster/network/topology.ts';
 import { isClient, nameOf as actorName, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import { FOLLOWER, LEADER } from '#cluster/script/leader.ts';
+import { FOLLOWER, LEADER } from '#cluster/commands/leader.ts';
 import { namesRole } from '#cluster/script/leader-placeholder.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import { LEADERS_REGION } from '#cluster/network/regions.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { workerData } from 'node:worker_threads';
 import { Disk, type DiskData, type DiskSave } from '#cluster/disk/disk.ts';
-import { createHeader, type NodeInspection, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type NodeInspection, type RunHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { LevelStorage } from '#cluster/threads/storage/level.ts';
 import { serveNode, type NodeStorage, type Storages } from '#cluster/threads/node-server.ts';

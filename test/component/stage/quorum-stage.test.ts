@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
 import { marksOf, quorumFacts, quorumsShown } from '#renderer/stage/islands/quorums.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { createWorld, type ChosenWorld, type World } from '#cluster/world/world.ts';
 import { directionKey } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';

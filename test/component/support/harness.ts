@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, afterEach } from 'vitest';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { handleRequest, type RequestHandlers } from '#entry/window/handle-request.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type {
   IpcResult,
   MainChannel,

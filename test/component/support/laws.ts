@@ -1,7 +1,7 @@
 /** What the window says of a run. To put a new feature under the laws *Past* and *Names*, add it to `said`. */
 import { expect } from 'vitest';
 import type { ExportFormat } from '#view/exports/names.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { formats } from '#view/exports/formats.ts';
 import LineList from '#renderer/panels/log/LineList.vue';
 import ResultsTable from '#renderer/panels/results/ResultsTable.vue';

@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterEach, beforeEach, describe, it } from 'vitest';
 import { plainSentence } from '#view/text/log.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { actions, useActions } from '#renderer/actions/actions.ts';
 import App from '#renderer/App.vue';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replay } from '#cluster/inline/replay.ts';

@@ -7,7 +7,7 @@ import { CommandError } from '#cluster/commands/commands.ts';
 import { sessionText } from '#cluster/run-file/journal.ts';
 import { parseSession } from '#cluster/run-file/read-journal.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

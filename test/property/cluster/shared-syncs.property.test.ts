@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';
+import { createSaves, savedBy } from '#cluster/disk/saves.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish } from '#cluster/inline/replay.ts';

@@ -8,7 +8,7 @@ import { EventDisks } from '#cluster/checks/event-disks.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { durableRecordsOf } from '#cluster/world/node-disk.ts';
 import { slotReaderOf } from '#cluster/world/votes.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { Saved } from '#protocols/kit/protocol.ts';

@@ -1,6 +1,6 @@
 /** The verdict on whether a given state can be reached agrees with brute force, in both directions. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { givenKitOf } from '#cluster/given.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
 import { BrokenRule, type GivenServer } from '#protocols/kit/given.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { LONG, sample } from '#test/support/breadth.ts';

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { watchHistory } from '#cluster/checks/linearizability/history-watch.ts';
-import { checkGiven, givenKitOf, givenProtocols, givenReach } from '#cluster/given.ts';
+import { checkGiven, givenKitOf, givenProtocols, givenReach } from '#cluster/setup/given.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { checkersOf } from '#protocols/proofs.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';

@@ -5,8 +5,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { readTrace } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
 import { isLogStep } from '#protocols/kit/log-steps.ts';
 import { isPhaseStep, type TraceStep } from '#protocols/kit/trace.ts';
 import { kitNamed, protocolOf, protocols } from '#protocols/kits.ts';

@@ -9,7 +9,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { UndoStack, type UndoableAction } from '#session/run/undo.ts';
 import type { IpcResult } from '#session/contract/contract.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { comparisonFileText } from '#features/experiments/compare/run/file.ts';
 import { isComparisonId } from '#session/files/comparison-journal.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -2,7 +2,7 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { logGroups } from '#view/text/log.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { refusalText } from '#cluster/script/script.ts';
 import { writeRun } from '#view/exports/write-run.ts';
 import { RunReport } from '#session/terminal/run/report.ts';

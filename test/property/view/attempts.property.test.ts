@@ -1,6 +1,6 @@
 /** The table of ballots against disks and packets, on more runs than the audit of the whole window can afford. */
 import { describe, expect, it } from 'vitest';
-import { nextRound, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { nextRound, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { ATTEMPT_SLOTS_MAX, ATTEMPTS_MAX } from '#cluster/world/attempt-log.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { chosenEntry } from '#view/model/entries.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { jobOf } from '#features/fuzz/plan.ts';

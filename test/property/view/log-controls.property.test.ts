@@ -1,6 +1,6 @@
 /** Clicks at random in the logs By hand, and holds every picture against the disks. */
 import { expect, it } from 'vitest';
-import { whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { createRandom, nextFloat, nextItem } from '#util/random.ts';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';

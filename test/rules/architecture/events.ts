@@ -20,7 +20,7 @@ export const events: RuleTable = {
       ],
     },
   ],
-  'src/cluster/scheduler/saves.ts': [
+  'src/cluster/disk/saves.ts': [
     {
       rule: 'a vote counts only once its disk has synced',
       edit: ['else if (saves.slow.has(event.node))', 'else if (false)'],
@@ -177,7 +177,7 @@ export const events: RuleTable = {
       ],
     },
   ],
-  'src/cluster/given.ts': [
+  'src/cluster/setup/given.ts': [
     {
       rule: 'the header keeps a given state as written',
       edit: ['{ given: state }', '{ given: read(header).complete }'],

@@ -5,7 +5,7 @@ export const nodes: RuleTable = {
   'src/util/assert.ts': [
     {
       rule: 'a folder imports only from those above it',
-      edit: ['export function assert', "import '#cluster/run.ts'; export function assert"],
+      edit: ['export function assert', "import '#cluster/setup/run.ts'; export function assert"],
       test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
     },
   ],
@@ -21,7 +21,7 @@ export const nodes: RuleTable = {
       rule: 'unlisted clients join the largest group',
       edit: ['NodeId[]>((best, group) => (group.length > best.length', 'NodeId[]>((best, group) => (best.length === 0'],
       test: [
-        'unit/cluster/members/population.test.ts',
+        'unit/cluster/execute/population.test.ts',
         'clients join the largest island if a partition does not name them',
       ],
     },
@@ -93,7 +93,7 @@ export const nodes: RuleTable = {
     {
       rule: 'a crash after a save sends nothing',
       edit: ["if (this.armed === 'after-save') return this.crash('after-save', '');", ''],
-      test: ['unit/cluster/crash.test.ts', 'a crash after a save waits for a step that saves'],
+      test: ['unit/cluster/execute/crash.test.ts', 'a crash after a save waits for a step that saves'],
     },
     {
       rule: 'an acknowledgement waits for a shared sync',
@@ -238,12 +238,12 @@ export const nodes: RuleTable = {
       test: ['unit/cluster/runner/durability.test.ts', 'a leader counts its own copy only after its shared sync: %s'],
     },
   ],
-  'src/cluster/members/population.ts': [
+  'src/cluster/execute/population.ts': [
     {
       rule: 'a reused number continues its incarnations',
       edit: ['nodes.get(node)?.incarnation ?? 0;', '0;'],
       test: [
-        'unit/cluster/members/population.test.ts',
+        'unit/cluster/execute/population.test.ts',
         'a server that reuses a number continues the incarnation count but inherits no disk, faults, armed crash or timers',
       ],
     },
@@ -251,7 +251,7 @@ export const nodes: RuleTable = {
       rule: 'a removed number keeps its incarnations',
       edit: ['incarnation: state.incarnation, present: false', 'present: false'],
       test: [
-        'unit/cluster/members/population.test.ts',
+        'unit/cluster/execute/population.test.ts',
         'a server that reuses a number continues the incarnation count but inherits no disk, faults, armed crash or timers',
       ],
     },
@@ -259,7 +259,7 @@ export const nodes: RuleTable = {
       rule: 'a reused number gets a new disk',
       edit: ["cluster.bringUp(state, 'new')", "cluster.bringUp(state, 'kept')"],
       test: [
-        'unit/cluster/members/population.test.ts',
+        'unit/cluster/execute/population.test.ts',
         'a server that reuses a number continues the incarnation count but inherits no disk, faults, armed crash or timers',
       ],
     },
@@ -267,12 +267,12 @@ export const nodes: RuleTable = {
       rule: 'remove ends the thread',
       edit: ["if (state.up) cluster.bringDown(state, now, 'now', '');", ''],
       test: [
-        'unit/cluster/members/population.test.ts',
+        'unit/cluster/execute/population.test.ts',
         'a removed server crashes, and later commands that name it are refused',
       ],
     },
   ],
-  'src/cluster/members/retire.ts': [
+  'src/cluster/execute/retire.ts': [
     {
       rule: 'retire changes the members first',
       edit: ['if (!isMember(roles.membership, node))', 'if (true)'],

@@ -2,11 +2,11 @@
 import type { RuleTable } from '../table.ts';
 
 export const scheduler: RuleTable = {
-  'src/cluster/scheduler/node-state.ts': [
+  'src/cluster/state/node-state.ts': [
     {
       rule: 'random numbers never repeat after a restart',
       edit: ['SEED_NODE, node, incarnation)', 'SEED_NODE, node)'],
-      test: ['unit/cluster/crash.test.ts', 'a restarted node gets a new seed'],
+      test: ['unit/cluster/execute/crash.test.ts', 'a restarted node gets a new seed'],
     },
     {
       rule: 'a checkpoint does not share waiting inputs',

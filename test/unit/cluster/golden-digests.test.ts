@@ -4,7 +4,7 @@
  * ones. See docs/reference/compatibility.md.
  */
 import { describe, expect, it } from 'vitest';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { presets } from '#cluster/network/settings.ts';

@@ -1,6 +1,6 @@
 /** Steps of a replicated log that meet a server which has missed something. */
 import { expect, it } from 'vitest';
-import { serverLogs } from '#cluster/by-hand/server-logs.ts';
+import { serverLogs } from '#cluster/world/by-hand/server-logs.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { Played } from '#test/support/trace.ts';
 

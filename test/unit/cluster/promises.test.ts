@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createMonitor } from '#cluster/checks/monitor.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { Scheduler } from '#cluster/scheduler/scheduler.ts';
 import { attemptsAt } from '#cluster/world/attempt-log.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replay } from '#cluster/inline/replay.ts';

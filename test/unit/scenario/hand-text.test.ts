@@ -3,7 +3,7 @@ import { Document, type YAMLSeq } from 'yaml';
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { stepForLinks } from '#cluster/by-hand/link-step.ts';
 import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { writeComments } from '#scenario/trace/comments.ts';
 import { savedLines } from '#scenario/trace/saved.ts';
 import { handText, lineText, readHandText } from '#scenario/trace/text.ts';

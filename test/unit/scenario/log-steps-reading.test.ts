@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readTrace } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { toScenario } from '#scenario/to-scenario.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { parseComparison } from '#scenario/comparison.ts';
 import { ExpectationJudge } from '#scenario/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timerNames } from '#cluster/timer-presets.ts';
+import { timerNames } from '#cluster/setup/timer-presets.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { regionPresets } from '#cluster/network/region-presets.ts';
 import { protocols } from '#protocols/kits.ts';

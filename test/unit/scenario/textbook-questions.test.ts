@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../../src/index.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
-import { givenReach } from '#cluster/given.ts';
-import { createHeader } from '#cluster/run.ts';
+import { givenReach } from '#cluster/setup/given.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { expectedOf } from '#scenario/expect.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { nodesNamedIn } from '#scenario/expectations.ts';
 import { handText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenario, startCluster } from '../../../src/index.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import { logGroups } from '#view/text/log.ts';
-import { givenReach, givenRecords } from '#cluster/given.ts';
+import { givenReach, givenRecords } from '#cluster/setup/given.ts';
 import { readStep } from '#scenario/trace/read-step.ts';
 import { asTrace } from '#features/search/explore/as-trace.ts';
 import { Exploration } from '#features/search/explore/explore-job.ts';

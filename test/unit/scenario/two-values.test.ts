@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Observer } from '#cluster/script/conditions.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf } from '../../support/events.ts';

@@ -5,7 +5,7 @@ import { lessonTexts } from '#protocols/lessons.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
-import { givenKitOf, givenProtocols } from '#cluster/given.ts';
+import { givenKitOf, givenProtocols } from '#cluster/setup/given.ts';
 import { meantGoals } from '#features/teaching/challenge/values.ts';
 import { withNames } from '#util/names.ts';
 import { played, runOf } from '../../support/scenarios.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { TaskCancelledError, TASK_SHOWN_AFTER_MS, Tasks, type TaskControl } from '#session/tasks.ts';
-import type { TaskProgress } from '#cluster/timeline.ts';
+import type { TaskProgress } from '#cluster/replay/timeline.ts';
 
 let news: TaskProgress[];
 let tasks: Tasks;

@@ -3,7 +3,7 @@ import { printable } from '#util/printable.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import { logGroups } from '#view/text/log.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 const nasty = 'a\u001b[2J\u009b1m\r\nEnded at 00:00.000\u202eb';

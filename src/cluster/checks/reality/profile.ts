@@ -1,8 +1,8 @@
 /** Describes a run in the terms of the table of measured cases. Whatever is not known to be neutral is named. */
-import { foundersOf } from '#cluster/deployment.ts';
-import { applyPresets } from '#cluster/presets.ts';
-import type { RunHeader } from '#cluster/run.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { applyPresets } from '#cluster/setup/presets.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import type { Disturbance, Exposure } from '#cluster/world/exposure-types.ts';
 import { HANDS_OVER, LOSES_POWER } from '#cluster/world/exposure.ts';
 import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';

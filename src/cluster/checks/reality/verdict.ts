@@ -2,7 +2,7 @@
  * Says whether a run with `like` lies within what has been measured on real servers. Cases with the same faults, traits
  * and figure form a kind. A run is measured if it is of such a kind, and each quantity is within that kind's range.
  */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { Exposure } from '#cluster/world/exposure-types.ts';
 import { ENGINE_MEASURED } from '#protocols/kit/engine.ts';
 import { listText } from '#protocols/kit/face/listing.ts';

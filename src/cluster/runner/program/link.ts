@@ -3,10 +3,10 @@
  * the journal, so a replay needs no process. A live link also runs the processes and journals their output.
  */
 import { ERROR_LENGTH_MAX, type OutputCommand } from '#cluster/commands/commands.ts';
-import type { StderrLine } from '#cluster/run.ts';
-import type { HostOperation } from '#cluster/scheduler/node-state.ts';
+import type { StderrLine } from '#cluster/setup/run.ts';
+import type { HostOperation } from '#cluster/state/node-state.ts';
 import type { Scheduler } from '#cluster/scheduler/scheduler.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { isClient, idOf, type NodeId } from '#protocols/kit/protocol.ts';

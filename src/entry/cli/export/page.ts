@@ -14,7 +14,7 @@ import { printWarnings, saveOutput } from '#session/terminal/files/files.ts';
 import type { PageOptions } from './options.ts';
 import { impossibleStepWarnings } from '#session/terminal/files/played-run.ts';
 import { isHandCommand } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 
 /** @throws Refusal if the page could not open the file; WriteError */
 export async function exportPage({ file, cluster, out }: PageOptions): Promise<number> {

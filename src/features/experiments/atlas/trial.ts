@@ -6,7 +6,7 @@ import type { Command } from '#cluster/commands/commands.ts';
 import { eventTypes } from '#cluster/events/events.ts';
 import { readEvent } from '#cluster/events/packed-events.ts';
 import type { EventLog } from '#cluster/events/event-log.ts';
-import { createHeader, ENGINE_VERSION, type Run, type RunHeader } from '#cluster/run.ts';
+import { createHeader, ENGINE_VERSION, type Run, type RunHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';

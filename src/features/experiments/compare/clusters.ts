@@ -1,8 +1,8 @@
 /** The clusters of a scenario or comparison, and those that the command line puts in their place. */
-import type { Transport } from '#cluster/deployment.ts';
-import { timingFor } from '#cluster/presets.ts';
+import type { Transport } from '#cluster/setup/deployment.ts';
+import { timingFor } from '#cluster/setup/presets.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import { ENGINE_PRESETS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';

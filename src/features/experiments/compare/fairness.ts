@@ -1,7 +1,7 @@
 /** Finds differences between clusters that the user did not choose. A comparison with any of them has no winner. */
-import { foundersOf } from '#cluster/deployment.ts';
-import type { RunHeader } from '#cluster/run.ts';
-import { timingOf } from '#cluster/timer-presets.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
+import { timingOf } from '#cluster/setup/timer-presets.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import type { Measured } from './measured.ts';

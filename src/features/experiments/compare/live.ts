@@ -3,7 +3,7 @@ import type { DigestMark } from '#cluster/events/digest.ts';
 import type { Frame, Playback } from '#cluster/events/frames.ts';
 import type { NoteEdit } from '#cluster/run-file/note-edit.ts';
 import type { RunFile } from '#cluster/run-file/run-file.ts';
-import type { NodeInspection, RunPlace, Run } from '#cluster/run.ts';
+import type { NodeInspection, RunPlace, Run } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { LeaderlessGap, Measured } from './measured.ts';

@@ -4,7 +4,7 @@ import { ServiceLog, type ServiceRecord } from '#cluster/results/service-log.ts'
 import { ServiceTally } from '#cluster/results/summary.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '#cluster/world/world.ts';
 import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';

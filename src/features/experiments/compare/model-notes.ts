@@ -1,5 +1,5 @@
 /** Notes on how far a result holds for real systems. They follow from the clusters' set-up alone. */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { systems } from '#protocols/systems.ts';
 import type { ClientConfig } from '#protocols/log-service/client/config.ts';

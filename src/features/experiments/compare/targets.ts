@@ -1,7 +1,7 @@
 /** Determines whether a script's faults hit the leader. For a named server, this depends on the protocol and seed. */
 import type { ServiceRecord } from '#cluster/results/service-log.ts';
 import { namesFollower, namesLeader } from '#cluster/script/leader-placeholder.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,7 +1,7 @@
 /** The whole grid of a sweep is validated here, before any run starts. */
 import { changedPaths } from '#protocols/kit/config/change.ts';
-import { foundersOf } from '#cluster/deployment.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { quorumsIn } from '#protocols/kit/votes/quorum.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { timeText } from '#scenario/quantity.ts';
@@ -17,7 +17,7 @@ import type { Axis, SweepOutline, SweepStart, Sweep } from './sweep.ts';
 import { countText, positionText, singleLine } from './text.ts';
 import { mixedUnits, type VariedValue } from './values.ts';
 import { ENGINE_PRESETS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
-import { refitted } from '#cluster/presets.ts';
+import { refitted } from '#cluster/setup/presets.ts';
 import { pointWarnings } from './point-warnings.ts';
 
 export class SweepError extends Refusal {

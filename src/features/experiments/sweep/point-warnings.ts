@@ -1,6 +1,6 @@
 /** Warns about the points of a sweep that a real system cannot run, or that their timers no longer fit. */
-import type { RunHeader } from '#cluster/run.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import type { Plain } from '#scenario/units.ts';
 import type { Sweep, SweepStart } from './sweep.ts';

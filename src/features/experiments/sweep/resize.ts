@@ -1,7 +1,7 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import { checkDeployment, type Deployment } from '#cluster/deployment.ts';
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
-import { isRole } from '#cluster/script/leader.ts';
+import { checkDeployment, type Deployment } from '#cluster/setup/deployment.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
+import { isRole } from '#cluster/commands/leader.ts';
 import { nodesNamedIn } from '#cluster/script/leader-placeholder.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { assignToRegions, regionPresets } from '#cluster/network/region-presets.ts';

@@ -1,5 +1,5 @@
-import { foundersOf, transports } from '#cluster/deployment.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { foundersOf, transports } from '#cluster/setup/deployment.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { CLIENTS_MAX, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { hasQuorums, quorumsIn } from '#protocols/kit/votes/quorum.ts';
 import { declarationAt, type ValueDeclaration } from '#protocols/kit/config/declaration.ts';

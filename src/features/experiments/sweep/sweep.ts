@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { Figure } from '../compare/columns.ts';
 import type { Quartiles } from '../compare/ranking.ts';
 import type { Reality } from '#cluster/checks/reality/verdict.ts';

@@ -4,11 +4,11 @@ import type { ServiceSeries } from '#cluster/results/series.ts';
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '#cluster/events/frames.ts';
 import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/run.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { ComparisonEdit, ClusterFrame, ComparisonStatus, ComparedCommandResult } from '../compare/live.ts';
 import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
-import { deploymentShape } from '#cluster/deployment.ts';
+import { deploymentShape } from '#cluster/setup/deployment.ts';
 import type { RepeatSummary } from '../compare/summary.ts';
 
 export const REPEAT_SEEDS = 200;

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { AtlasCell } from '../atlas/atlas.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { seedSchema } from '#cluster/run.ts';
+import { seedSchema } from '#cluster/setup/run.ts';
 import { sweepSchema, type SweepSpec } from '#scenario/sweep.ts';
 import type { SweepReport } from '../sweep/sweep.ts';
 

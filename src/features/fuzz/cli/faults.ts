@@ -1,4 +1,4 @@
-import { transports, type Transport } from '#cluster/deployment.ts';
+import { transports, type Transport } from '#cluster/setup/deployment.ts';
 import {
   defaultFaults,
   extraFaults,

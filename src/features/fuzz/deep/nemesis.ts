@@ -1,6 +1,6 @@
 /** Fault and request primitives for the schedules, named after Jepsen's nemesis. */
-import { foundersOf } from '#cluster/deployment.ts';
-import { clientsOf } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { clientsOf } from '#cluster/setup/run.ts';
 import { directionsWhere } from '#cluster/network/topology.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { nextInteger } from '#util/random.ts';

@@ -2,8 +2,8 @@
  * Draws the deep plan's runs: fault schedules, steady load, and some basic runs. Released seeds must keep giving the
  * same runs, so add new draws to the full plan.
  */
-import { deploymentOf, foundersOf } from '#cluster/deployment.ts';
-import { clientsOf, createHeader, type RunHeader } from '#cluster/run.ts';
+import { deploymentOf, foundersOf } from '#cluster/setup/deployment.ts';
+import { clientsOf, createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { directionsWhere } from '#cluster/network/topology.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { AnyFuzzProfile } from '#protocols/kit/proofs/fuzz.ts';
 import { nextInteger, type Random } from '#util/random.ts';
 import type { FuzzRun } from '../run.ts';

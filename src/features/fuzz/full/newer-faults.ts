@@ -3,7 +3,7 @@
  * `deep` fuzz plans leave them out.
  */
 import type { Command } from '#cluster/commands/commands.ts';
-import { actorsOf } from '#cluster/run.ts';
+import { actorsOf } from '#cluster/setup/run.ts';
 import { conditionsOf } from '#cluster/network/faults/conditions.ts';
 import { defaultsOf } from '#cluster/network/faults/fault.ts';
 import type { CutFault, FaultSettings, FaultField, FieldValue } from '#cluster/network/faults/fault.ts';

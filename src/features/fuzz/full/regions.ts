@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import { actorsOf } from '#cluster/run.ts';
+import { actorsOf } from '#cluster/setup/run.ts';
 import { LEADERS_REGION } from '#cluster/network/regions.ts';
 import { nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { several, withCommands, withHeader, type Extension } from './extension.ts';

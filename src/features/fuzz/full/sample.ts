@@ -2,8 +2,8 @@
  * Draws the full plan's runs: a deep run plus random extensions. Extensions use separate random generators, so the
  * other plans' seeds are unaffected.
  */
-import { checkGiven, givenKitOf, givenProtocols } from '#cluster/given.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { checkGiven, givenKitOf, givenProtocols } from '#cluster/setup/given.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import { sampleNewSettings } from '#protocols/kit/config/sample.ts';
 import type { DeclaredValues } from '#protocols/kit/config/declaration.ts';
 import type { AnyFuzzProfile } from '#protocols/kit/proofs/fuzz.ts';

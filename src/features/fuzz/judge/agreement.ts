@@ -1,8 +1,8 @@
 /** The rule that every server commits a new entry in time. */
 import { secondsText } from '#cluster/checks/incident/incident.ts';
 import { isWritten } from '#cluster/checks/incident/no-service.ts';
-import { clientsOf } from '#cluster/run.ts';
-import { longestRoundTrip } from '#cluster/timer-presets.ts';
+import { clientsOf } from '#cluster/setup/run.ts';
+import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { directionKey } from '#cluster/network/topology.ts';
 import { CLIENT_TIMEOUT_US, programOf } from '#protocols/program/config.ts';
 import { repairsAfter } from '../program/faults.ts';

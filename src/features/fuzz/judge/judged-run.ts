@@ -7,7 +7,7 @@ import { historyBefore, type Call, type HistoryRecorder } from '#cluster/checks/
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import { eventTypes, type RunEvent } from '#cluster/events/events.ts';
 import { readEvent } from '#cluster/events/packed-events.ts';
-import type { RunHeader, RunPlace } from '#cluster/run.ts';
+import type { RunHeader, RunPlace } from '#cluster/setup/run.ts';
 import { InlineCluster, type InlineOptions } from '#cluster/inline/inline.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';

@@ -5,7 +5,7 @@ import { wrongReplyIn } from '#cluster/checks/incident/wrong-reply.ts';
 import { checkHistory, LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { HistoryRecorder, type Call, type ClientHistory } from '#cluster/checks/linearizability/history.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { breachOf, ruleSentence } from '#cluster/violations/telling.ts';
+import { breachOf, ruleSentence } from '#cluster/world/violations.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { plural } from '#util/plural.ts';

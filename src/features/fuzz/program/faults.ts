@@ -1,6 +1,6 @@
 import type { Command } from '#cluster/commands/commands.ts';
 import { crashPoints } from '#cluster/events/events.ts';
-import { programNetwork } from '#cluster/program.ts';
+import { programNetwork } from '#cluster/setup/program.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { originalDefaultsOf, type FaultSettings } from '#cluster/network/faults/fault.ts';
 import { nodeFaults } from '#cluster/network/faults/registry.ts';

@@ -1,5 +1,5 @@
 /** Fuzzes a lock-step program on one thread. It keeps its processes from one piece of the job to the next. */
-import { programExactness, type ProgramDifference } from '#cluster/program.ts';
+import { programExactness, type ProgramDifference } from '#cluster/setup/program.ts';
 import type { JobPrograms } from '#protocols/kit/programs.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { programOf } from '#protocols/program/config.ts';

@@ -1,5 +1,5 @@
-import { programHeader } from '#cluster/program.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { programHeader } from '#cluster/setup/program.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { ProgramTarget } from './target.ts';
 
 /** Creates the header of a fuzzed run. Only the fuzzer asks for proposals, so the built-in client is off. */

@@ -1,5 +1,5 @@
 /** Prepares a finding's run for a retry with the edited program. */
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { RTO_MAX_US } from '#cluster/network/tcp/stream.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';

@@ -1,8 +1,8 @@
-import { nodesIn } from '#cluster/by-hand/step-text.ts';
+import { nodesIn } from '#cluster/step-syntax/step-text.ts';
 import { isOneNode, type LinkEnd } from '#cluster/network/link-ends.ts';
 import { isClient, NODES_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import type { FailingRun } from '../finding.ts';
 import type { FuzzRun } from '../fuzz-run.ts';

@@ -1,5 +1,5 @@
 /** Shrinks a finding in a user's program. Its runs cost more, and it has no settings to simplify. */
-import { programClients } from '#cluster/program.ts';
+import { programClients } from '#cluster/setup/program.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { FailingRun } from '../finding.ts';
 import type { FuzzRun } from '../fuzz-run.ts';

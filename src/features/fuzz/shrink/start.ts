@@ -1,5 +1,5 @@
-import { deploymentOf } from '#cluster/deployment.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { deploymentOf } from '#cluster/setup/deployment.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { actorNamed, idOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { FailingRun } from '../finding.ts';
 import type { FuzzRun } from '../fuzz-run.ts';

@@ -1,5 +1,5 @@
 /** Shrinks a contest by its turns. A script of packet numbers would miss its aim once an earlier packet is gone. */
-import { programClients } from '#cluster/program.ts';
+import { programClients } from '#cluster/setup/program.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { FailingRun } from '../finding.ts';
 import type { Turn } from '../program/phases/turns.ts';

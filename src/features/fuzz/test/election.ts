@@ -1,5 +1,5 @@
 /** A round without clients, for a lab that may only elect so far: each leader is isolated, and must be replaced. */
-import { programExactness, programHeader } from '#cluster/program.ts';
+import { programExactness, programHeader } from '#cluster/setup/program.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { courseLimits } from '#protocols/program/go-lab/course.ts';
 import type { Programs } from '#protocols/kit/programs.ts';

@@ -1,5 +1,5 @@
 /** Reads what a lab's adapter has printed during a run. */
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { isObject, parsed, type JsonFields } from '#protocols/program/json-text.ts';
 import { SYNOD } from '#protocols/program/names.ts';
 

@@ -2,7 +2,7 @@
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { outputSize } from '#cluster/run-file/output.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { JudgedRun } from '../judge/judged-run.ts';

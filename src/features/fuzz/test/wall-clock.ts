@@ -5,7 +5,7 @@
 import { isSuccess, stoppageIn, unservedIn } from '#cluster/checks/incident/no-service.ts';
 import { countAnswers } from '#cluster/checks/linearizability/answered.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { RECORDING_SIZE_MAX } from '#cluster/run-file/output.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { createRandom, nextFloat, nextItem } from '#util/random.ts';

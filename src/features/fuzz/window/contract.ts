@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { seedSchema } from '#cluster/run.ts';
+import { seedSchema } from '#cluster/setup/run.ts';
 import { programFaults } from '../program/target.ts';
 import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '#session/jobs/job.ts';
 import { EXPLORE_NODES_MAX } from '#session/jobs/job.ts';

@@ -31,7 +31,7 @@ import { Halt } from '#session/run/halt.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 import { wallClockFaults } from '../test/stages.ts';
 import type { TestRequest } from '../test/test.ts';
-import { runUpTo } from '#cluster/place.ts';
+import { runUpTo } from '#cluster/world/place.ts';
 
 export const LAB_UPDATE_INTERVAL_MS = 100;
 

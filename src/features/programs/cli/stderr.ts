@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { saveText } from '#util/system/write-file.ts';
 import { idOf, nameOf } from '#protocols/kit/protocol.ts';
 import { clockText } from '#util/format.ts';

@@ -1,8 +1,8 @@
 /** The window's requests about the user's own programs. The page names a program by ID; it never supplies a command. */
 import * as z from 'zod';
-import { transports } from '#cluster/deployment.ts';
+import { transports } from '#cluster/setup/deployment.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/run.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 
 /** A command that the user has allowed in a folder. */
 export interface KnownProgram {

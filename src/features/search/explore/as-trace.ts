@@ -1,9 +1,9 @@
 /** Retells a counterexample as a trace. Only a trace that has been played, and violates the same check, is returned. */
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { decoded } from '#cluster/by-hand/waiting.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { TRACE_STEPS_MAX, type RunOccurrence, type TraceStep, type WaitingMessage } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';

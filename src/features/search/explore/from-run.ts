@@ -14,7 +14,7 @@ import type { SearchSetup } from './search-setup.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { selectedChecks } from './selected-checks.ts';
-import { givenRecords } from '#cluster/given.ts';
+import { givenRecords } from '#cluster/setup/given.ts';
 import { givenVote } from './given-vote.ts';
 import { isMidStep } from '#cluster/runner/data.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Command } from '#cluster/commands/commands.ts';
 import type { LogMark } from '#cluster/events/event-log.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { areConnected, isBreakNotice } from '#cluster/network/connection.ts';
 import { defaultsOf } from '#cluster/network/faults/fault.ts';
 import { nodeFaults } from '#cluster/network/faults/registry.ts';

@@ -1,4 +1,4 @@
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { mutantNamed, protocolOf } from '#protocols/kits.ts';

@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { SearchModel, ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { NodeCore } from './steps.ts';

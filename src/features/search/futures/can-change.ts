@@ -10,7 +10,7 @@ import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { Refusal } from '#util/refusal.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { exactKitOf } from '#protocols/proofs.ts';
-import { runUpTo } from '#cluster/place.ts';
+import { runUpTo } from '#cluster/world/place.ts';
 import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
 import { Witnesses, whyUnplayed } from './exact/witnesses.ts';

@@ -3,11 +3,11 @@
  * deciding vote, but is proven only from that vote on. Bisection works because an impossible outcome stays impossible.
  */
 import { readEvents } from '#cluster/events/event-log.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { applyEvent, createUnshownWorld } from '#cluster/world/world.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
-import { runUpTo, stepAt } from '#cluster/place.ts';
+import { runUpTo, stepAt } from '#cluster/world/place.ts';
 import { witnessOf } from './can-change.ts';
 import { exactOutcomes } from './exact/analysis.ts';
 import { Witnesses } from './exact/witnesses.ts';

@@ -1,5 +1,5 @@
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import type { Finding } from '#session/jobs/job.ts';
 

@@ -17,7 +17,7 @@ import { Halt } from '#session/run/halt.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 import { isHiddenFlaw, assertSearchable } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
-import { runUpTo } from '#cluster/place.ts';
+import { runUpTo } from '#cluster/world/place.ts';
 import { withNames } from '#util/names.ts';
 
 /** State limits for the background searches: for a slot's decision point, and for two chosen values. */

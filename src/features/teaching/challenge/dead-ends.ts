@@ -1,6 +1,6 @@
 /** Tells when a goal can no longer be reached, whatever the player does. It says nothing unless that is certain. */
 import type { ChallengeMove } from '#cluster/commands/moves.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { Observer } from '#cluster/script/conditions.ts';
 import type { Pattern } from '#cluster/script/patterns.ts';

@@ -1,8 +1,8 @@
 /** Translates a challenge's set-up to another engine, so that a solution is judged by the engine that made it. */
 import { clientDefaults } from '#cluster/client/client-settings.ts';
-import { foundersOf } from '#cluster/deployment.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
 import { isFields } from '#cluster/run-file/checker.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { defaultsOf } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { everyFault } from '#cluster/network/settings.ts';

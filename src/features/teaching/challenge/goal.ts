@@ -1,7 +1,7 @@
 /** Follows a challenge's goal through the events of an attempt. The result does not depend on how often it is asked. */
 import type { RunEvent } from '#cluster/events/events.ts';
 import { whyImpossible } from '#cluster/by-hand/obstacles.ts';
-import type { DatedExpectation, ExpectationState } from '#cluster/timeline.ts';
+import type { DatedExpectation, ExpectationState } from '#cluster/replay/timeline.ts';
 import { readerOf } from '#cluster/world/votes.ts';
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { protocolOf } from '#protocols/kits.ts';

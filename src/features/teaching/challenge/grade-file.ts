@@ -1,9 +1,9 @@
 /** Grades the text of a handed-in file, whether it is a run, a scenario or typed steps. */
-import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { runFileError } from '#cluster/run-file/error.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { readHandText } from '#scenario/trace/text.ts';
 import { sameJson } from '#util/json.ts';
 import { Refusal } from '#util/refusal.ts';

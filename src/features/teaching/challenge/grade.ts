@@ -1,7 +1,7 @@
 /** Grades a run, for `synod grade` and the window alike: every branch is an attempt, and the best one counts. */
 import type { DigestMark } from '#cluster/events/digest.ts';
 import type { BranchTree, SessionBranch } from '#cluster/run-file/branches.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { headerInEngine } from './engines.ts';
 import { Judge } from './judge.ts';
 import { isChallenge, setupDifference, type ChallengeSetup } from './setup.ts';

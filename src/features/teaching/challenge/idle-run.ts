@@ -1,6 +1,6 @@
 /** Plays a challenge without a move, to see what its set-up does by itself. */
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { isUserSession } from '#protocols/log-service/operation.ts';
 import { GoalTracker } from './goal.ts';

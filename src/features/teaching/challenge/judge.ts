@@ -3,15 +3,15 @@
  * taking only the moves and their timing from the player's run.
  */
 import { CommandError, type Command, type JournalEntry } from '#cluster/commands/commands.ts';
-import { whyAgainstRules } from '#cluster/commands/challenge-rules.ts';
+import { whyAgainstRules } from '#cluster/execute/challenge-rules.ts';
 import type { DigestMark } from '#cluster/events/digest.ts';
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { slicesTo } from '#cluster/replay.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
+import { slicesTo } from '#cluster/replay/replay.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { timeText } from '#scenario/quantity.ts';
 import { sameJson } from '#util/json.ts';
 import { GoalTracker } from './goal.ts';

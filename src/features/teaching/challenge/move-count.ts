@@ -1,9 +1,9 @@
 /** Counts a player's moves. The count depends on what was done, and not on how clicks were joined into lines. */
-import type { Cluster } from '#cluster/cluster.ts';
+import type { Cluster } from '#cluster/state/cluster.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { handViewIn, heldPackets } from '#cluster/by-hand/cluster-view.ts';
-import { joinedStep } from '#cluster/by-hand/join.ts';
+import { joinedStep } from '#cluster/world/by-hand/join.ts';
 import { directionsOfStep } from '#cluster/by-hand/link-step.ts';
 import { planStep } from '#cluster/by-hand/plan-step.ts';
 import { directionKey, type Direction } from '#cluster/network/topology.ts';

@@ -1,6 +1,6 @@
 /** Detects when a server overwrites a log entry, and how many servers once held that entry at the same time. */
 import type { RunEvent } from '#cluster/events/events.ts';
-import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';
+import { createSaves, savedBy } from '#cluster/disk/saves.ts';
 import type { NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 
 interface HeldEntry {

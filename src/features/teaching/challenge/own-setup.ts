@@ -1,5 +1,5 @@
 /** The set-up that a handed-in scenario states. It is never played, but it tells what the file was made for. */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { CHALLENGE_SEED_DEFAULT } from '#scenario/challenge.ts';
 import { readScenarioSource, scenarioIn } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';

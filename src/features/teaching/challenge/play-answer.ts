@@ -1,7 +1,7 @@
 /** Plays a handed-in trace on a challenge's set-up, as a player would in the window. The result is an ordinary run. */
-import { nextWait, whyAgainstRules } from '#cluster/commands/challenge-rules.ts';
+import { nextWait, whyAgainstRules } from '#cluster/execute/challenge-rules.ts';
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
-import type { Run, RunPlace } from '#cluster/run.ts';
+import type { Run, RunPlace } from '#cluster/setup/run.ts';
 import { namesRole } from '#cluster/script/leader-placeholder.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';

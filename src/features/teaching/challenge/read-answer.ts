@@ -1,6 +1,6 @@
 /** Reads an answer that is handed in as a trace. Only its moves are taken: the set-up is always the challenge's. */
 import type { Command } from '#cluster/commands/commands.ts';
-import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { ProseFinder } from '#scenario/trace/grammar/prose.ts';
 import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';

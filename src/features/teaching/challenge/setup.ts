@@ -1,5 +1,5 @@
 import type { Challenge } from '#cluster/run-file/challenge.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { sameJson } from '#util/json.ts';
 import type { SettingsTree } from './engines.ts';
 

@@ -1,4 +1,4 @@
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 
 /** The result of an attempt at a challenge. Every outcome except `unfinished` is final, even if the run continues. */
 export type GradeOutcome =

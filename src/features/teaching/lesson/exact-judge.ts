@@ -1,5 +1,5 @@
 /** Decides expectations about every future of one position, with the exact analysis. It never guesses. */
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { looksSame } from '#cluster/world/same-text.ts';
 import { electable, exactOutcomes, type ExactOutcome } from '#features/search/futures/exact/analysis.ts';
 import { exactWitness, whyUnplayed } from '#features/search/futures/exact/witnesses.ts';

@@ -2,7 +2,7 @@
 import type { RunEvent } from '#cluster/events/events.ts';
 import { patternText } from '#cluster/script/pattern-text.ts';
 import type { Pattern } from '#cluster/script/patterns.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { readerOf } from '#cluster/world/votes.ts';
 import type { World } from '#cluster/world/world-types.ts';
 import { applyEvent, createUnshownWorld } from '#cluster/world/world.ts';

@@ -1,7 +1,7 @@
 /** An in-thread cluster that records its events and counts occurrences of one condition. */
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { Observer } from '#cluster/script/conditions.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';

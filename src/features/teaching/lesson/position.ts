@@ -1,6 +1,6 @@
 /** Compares the learner's run with the lesson's. Runs are deterministic, so comparing their commands is enough. */
 import type { Command } from '#cluster/commands/commands.ts';
-import { actorsOf, type RunPlace, type Run } from '#cluster/run.ts';
+import { actorsOf, type RunPlace, type Run } from '#cluster/setup/run.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { isLinkStep } from '#protocols/kit/trace.ts';
 import { normalise, sameGroups } from '#cluster/network/topology.ts';

@@ -7,13 +7,13 @@ import { fileProblemText } from '#cluster/run-file/error.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { resolveRoles } from '#cluster/script/leader-placeholder.ts';
 import { refusalText } from '#cluster/script/script.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { withClients } from '#cluster/network/topology.ts';
 import { paperText } from '#features/search/futures/answer.ts';
 import { misconceptionsOf } from '#protocols/practice.ts';
 import { NOTHING_ANSWERED } from '#scenario/judge/history-verdict.ts';
 import { NOT_LINEARIZABLE, RunJudge, type RunVerdict } from '#scenario/judge/run-judge.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { expectedOf } from '#scenario/expect.ts';
 import type { Expectation } from '#scenario/expectations.ts';
 import { ScenarioError } from '#scenario/parse.ts';
@@ -24,7 +24,7 @@ import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';
-import { runningVoters } from '#cluster/commands/stop.ts';
+import { runningVoters } from '#cluster/execute/stop.ts';
 import { withNames } from '#util/names.ts';
 
 /** A lesson must give the same run every time. */

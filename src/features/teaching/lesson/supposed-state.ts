@@ -1,7 +1,7 @@
 /** Decides `the given state can arise`, also with a change such as `if n2 has log 1 1 3`. */
-import { foundersOf } from '#cluster/deployment.ts';
-import { givenKitOf } from '#cluster/given.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { reachOfAny } from '#protocols/kit/given.ts';
 import { idOf, ProtocolError } from '#protocols/kit/protocol.ts';
 import type { Reachability } from '#protocols/kit/reachability.ts';

@@ -1,5 +1,5 @@
 /** Draws a practice set: exam questions about the disks that seeded histories leave. The same seed gives the same set. */
-import { givenKitOf } from '#cluster/given.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
 import { ariseForm } from '#protocols/kit/arise-question.ts';
 import { reachOfAny, type GivenState } from '#protocols/kit/given.ts';
 import type { PracticeKit, PracticeOption, PracticeQuestion, WrongOption } from '#protocols/kit/practice.ts';

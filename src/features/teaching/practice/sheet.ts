@@ -1,5 +1,5 @@
 /** Writes a practice set as one HTML page to print: the questions, the answer key, or both. */
-import { givenKitOf } from '#cluster/given.ts';
+import { givenKitOf } from '#cluster/setup/given.ts';
 import type { GivenState } from '#protocols/kit/given.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { escaped } from '#view/picture/svg.ts';

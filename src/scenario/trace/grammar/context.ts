@@ -4,7 +4,7 @@ import { STEP_SLOT_DEFAULT, stepValueText, type MessageStep, type TraceStep } fr
 import type { Roster } from './roster.ts';
 import { REPLIES } from './forms.ts';
 import type { Reading } from './parse.ts';
-import { quoteInput } from '#cluster/by-hand/words.ts';
+import { quoteInput } from '#cluster/step-syntax/words.ts';
 
 export class TraceContext {
   readonly #roster: Roster;

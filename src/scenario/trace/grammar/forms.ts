@@ -12,8 +12,8 @@ import { doubtOperation } from './operations.ts';
 import { anyOf, either, has, inBrackets, once, optional, set, verb, type Rule } from './rules.ts';
 import { article, bareValue, carriedValue, filler, kind, messageNoun, namedValue, ordinal } from './terms.ts';
 import { doubtLetter, rank, rankNoun, reportedRank, slot, unchecked, bareWantedValue } from './terms.ts';
-import { wordKey, NO_VALUE_WORDS, PREPOSITIONS } from '#cluster/by-hand/vocabulary.ts';
-import { CLOSING, quoteInput } from '#cluster/by-hand/words.ts';
+import { wordKey, NO_VALUE_WORDS, PREPOSITIONS } from '#cluster/step-syntax/vocabulary.ts';
+import { CLOSING, quoteInput } from '#cluster/step-syntax/words.ts';
 
 const REQUESTS = ['prepare', 'accept'];
 export const REPLIES = { promise: 'promise', accepted: 'vote', nack: 'refusal' } as const;

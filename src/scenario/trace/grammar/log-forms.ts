@@ -2,13 +2,13 @@
 import type { CampaignStep, MemberStep } from '#protocols/kit/log-steps.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { checkOperation } from '#protocols/log-service/check.ts';
-import { STEP_SLOT_MAX } from '#cluster/by-hand/step-schema.ts';
+import { STEP_SLOT_MAX } from '#cluster/step-syntax/step-schema.ts';
 import { actor, ownRound, subject, type Form } from './form.ts';
 import { nodes } from './nodes.ts';
 import { NEXT_ID, operation, quotedOperation } from './operations.ts';
 import { anyOf, either, once, optional, set, verb, type Rule } from './rules.ts';
 import { rank, unchecked } from './terms.ts';
-import { isKeyword, RANK_WORDS } from '#cluster/by-hand/vocabulary.ts';
+import { isKeyword, RANK_WORDS } from '#cluster/step-syntax/vocabulary.ts';
 
 const isNoName: Rule = (cursor) => cursor.roster.node(cursor.word().text) === null;
 

@@ -1,10 +1,10 @@
 /** Reads NODES: names, ranges, roles, `all` and `except`. A role selects or is checked, and a count is never a node. */
 import { actorNamed, type NodeId } from '#protocols/kit/protocol.ts';
-import { numberDoubt } from '#cluster/names.ts';
+import { numberDoubt } from '#cluster/setup/names.ts';
 import type { Role } from './roster.ts';
 import { anyOf, type Cursor, type Rule } from './rules.ts';
-import { EVERYONE, isKeyword, NOBODY, SELF } from '#cluster/by-hand/vocabulary.ts';
-import { CLOSING, COMMA, OPENING, quoteInput } from '#cluster/by-hand/words.ts';
+import { EVERYONE, isKeyword, NOBODY, SELF } from '#cluster/step-syntax/vocabulary.ts';
+import { CLOSING, COMMA, OPENING, quoteInput } from '#cluster/step-syntax/words.ts';
 
 type Nodes = readonly NodeId[];
 

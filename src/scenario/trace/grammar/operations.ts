@@ -1,7 +1,7 @@
 /** The rules for OPERATION: what a client can ask of the database. */
 import { isOperationText } from '#protocols/log-service/text.ts';
 import { Cursor, either, end, optional, type Rule } from './rules.ts';
-import { quoteInput, wordsOf } from '#cluster/by-hand/words.ts';
+import { quoteInput, wordsOf } from '#cluster/step-syntax/words.ts';
 
 function note(cursor: Cursor, count: number, fields: object): true {
   return cursor.take(count, { operation: { ...cursor.found.operation, ...fields } });

@@ -10,8 +10,8 @@ import { FORMS } from './forms.ts';
 import { causeOf } from './log-forms.ts';
 import { withoutLabel } from './labels.ts';
 import { Cursor, end, optional, type Found } from './rules.ts';
-import { isKeyword, LEAD_INS } from '#cluster/by-hand/vocabulary.ts';
-import { CLOSING, quoteInput, joinWords, withoutFullStop, wordsOf, type Word } from '#cluster/by-hand/words.ts';
+import { isKeyword, LEAD_INS } from '#cluster/step-syntax/vocabulary.ts';
+import { CLOSING, quoteInput, joinWords, withoutFullStop, wordsOf, type Word } from '#cluster/step-syntax/words.ts';
 import { whyBadRequest } from '#cluster/by-hand/request-step.ts';
 
 export const STEP_LENGTH_MAX = 2000;

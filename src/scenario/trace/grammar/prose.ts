@@ -8,8 +8,8 @@ import { withoutLabel } from './labels.ts';
 import { readingIn, STEP_LENGTH_MAX } from './parse.ts';
 import { Roster, type StepScope } from './roster.ts';
 import { Cursor } from './rules.ts';
-import { EVERYONE, isKeyword, LEAD_INS } from '#cluster/by-hand/vocabulary.ts';
-import { wordsOf, type Word } from '#cluster/by-hand/words.ts';
+import { EVERYONE, isKeyword, LEAD_INS } from '#cluster/step-syntax/vocabulary.ts';
+import { wordsOf, type Word } from '#cluster/step-syntax/words.ts';
 
 const REMARK_LABEL =
   /^(?:names?|authors?|students?|group|team|partners?|date|course|title|task|goal|question|hw|homework|explanation|notes?|reason(?:ing)?|remarks?|comments?|why|result|conclusion|idea|summary|ps)$/;

@@ -3,10 +3,10 @@ import { actorNamed, isClient, type AnyProtocol, type NodeId } from '#protocols/
 import { namer, type LogRules, type RequestRules } from '#protocols/kit/trace.ts';
 import { faceOf, kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';
-import { foundersOf } from '#cluster/deployment.ts';
-import { actorsOf, type RunHeader } from '#cluster/run.ts';
-import { hidesIds } from '#cluster/names.ts';
-import { wordKey } from '#cluster/by-hand/vocabulary.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { actorsOf, type RunHeader } from '#cluster/setup/run.ts';
+import { hidesIds } from '#cluster/setup/names.ts';
+import { wordKey } from '#cluster/step-syntax/vocabulary.ts';
 
 export type StepScope = Pick<RunHeader, 'protocol' | 'config' | 'nodes' | 'clients' | 'names'> & {
   readonly given?: unknown;

@@ -2,7 +2,7 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { StepRank } from '#protocols/kit/trace.ts';
 import type { Roster } from './roster.ts';
-import { quoteInput, type Word } from '#cluster/by-hand/words.ts';
+import { quoteInput, type Word } from '#cluster/step-syntax/words.ts';
 
 /** A warning about a step that was read. One with a `value` is void if another step names the same value. */
 export interface Doubt {

@@ -2,7 +2,7 @@
 import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
 import { STEP_ROUND_MAX } from '#protocols/kit/trace.ts';
 import { didYouMean } from '#util/spelling.ts';
-import { STEP_SLOT_MAX } from '#cluster/by-hand/step-schema.ts';
+import { STEP_SLOT_MAX } from '#cluster/step-syntax/step-schema.ts';
 import { doubtNumber, namedNode } from './nodes.ts';
 import { anyOf, either, once, optional, type Cursor, type Rule } from './rules.ts';
 import {
@@ -13,8 +13,8 @@ import {
   PREPOSITIONS,
   RANK_WORDS,
   SLOT_WORDS,
-} from '#cluster/by-hand/vocabulary.ts';
-import { CLOSING, COMMA, OPENING, quoteInput, joinWords, type Word } from '#cluster/by-hand/words.ts';
+} from '#cluster/step-syntax/vocabulary.ts';
+import { CLOSING, COMMA, OPENING, quoteInput, joinWords, type Word } from '#cluster/step-syntax/words.ts';
 
 const preposition = optional('in|with|at|for', optional('the|its'));
 const afterSpace: Rule = (cursor) => cursor.word().before.trim() === '';

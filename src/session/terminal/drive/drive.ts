@@ -1,6 +1,6 @@
 import type { Speed } from '#cluster/events/frames.ts';
 import type { PackedEvents } from '#cluster/events/packed-events.ts';
-import type { RunPlace, Run, RunHeader } from '#cluster/run.ts';
+import type { RunPlace, Run, RunHeader } from '#cluster/setup/run.ts';
 import type { ScriptProgress } from '#cluster/script/script.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import type { FollowBatch, FollowCredit } from '#cluster/replayer/messages.ts';
 import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { namedIds } from '#protocols/kit/named-text.ts';

@@ -1,8 +1,8 @@
 /** The input of `synod why` and `synod export`: a saved run, or a scenario that is played first. */
 import { warningsBeforeRun } from '#scenario/expectations.ts';
-import { placeOfStep } from '#cluster/place.ts';
+import { placeOfStep } from '#cluster/world/place.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { selectBranch } from './branch.ts';
 import { readRun } from './clusters.ts';
 import { assertFileKind } from './file-kind.ts';

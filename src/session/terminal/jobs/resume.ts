@@ -4,8 +4,8 @@
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutNewerPresets } from '#cluster/presets.ts';
-import { EXACT_ENGINES } from '#cluster/run.ts';
+import { withoutNewerPresets } from '#cluster/setup/presets.ts';
+import { EXACT_ENGINES } from '#cluster/setup/run.ts';
 import type { ComparedStart } from '#features/experiments/compare/run/cluster.ts';
 import { journalOrigin, type JournalOrigin } from '#session/jobs/job-journal.ts';
 import { systemCode } from '#util/system/system-errors.ts';

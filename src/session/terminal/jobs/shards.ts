@@ -1,5 +1,5 @@
 /** Splits a job into shards, and checks that the files given to `--merge` make up one whole job. */
-import { EXACT_ENGINES } from '#cluster/run.ts';
+import { EXACT_ENGINES } from '#cluster/setup/run.ts';
 import type { IndexRange } from '#util/list-plan.ts';
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sameJson } from '#util/json.ts';

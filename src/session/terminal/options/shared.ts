@@ -9,7 +9,7 @@ import { didYouMean, matchName } from '#util/spelling.ts';
 import { choice, count, list, path, seconds, text, UsageError, type ValueParser } from './values.ts';
 import { flag, option } from './declare.ts';
 import { systemNames } from '#protocols/systems.ts';
-import { transports } from '#cluster/deployment.ts';
+import { transports } from '#cluster/setup/deployment.ts';
 
 const THREADS_MAX = 256;
 

@@ -1,5 +1,5 @@
 /** Picks the rows of a table of logs: one for each slot, or fewer if the logs are long. */
-import { cellAt, cellFrom } from '#cluster/by-hand/server-logs.ts';
+import { cellAt, cellFrom } from '#cluster/world/by-hand/server-logs.ts';
 import type { LogCell, ServerLog } from '#protocols/kit/log-steps.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 

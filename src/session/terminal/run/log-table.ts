@@ -1,6 +1,6 @@
 /** Prints the steps of a replicated log: after each, its outcome and a column per server. */
-import { entryCommandText } from '#cluster/by-hand/entry-text.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { entryCommandText } from '#cluster/world/by-hand/entry-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { PlayedStep, World } from '#cluster/world/world.ts';
 import type { ServerLog } from '#protocols/kit/log-steps.ts';
 import { namer } from '#protocols/kit/trace.ts';

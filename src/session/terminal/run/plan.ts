@@ -1,13 +1,13 @@
 /** What a run will be, given its scenario and options. */
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
 import { expandFaultShorthands } from '#scenario/units.ts';
-import { refitted } from '#cluster/presets.ts';
+import { refitted } from '#cluster/setup/presets.ts';
 import type { ReadScenario } from '#scenario/parse.ts';
 import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
 import { defaultRun } from '#scenario/default-run.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { INSTANCES_MAX, DECIDING_PROGRAM, type ProgramTraits } from '#protocols/program/config.ts';
 import { firstNameOf } from '#scenario/program.ts';

@@ -1,4 +1,4 @@
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import type { ReportPart } from '../options/shared.ts';
 
 /** Without `--only`, a person at a terminal gets the story of a timed run. Pipes, JSON and traces get every event. */

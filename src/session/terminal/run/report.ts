@@ -3,9 +3,9 @@ import { applyEvent, createUnshownWorld, type World } from '#cluster/world/world
 import { requestTypeOf, type RunEvent } from '#cluster/events/events.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { PackedEvents } from '#cluster/events/frames.ts';
-import { givenReach } from '#cluster/given.ts';
-import type { Run, RunHeader } from '#cluster/run.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import { givenReach } from '#cluster/setup/given.ts';
+import type { Run, RunHeader } from '#cluster/setup/run.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { clockText } from '#util/format.ts';
 import {
   isResumption,
@@ -34,7 +34,7 @@ import { PROGRAM, programOf } from '#protocols/program/config.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from '#features/programs/cli/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#cluster/checks/recheck.ts';
-import { newValuesText } from '#cluster/events/setting-changes.ts';
+import { newValuesText } from '#cluster/results/setting-changes.ts';
 import { plural } from '#util/plural.ts';
 import { slotWord } from '#view/model/words.ts';
 import type { ReportPart } from '../options/shared.ts';
@@ -48,9 +48,9 @@ import { StepPrinter } from './step-printer.ts';
 import { wrap } from './wrap.ts';
 import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
 import { realityLines } from '#cluster/checks/reality/text.ts';
-import { afterEvent, placeText, stepAt } from '#cluster/place.ts';
+import { afterEvent, placeText, stepAt } from '#cluster/world/place.ts';
 import { withNames } from '#util/names.ts';
-import { harmIn } from '#cluster/violations/telling.ts';
+import { harmIn } from '#cluster/world/violations.ts';
 import { clientHarms } from '#protocols/kit/proofs/harm.ts';
 import { violationLines } from './violation-lines.ts';
 import { checkedLines } from '#features/programs/cli/checked-lines.ts';

@@ -1,5 +1,5 @@
 import type { LogRow } from '#view/text/log.ts';
-import { afterEvent, placeText } from '#cluster/place.ts';
+import { afterEvent, placeText } from '#cluster/world/place.ts';
 import type { World } from '#cluster/world/world.ts';
 import { idOf, isClient, nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';

@@ -1,5 +1,5 @@
 /** Prints the steps of a run By hand: a row for each, with every voter's promise and vote, and then its outcome. */
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { PlayedStep, World } from '#cluster/world/world.ts';
 import { RANK_FIELD } from '#view/exports/event-line.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';

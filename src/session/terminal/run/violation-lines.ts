@@ -1,7 +1,7 @@
 /** The summary's lines about a run's violations: the checks that failed, the cause, and the harm. */
-import { earlierMistake } from '#cluster/by-hand/mistake.ts';
-import { afterEvent, placeText } from '#cluster/place.ts';
-import { foundWith, harmIn, ruleSentence, tellViolations } from '#cluster/violations/telling.ts';
+import { earlierMistake } from '#cluster/world/by-hand/mistake.ts';
+import { afterEvent, placeText } from '#cluster/world/place.ts';
+import { foundWith, harmIn, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import type { ViolationWorld, World } from '#cluster/world/world.ts';
 import { CHECK_FAILED } from '#cluster/world/assumptions.ts';
 import { namedText } from '#protocols/kit/named-text.ts';

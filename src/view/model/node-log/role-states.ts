@@ -1,4 +1,4 @@
-import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#cluster/disk/saves.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { RoleState } from '#protocols/kit/face/narrator.ts';
 import { namedText } from '#protocols/kit/named-text.ts';

@@ -4,7 +4,7 @@ import { connected } from '#cluster/network/topology.ts';
 import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
 import { nameOf, packetLabel, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { Flight, DiagramLog } from '#view/picture/diagram/trace.ts';
-import { stepAt } from '#cluster/place.ts';
+import { stepAt } from '#cluster/world/place.ts';
 import { whyDelayed } from './delay.ts';
 import type { Explanation, Reason, Remedy } from './reason.ts';
 

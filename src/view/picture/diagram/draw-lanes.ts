@@ -1,7 +1,7 @@
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { cutOff } from '#cluster/network/topology.ts';
 import { momentText, tickText } from '#util/format.ts';
-import { NO_STEPS, placeOfStep, type StepHistory } from '#cluster/place.ts';
+import { NO_STEPS, placeOfStep, type StepHistory } from '#cluster/world/place.ts';
 import { fitted, textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawing } from './drawn.ts';
 import type { Flight } from './trace.ts';

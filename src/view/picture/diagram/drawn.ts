@@ -1,7 +1,7 @@
 import type { Overview } from '#cluster/events/overview.ts';
 import type { ChosenWorld } from '#cluster/world/world.ts';
 import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
-import type { StepHistory } from '#cluster/place.ts';
+import type { StepHistory } from '#cluster/world/place.ts';
 import { valueInk, type Rivals } from '../inks.ts';
 import type { Flight, DiagramStep, DiagramLog } from './trace.ts';
 import type { DiagramView } from './view.ts';

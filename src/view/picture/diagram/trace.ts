@@ -3,7 +3,7 @@
  * downtime, leadership and partitions. It is built incrementally from events.
  */
 import type { RunEvent } from '#cluster/events/events.ts';
-import { createSaves, savedBy } from '#cluster/scheduler/saves.ts';
+import { createSaves, savedBy } from '#cluster/disk/saves.ts';
 import type { PacketWorld } from '#cluster/world/world.ts';
 import { slowDisk } from '#cluster/network/faults/slow-disk.ts';
 import type { LossCause } from '#cluster/network/packet.ts';

@@ -1,7 +1,7 @@
 import { lossIn } from '#view/text/log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { canJoin } from '#cluster/by-hand/join.ts';
-import { stepAt } from '#cluster/place.ts';
+import { canJoin } from '#cluster/world/by-hand/join.ts';
+import { stepAt } from '#cluster/world/place.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { StagePlaces } from '#cluster/run-file/stage.ts';
 import type { PacketWorld, World } from '#cluster/world/world.ts';

@@ -17,7 +17,7 @@ import { fateOf, isAborted, isMembershipChange, readable, slotWord, withoutClien
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
-import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#cluster/disk/saves.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { withDurations } from '#util/format.ts';

@@ -1,5 +1,5 @@
 /** Sums up a step's messages as arrows: one for each sender, receiver and fate. */
-import { KEPT_MAX } from '#cluster/by-hand/step-messages.ts';
+import { KEPT_MAX } from '#cluster/world/by-hand/step-messages.ts';
 import type { StepMessage, World } from '#cluster/world/world-types.ts';
 import { gossipIn, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';

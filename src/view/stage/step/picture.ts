@@ -1,7 +1,7 @@
 /** Places what the stage shows By hand: the current step's arrows and labels, and a count of what waits at each node. */
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { messagesIn } from '#cluster/by-hand/world-messages.ts';
+import { messagesIn } from '#cluster/world/by-hand/world-messages.ts';
 import {
   clamp,
   isWithin,

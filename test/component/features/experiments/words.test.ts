@@ -3,7 +3,7 @@ import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import { columns } from '#features/experiments/compare/columns.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import { createWorld, applyEvent, applyView, type World } from '#cluster/world/world.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -12,7 +12,7 @@ import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
 import { TimeScale } from '#renderer/run/time-scale.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
-import type { TimelineMark } from '#cluster/timeline.ts';
+import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import type { Term } from '#cluster/world/world.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { eventsOf } from '#test/support/past.ts';

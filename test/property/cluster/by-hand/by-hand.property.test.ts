@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { readStep } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { withStepsByHand } from '#features/fuzz/full/by-hand.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';

@@ -1,9 +1,9 @@
 /** In random traces of the replicated logs, every cell and every sentence agrees with what the nodes saved and sent. */
 import { describe, expect, it } from 'vitest';
 import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
-import { canJoin } from '#cluster/by-hand/join.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { canJoin } from '#cluster/world/by-hand/join.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { stepForPacket, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { sampleLogStep } from '#features/fuzz/full/log-steps.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -1,8 +1,8 @@
 /** Laws of steps that hold in every protocol. */
 import { describe, expect, it } from 'vitest';
-import { canJoin, joinedJournal } from '#cluster/by-hand/join.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { handViewOf, stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { canJoin, joinedJournal } from '#cluster/world/by-hand/join.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { handViewOf, stepForPacket, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { protocols } from '#protocols/kits.ts';

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** The live checks report a violation at the same event however the run is executed. */
 import { describe, expect, it } from 'vitest';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createRecheck } from '#cluster/checks/recheck.ts';
 import { EventLog } from '#cluster/events/event-log.ts';
 import { rewriteEvent } from '#cluster/events/rewrite.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { historyOf, type ClientHistory } from '#cluster/checks/linearizability/history.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';

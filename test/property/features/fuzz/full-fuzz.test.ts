@@ -1,7 +1,7 @@
 /** The full fuzz plan raises no false alarms, and its findings shrink, save and replay. */
 import { describe, expect, test } from 'vitest';
-import { foundersOf } from '#cluster/deployment.ts';
-import { givenProtocols } from '#cluster/given.ts';
+import { foundersOf } from '#cluster/setup/deployment.ts';
+import { givenProtocols } from '#cluster/setup/given.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { findingOf } from '#features/fuzz/finding.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';

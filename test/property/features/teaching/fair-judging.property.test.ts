@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { CommandError, commandSchema, type Command } from '#cluster/commands/commands.ts';
-import { actorsOf } from '#cluster/run.ts';
+import { actorsOf } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';

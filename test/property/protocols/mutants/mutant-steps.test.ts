@@ -5,7 +5,7 @@ import { mutantNamed, mutantsOf, protocols } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { attemptsIn } from '#test/support/attempts.ts';
-import { whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { createRandom } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { jargonIn } from '#test/support/jargon.ts';

@@ -1,7 +1,7 @@
 /** By hand, Paxos reads only the entries that an input can change, and steps find messages through an index. */
 import { expect, test } from 'vitest';
 import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
-import { handViewOf, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { handViewOf, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { createRandom, nextItem } from '#util/random.ts';

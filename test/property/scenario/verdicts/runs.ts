@@ -1,7 +1,7 @@
 /** The runs on which verdicts are checked: fuzzed, broken, damaged, started from given states, By hand, and the library's. */
 import type { Command } from '#cluster/commands/commands.ts';
-import { givenProtocols } from '#cluster/given.ts';
-import { clientsOf, type RunHeader } from '#cluster/run.ts';
+import { givenProtocols } from '#cluster/setup/given.ts';
+import { clientsOf, type RunHeader } from '#cluster/setup/run.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';
 import { library } from '#scenario/library.ts';

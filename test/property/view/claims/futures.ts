@@ -3,7 +3,7 @@
  * outcome that the exact analysis allows. "Cannot" must survive that schedule, and what happens by itself.
  */
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
-import { stepForPacket } from '#cluster/by-hand/world-view.ts';
+import { stepForPacket } from '#cluster/world/by-hand/world-view.ts';
 import { decidedValues } from '#cluster/world/votes.ts';
 import { applyEvent, forkWorld, type World } from '#cluster/world/world.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';

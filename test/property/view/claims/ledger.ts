@@ -3,7 +3,7 @@
  * quorum definition with the product.
  */
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { readerOf } from '#cluster/world/votes.ts';
 import { conditionsOf } from '#cluster/network/faults/conditions.ts';
 import { isClient, type Json, type NodeId, type Saved } from '#protocols/kit/protocol.ts';

@@ -1,4 +1,4 @@
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { library } from '#scenario/library.ts';
@@ -9,7 +9,7 @@ import { closeCalls } from './close-calls.ts';
 import { transaction, TRANSACTIONS } from './transaction-runs.ts';
 import { createRandom } from '#util/random.ts';
 import { drawGivenHeader } from '#test/support/given.ts';
-import { givenProtocols } from '#cluster/given.ts';
+import { givenProtocols } from '#cluster/setup/given.ts';
 import { drawSharedSyncs } from '#test/support/shared-syncs.ts';
 
 export interface AuditedRun {

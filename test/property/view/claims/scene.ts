@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
 import { logRow, type LogRow } from '#view/text/log.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -3,7 +3,7 @@
  * and throws on an unknown sentence.
  */
 import type { RunEvent } from '#cluster/events/events.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';

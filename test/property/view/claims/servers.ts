@@ -6,7 +6,7 @@ import { roleStates } from '#view/model/node-log/role-states.ts';
 import { isSameVote, nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { leadingRank } from './truth.ts';
-import { waitsForDisk } from '#cluster/scheduler/saves.ts';
+import { waitsForDisk } from '#cluster/disk/saves.ts';
 
 const DISK_FIELDS: Record<string, string> = {
   term: 'term',

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { impossible } from '#cluster/by-hand/obstacles.ts';
 import { nextInExchange } from '#cluster/by-hand/talk.ts';
-import { handViewOf } from '#cluster/by-hand/world-view.ts';
-import { programHeader } from '#cluster/program.ts';
+import { handViewOf } from '#cluster/world/by-hand/world-view.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { memoryPrograms, type MemoryProgram } from '#test/support/memory-programs.ts';

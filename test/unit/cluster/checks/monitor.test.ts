@@ -7,7 +7,7 @@ import type { DiskLayer } from '#cluster/disk/layers.ts';
 import type { Monitor } from '#cluster/scheduler/monitor.ts';
 import { EventLog } from '#cluster/events/event-log.ts';
 import { Writer } from '#util/codec.ts';
-import { createHeader, type RunHeader } from '#cluster/run.ts';
+import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { requestText } from '#cluster/events/request-text.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

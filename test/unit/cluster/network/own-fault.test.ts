@@ -2,7 +2,7 @@
 /** Checks that adding a fault takes only one entry in the registry. */
 import { describe, expect, it, vi } from 'vitest';
 import { commandSchema } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { Link } from '#cluster/network/link.ts';
@@ -18,7 +18,7 @@ import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 
 // The example is added whether or not an engine is open.
-vi.mock(import('#cluster/additions.ts'), () => ({ checkAdditions: () => {} }));
+vi.mock(import('#cluster/setup/additions.ts'), () => ({ checkAdditions: () => {} }));
 
 vi.mock(import('#cluster/network/faults/registry.ts'), async (original) => {
   const registry = await original();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
 import { readEvents, splitEvents } from '#cluster/events/event-log.ts';
 import { isStep, type RunEvent } from '#cluster/events/events.ts';
-import type { RunPlace, Run } from '#cluster/run.ts';
+import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld, type World } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { Replayer, type ReplayerHooks } from '#cluster/replayer/replayer.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { periodStory } from '#cluster/results/period-story.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SLOW } from '#test/support/tiers.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader, ENGINE_VERSION } from '#cluster/run.ts';
+import { createHeader, ENGINE_VERSION } from '#cluster/setup/run.ts';
 import { singleBranchTree } from '#cluster/run-file/branches.ts';
 import { RunFileError } from '#cluster/run-file/error.ts';
 import { isRunFile, parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';

@@ -1,7 +1,7 @@
 /** The length of time slices, and the order of events at one virtual time. */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunHeader } from '#cluster/run.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { Scheduler } from '#cluster/scheduler/scheduler.ts';
 import { Driver } from '#test/support/driver.ts';
 import { eventsOf } from '#test/support/events.ts';

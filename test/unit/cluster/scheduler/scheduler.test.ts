@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { STEP_TIMER } from '#cluster/scheduler/batch.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { Scheduler } from '#cluster/scheduler/scheduler.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replay } from '#cluster/inline/replay.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EventLog } from '#cluster/events/event-log.ts';
 import type { Condition, Pattern } from '#cluster/script/patterns.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { Script } from '#cluster/script/script.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -1,7 +1,7 @@
 /** The `leader` placeholder in scripts: files keep it, and it resolves to the current leader when the command fires. */
 import { describe, expect, it } from 'vitest';
 import { runFileText } from '#cluster/run-file/run-file.ts';
-import { LEADER } from '#cluster/script/leader.ts';
+import { LEADER } from '#cluster/commands/leader.ts';
 import { namesLeader, resolveRoles } from '#cluster/script/leader-placeholder.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createHeader, type Run } from '#cluster/run.ts';
+import { createHeader, type Run } from '#cluster/setup/run.ts';
 import type { FromRouter } from '#cluster/threads/messages.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { FakeCluster } from '#test/support/fake-nodes.ts';

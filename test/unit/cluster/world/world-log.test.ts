@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { differencesOf } from '#cluster/world/world-differences.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import {

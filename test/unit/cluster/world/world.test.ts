@@ -9,7 +9,7 @@ import {
   packetProgress,
   type World,
 } from '#cluster/world/world.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { acceptedBy } from '#cluster/world/votes.ts';
 import { protocolNamed } from '#protocols/kits.ts';

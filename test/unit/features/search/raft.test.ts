@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { ExploreRequest } from '#session/jobs/job.ts';
 import type { Exploration } from '#features/search/explore/explore-job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { ExploreRequest } from '#session/jobs/job.ts';
 import type { Exploration } from '#features/search/explore/explore-job.ts';

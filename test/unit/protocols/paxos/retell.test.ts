@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { RunOccurrence, WaitingMessage } from '#protocols/kit/trace.ts';
 import { retell } from '#protocols/paxos/hand/retell.ts';
 

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** The checks of labels, on the messages of the built-in Paxos, whose own checks are the reference. */
 import { expect, it } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { eachOf } from '#protocols/kit/proofs/violation.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { programExactness } from '#cluster/program.ts';
+import { programExactness } from '#cluster/setup/program.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { ENGINE_REPORTED_TERMS } from '#protocols/kit/engine.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { memoryPrograms, programRun } from '#test/support/memory-programs.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readTrace } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { replayRecord } from '#test/support/recorded.ts';
 import { headerWith } from '#test/support/trace.ts';

@@ -6,7 +6,7 @@ import { app, windowArguments } from '#entry/cli/app/app.ts';
 import { appCommand } from '#entry/cli/app/options.ts';
 import { helpText } from '#entry/cli/arguments.ts';
 import { runCommand } from '#entry/cli/run/options.ts';
-import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/run.ts';
+import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 import { launchOptions, optionsOf, type Entry } from '#session/launch/options.mjs';
 
 /** For each entry point, a function that returns the arguments it passes to the app. */

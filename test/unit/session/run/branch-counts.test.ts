@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ClusterService } from '#session/run/cluster-service.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
-import type { Branch } from '#cluster/timeline.ts';
+import type { Branch } from '#cluster/replay/timeline.ts';
 import { testService } from '../cluster.ts';
 
 test('an inactive branch counts every chosen slot of its log, not only those with a timeline mark', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Branches, BRANCHES_MAX } from '#session/run/branches.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
-import { createHeader, type Run } from '#cluster/run.ts';
+import { createHeader, type Run } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Recording } from '#session/run/recording.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { RECORDING_SIZE_MAX } from '#cluster/run-file/output.ts';
 import { Pacer } from '#cluster/inline/pacer.ts';
 

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
-import type { Branch, TimelineUpdate } from '#cluster/timeline.ts';
+import { createHeader } from '#cluster/setup/run.ts';
+import type { Branch, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { ClusterService } from '#session/run/cluster-service.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -5,7 +5,7 @@ import { RunFileError } from '#cluster/run-file/error.ts';
 import { sessionText } from '#cluster/run-file/journal.ts';
 import { parseSession } from '#cluster/run-file/read-journal.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { InexactReplay } from '#view/exports/write-run.ts';
 import { singleBranchTree } from '#cluster/run-file/branches.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { exportFormats } from '#view/exports/names.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

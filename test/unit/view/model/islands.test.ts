@@ -4,7 +4,7 @@ import { completeNetwork } from '#cluster/network/settings.ts';
 import { directionKey, isolate, unpartitioned } from '#cluster/network/topology.ts';
 import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { clusterOf } from '#view/model/cluster.ts';
 import { countTexts, dropText, islandStatus, islandText } from '#view/model/islands.ts';
 import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';

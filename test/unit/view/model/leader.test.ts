@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { createWorld, type Term, type World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';

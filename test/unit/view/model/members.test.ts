@@ -3,7 +3,7 @@ import type { RunEvent, EventBody } from '#cluster/events/events.ts';
 import { isMember } from '#cluster/members/membership.ts';
 import { applyEvent, createWorld, type World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { membershipOf } from '#view/model/members.ts';
 import { islandStatus } from '#view/model/islands.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readStep } from '#scenario/trace/read-step.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { World } from '#cluster/world/world.ts';
 import { drawLogControls } from '#view/stage/rows/hand/draw.ts';
 import type { CellControl } from '#view/stage/rows/hand/offers.ts';

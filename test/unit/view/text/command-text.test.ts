@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LEADER } from '#cluster/script/leader.ts';
+import { LEADER } from '#cluster/commands/leader.ts';
 import { commandText } from '#view/text/command-text.ts';
 
 test('commandText writes the leader placeholder as "the leader"', () => {

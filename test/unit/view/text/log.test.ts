@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { logRow, sentence } from '#view/text/log.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';

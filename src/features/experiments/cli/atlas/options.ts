@@ -1,7 +1,7 @@
 import { graphNamed, type AtlasParameters } from '#features/experiments/atlas/atlas.ts';
 import { allGraphs } from '#features/experiments/atlas/graphs.ts';
 import { allRows, rowsNamed } from '#features/experiments/atlas/rows.ts';
-import { ENGINE_VERSION } from '#cluster/run.ts';
+import { ENGINE_VERSION } from '#cluster/setup/run.ts';
 import { matchProtocol } from '#protocols/kits.ts';
 import { asOption, choice, count, folder, list, text, UsageError } from '#session/terminal/options/values.ts';
 import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';

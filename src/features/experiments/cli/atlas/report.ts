@@ -10,7 +10,7 @@ import {
   type AtlasParameters,
 } from '#features/experiments/atlas/atlas.ts';
 import { outcomeClasses } from '#features/experiments/atlas/classes.ts';
-import { ENGINE_VERSION, seedSchema } from '#cluster/run.ts';
+import { ENGINE_VERSION, seedSchema } from '#cluster/setup/run.ts';
 import { sameJson } from '#util/json.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '#session/terminal/options/values.ts';

@@ -1,7 +1,7 @@
 import { periodsJson } from '#cluster/results/period-json.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import type { ExpectationState } from '#cluster/timeline.ts';
+import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import {
   columnNamed,
   countsAborts,

@@ -1,7 +1,7 @@
 import { CommandError, isHandCommand, type Command } from '#cluster/commands/commands.ts';
 import type { EarlierEvents } from '#cluster/events/frames.ts';
 import { readEvents, splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';
-import type { RunPlace } from '#cluster/run.ts';
+import type { RunPlace } from '#cluster/setup/run.ts';
 import { applyEvent, forkWorld } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

@@ -5,7 +5,7 @@ import { readEvents } from '#cluster/events/event-log.ts';
 import { DivergedError } from '#cluster/run-file/error.ts';
 import type { RunFile } from '#cluster/run-file/run-file.ts';
 import { readOnlyReason } from '#cluster/run-file/schema.ts';
-import type { RunPlace, RunHeader } from '#cluster/run.ts';
+import type { RunPlace, RunHeader } from '#cluster/setup/run.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { applyView } from '#cluster/world/world.ts';
 import { InlineCluster, type ClusterCheckpoint, type InlineOptions } from '#cluster/inline/inline.ts';

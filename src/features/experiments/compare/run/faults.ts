@@ -1,5 +1,5 @@
 import type { Command, CommandType } from '#cluster/commands/commands.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import type { ComparedFault } from '../live.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';

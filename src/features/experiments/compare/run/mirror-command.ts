@@ -5,7 +5,7 @@ import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { commandFor } from '#scenario/translate.ts';
 import { lastCrashedLeader, leaderFault, journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import { namesLeader } from '#cluster/script/leader-placeholder.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import type { ComparedCluster } from './cluster.ts';
 import { leaderOf } from '#cluster/world/leader.ts';
 

@@ -1,5 +1,5 @@
 import type { RunNote } from '#cluster/run-file/notes.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import type { ReadComparison } from '#scenario/comparison.ts';
 import { expectedOfSession } from '#scenario/run-file.ts';
 import { isHandCommand } from '#cluster/commands/commands.ts';

@@ -1,7 +1,7 @@
 /** Indexes a finding's run by step and by packet. The reported states are in no event, so it replays the run. */
 import { isStep, type RunEvent } from '#cluster/events/events.ts';
-import { replaySlices } from '#cluster/replay.ts';
-import type { Run } from '#cluster/run.ts';
+import { replaySlices } from '#cluster/replay/replay.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { ReportedState } from '#protocols/program/checks/facts.ts';

@@ -1,6 +1,6 @@
 /** Tells what the servers of a finding's run reported, and quotes single steps. */
 import { secondsText, type IncidentStep } from '#cluster/checks/incident/incident.ts';
-import type { Run } from '#cluster/run.ts';
+import type { Run } from '#cluster/setup/run.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import type { ReportedState } from '#protocols/program/checks/facts.ts';

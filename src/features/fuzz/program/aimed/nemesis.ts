@@ -1,5 +1,5 @@
 /** The nemesis for a user's program, which takes only lin-kv requests and cannot be told to campaign. */
-import { clientsOf } from '#cluster/run.ts';
+import { clientsOf } from '#cluster/setup/run.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { KvOperation } from '#protocols/program/lin-kv.ts';
 import type { ObservedResult, Operation } from '#protocols/log-service/operation.ts';

@@ -11,7 +11,7 @@ import { replayInline } from '#session/terminal/drive/inline.ts';
 import { write } from '#session/terminal/output.ts';
 import type { WhyOptions } from './options.ts';
 import { inputName } from '#session/terminal/files/input.ts';
-import { runUpTo, stepAtEnd } from '#cluster/place.ts';
+import { runUpTo, stepAtEnd } from '#cluster/world/place.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 import { openPlayedRun, placeOfOption } from '#session/terminal/files/played-run.ts';
 import { electionsReport } from './elections.ts';

@@ -1,5 +1,5 @@
 /** Collects everything that can influence a cluster's future: memory, disks, and messages wherever they wait. */
-import { nodeSetup, INCARNATION_FIRST } from '#cluster/scheduler/node-state.ts';
+import { nodeSetup, INCARNATION_FIRST } from '#cluster/state/node-state.ts';
 import { isBreakNotice } from '#cluster/network/connection.ts';
 import { waitingPackets } from '#cluster/network/transport.ts';
 import type { Packet } from '#cluster/network/packet.ts';

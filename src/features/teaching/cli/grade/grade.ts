@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rejected } from '#features/teaching/challenge/grade.ts';
 import { gradeFile, type TitledSetup } from '#features/teaching/challenge/grade-file.ts';
-import { allowsByHand } from '#cluster/commands/challenge-rules.ts';
+import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
 import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
 import { withWarnings, type Grade } from '#features/teaching/challenge/verdict.ts';

@@ -1,5 +1,5 @@
 /** By hand, the cells of the *Ballots* table are the controls. This finds the steps that a cell offers. */
-import { stepForPacket, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { stepForPacket, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { STEP_SLOT_DEFAULT, type TraceStep } from '#protocols/kit/trace.ts';
@@ -8,7 +8,7 @@ import { AttemptList } from '#view/model/attempt-list.ts';
 import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { votersOf } from '#view/model/voters.ts';
-import { messagesIn } from '#cluster/by-hand/world-messages.ts';
+import { messagesIn } from '#cluster/world/by-hand/world-messages.ts';
 import type { CellSubject } from './words.ts';
 
 export interface CellOffer {

@@ -2,7 +2,7 @@
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
-import { cellAt, changedCells } from '#cluster/by-hand/server-logs.ts';
+import { cellAt, changedCells } from '#cluster/world/by-hand/server-logs.ts';
 
 export interface EntryChange {
   readonly node: NodeId;

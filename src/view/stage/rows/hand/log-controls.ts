@@ -1,5 +1,5 @@
 /** What the rows of a replicated log gain By hand: roles at their left, and votes and buttons at their right. In px. */
-import { serverLogs } from '#cluster/by-hand/server-logs.ts';
+import { serverLogs } from '#cluster/world/by-hand/server-logs.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { ServerLog } from '#protocols/kit/log-steps.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';

@@ -1,5 +1,5 @@
 /** By hand, the logs are the control. This finds the steps that each of their cells offers. */
-import { handViewOf } from '#cluster/by-hand/world-view.ts';
+import { handViewOf } from '#cluster/world/by-hand/world-view.ts';
 import type { World } from '#cluster/world/world.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';

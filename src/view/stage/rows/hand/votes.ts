@@ -1,5 +1,5 @@
 /** The column of votes: how each server has answered the acting leader or candidate. */
-import { handViewOf } from '#cluster/by-hand/world-view.ts';
+import { handViewOf } from '#cluster/world/by-hand/world-view.ts';
 import type { World } from '#cluster/world/world.ts';
 import { inRank } from '#protocols/kit/face/face.ts';
 import type { VoteCast } from '#protocols/kit/log-steps.ts';

@@ -1,8 +1,8 @@
 /** Plays steps in the engine and in the model, and throws at the first difference. */
 import { deepStrictEqual, ok } from 'node:assert';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import { stepText } from '#cluster/by-hand/step-text.ts';
-import { handViewOf, whyNotStep } from '#cluster/by-hand/world-view.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
+import { handViewOf, whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { chosenValues } from '#cluster/world/credits.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';

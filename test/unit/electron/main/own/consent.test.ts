@@ -13,7 +13,7 @@ import { consentText } from '#electron/main/own/consent-text.ts';
 import { Consents } from '#electron/main/own/consents.ts';
 import { UserPrograms, type Probe, type ProgramDialogs } from '#electron/main/own/user-programs.ts';
 import { requestHandlers } from '#entry/window/requests.ts';
-import { programHeader } from '#cluster/program.ts';
+import { programHeader } from '#cluster/setup/program.ts';
 import { CANCELLED } from '#session/contract/contract.ts';
 import { Refusal } from '#util/refusal.ts';
 import { appInfo, testService } from '#test/unit/session/cluster.ts';

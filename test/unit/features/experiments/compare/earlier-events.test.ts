@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readEvents } from '#cluster/events/packed-events.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { ClusterGroup } from '#features/experiments/compare/run/cluster-group.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocols } from '#protocols/kits.ts';

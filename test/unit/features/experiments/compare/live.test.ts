@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { leaderFault } from '#cluster/script/leader-faults.ts';
 import { leaderOf } from '#cluster/world/leader.ts';
 import type { ComparedCommandResult, FromLive, LiveRequests, LiveRun } from '#features/experiments/compare/live.ts';

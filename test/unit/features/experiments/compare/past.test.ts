@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import type { ComparisonStatus, FromLive, LiveRequests, LiveRun } from '#features/experiments/compare/live.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
 import { LiveComparison } from '#features/experiments/compare/run/live-comparison.ts';

@@ -9,7 +9,7 @@ import { Lab, LAB_UPDATE_INTERVAL_MS, type StartJob } from '#features/fuzz/windo
 import { defaultRunStart } from '#session/run/runs.ts';
 import { mainMessages } from '#session/contract/contract.ts';
 import { labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import type { Finding, JobProgress, JobRequest, JobResult } from '#session/jobs/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

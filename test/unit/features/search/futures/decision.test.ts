@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stepAt } from '#cluster/place.ts';
+import { stepAt } from '#cluster/world/place.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { count, runJobInline } from '#test/support/jobs.ts';
 import { SLOW } from '#test/support/tiers.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { clientDefaults } from '#cluster/client/client-settings.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
-import { ENGINE_VERSION, EXACT_ENGINES } from '#cluster/run.ts';
+import { ENGINE_VERSION, EXACT_ENGINES } from '#cluster/setup/run.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { ENGINE_PINNED } from '#protocols/kit/engine.ts';
 import { ENGINE_CHALLENGES, headerInEngine } from '#features/teaching/challenge/engines.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { sampleNewSettings, releasedSamplers, unsampledSettings } from '#protocols/kit/config/sample.ts';
 import { effectiveConfig, settingIn, withEngineDefaults } from '#protocols/kit/config/engines.ts';
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
@@ -18,7 +18,7 @@ import { sections } from '#test/manual/sections.ts';
 import { ENGINE_4 } from '#test/released/released.ts';
 
 // The example is added whether or not an engine is open.
-vi.mock(import('#cluster/additions.ts'), () => ({ checkAdditions: () => {} }));
+vi.mock(import('#cluster/setup/additions.ts'), () => ({ checkAdditions: () => {} }));
 
 vi.mock(import('#protocols/raft/machine/config.ts'), async (original) => {
   const config = await original();

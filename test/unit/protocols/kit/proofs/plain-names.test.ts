@@ -3,7 +3,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { violationText } from '#protocols/kit/proofs/violation-text.ts';
 import { library } from '#scenario/library.ts';
 import { faultSentence } from '#cluster/events/fault-text.ts';
-import { breachOf } from '#cluster/violations/telling.ts';
+import { breachOf } from '#cluster/world/violations.ts';
 import { isHarm } from '#protocols/kit/proofs/harm.ts';
 import { protocols } from '#protocols/kits.ts';
 import { checkNames, disasterOf } from '#protocols/proofs.ts';

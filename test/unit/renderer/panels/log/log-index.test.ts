@@ -14,7 +14,7 @@ import { LogRows, type EventRecord } from '#renderer/run/log-rows.ts';
 import { logGroups, sentence, type LogRow } from '#view/text/log.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from '#test/support/past.ts';
 import { SLOW } from '#test/support/tiers.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterMarks, clusterNear, momentAt, trackXOf, TRACK_PAD } from '#renderer/panels/timeline/mark-clusters.ts';
 import { placeMarkLabels } from '#renderer/panels/timeline/labels.ts';
 import { TimeScale } from '#renderer/run/time-scale.ts';
-import type { TimelineMark, MarkKind } from '#cluster/timeline.ts';
+import type { TimelineMark, MarkKind } from '#cluster/replay/timeline.ts';
 
 const mark = (seq: number, kind: MarkKind): TimelineMark => ({
   seq,

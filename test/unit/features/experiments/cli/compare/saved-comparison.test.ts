@@ -7,7 +7,7 @@ import { compare } from '#features/experiments/cli/compare/compare.ts';
 import { compareCommand } from '#features/experiments/cli/compare/options.ts';
 import { replayCommand } from '#entry/cli/replay/options.ts';
 import { replay } from '#entry/cli/replay/replay.ts';
-import { createHeader } from '#cluster/run.ts';
+import { createHeader } from '#cluster/setup/run.ts';
 import { comparisonFileText } from '#features/experiments/compare/run/file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

@@ -1,0 +1,41 @@
+/** The messages of a step, as the stage draws them. */
+import { namer, type WaitingMessage } from '#protocols/kit/trace.ts';
+import { kitNamed } from '#protocols/kits.ts';
+import { carriedBy } from '#protocols/kit/face/phases.ts';
+import type { OpenStep, StepMessage, World } from '../world-types.ts';
+import { rankText } from '../../step-syntax/step-text.ts';
+import { placeOf } from '../../by-hand/waiting.ts';
+
+/** The most messages of each fate that a step keeps: the latest. */
+export const KEPT_MAX = 256;
+
+/** Returns a message's kind and rank, and what else it says in a word or two. */
+export function wordsOfMessage({ protocol, names }: World, one: WaitingMessage) {
+  const { machine, hand } = kitNamed(protocol);
+  const { rank } = placeOf(machine, one);
+  return {
+    // After `append-entries`, a bare term would be taken for an index, so there the gist has it.
+    title: hand?.log && rank?.node === undefined ? one.label : `${one.label} ${rankText(rank)}`.trim(),
+    gist: one.message === null ? undefined : hand?.gistOf?.(one.message as never, namer(names)),
+  };
+}
+
+export function textOfMessage(world: World, one: WaitingMessage): string {
+  const { title, gist } = wordsOfMessage(world, one);
+  return gist === undefined ? title : `${title}: ${gist}`;
+}
+
+export function stepMessagesOf(world: World, { reactions, lost }: OpenStep): StepMessage[] {
+  const { face } = kitNamed(world.protocol);
+  const withFate = (fate: StepMessage['fate'], messages: readonly WaitingMessage[]): StepMessage[] =>
+    messages.slice(-KEPT_MAX).map((one) => {
+      const { packet, from, to, label, message } = one;
+      const owner = (message === null ? null : face.owner(message, from, to)) ?? from;
+      const carried = message === null ? null : carriedBy(face.phases, message);
+      return { packet, from, to, owner, carried, label, text: textOfMessage(world, one), fate };
+    });
+  const arrived = reactions.flatMap(({ input }) => input ?? []);
+  const gone = lost.map(({ message }) => message);
+  const waiting = reactions.flatMap(({ sent }) => sent).filter(({ packet }) => world.packets.has(packet));
+  return [...withFate('arrived', arrived), ...withFate('lost', gone), ...withFate('waits', waiting)];
+}

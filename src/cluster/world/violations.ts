@@ -1,0 +1,88 @@
+/**
+ * Tells a violation in plain words. One mistake usually fails several checks, so a step's violations have one telling:
+ * what the node did, which rule forbids it, and what followed. The names of the checks are no part of it.
+ */
+import { slotWord, type Breach } from '#protocols/kit/face/face.ts';
+import { namedText } from '#protocols/kit/named-text.ts';
+import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { clientHarms } from '#protocols/kit/proofs/harm.ts';
+import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import { stepAt, type StepHistory } from './place.ts';
+import type { RunPlace } from '../setup/run.ts';
+
+type Named = Pick<AnyProtocol, 'name'>;
+type Found = Pick<Violation, 'check' | 'text'>;
+
+export interface Telling<V> {
+  /** The violation that tells the mistake best. It is `harm` if no other one does. */
+  readonly cause: V;
+  /** The first violation that users of the service suffer from; `null` if there is none. */
+  readonly harm: V | null;
+  /** What the node did, as a sentence. */
+  readonly deed: string;
+  /** The rule that forbids it, as a clause; `null` if the protocol has no words for the check. */
+  readonly rule: string | null;
+  /** The whole telling, in up to three sentences. */
+  readonly text: string;
+}
+
+const UNREADABLE: Breach = {
+  headline: 'A record or a message cannot be read',
+  rule: 'a node saves and sends only what others can read',
+};
+
+export function breachOf(protocol: Named, check: string): Breach | undefined {
+  return check === 'WellFormed' ? UNREADABLE : (clientHarms[check] ?? faceOf(protocol).breaches?.[check]);
+}
+
+/** Returns the first violation that users of the service suffer from. */
+export function harmIn<V extends Found>(protocol: Named, violations: readonly V[]): V | null {
+  return violations.find(({ check }) => breachOf(protocol, check)?.kind === 'harm') ?? null;
+}
+
+/** Returns the violations of the same step By hand as `one`, or else of the same instant. */
+export function foundWith<V extends RunPlace>(history: StepHistory, violations: readonly V[], one: V): V[] {
+  const step = stepAt(history, one.seq + 1);
+  return violations.filter(({ at, seq }) => at === one.at && stepAt(history, seq + 1) === step);
+}
+
+export const ruleSentence = (rule: string): string => `That breaks the rule that ${rule}.`;
+export const harmSentence = ({ text }: Found): string => `As a result, ${violationText(text)}.`;
+
+/** @param violations those of one step, in order; at least one */
+export function tellViolations<V extends Found>(protocol: Named, violations: readonly V[]): Telling<V> {
+  const harm = harmIn(protocol, violations);
+  const cause = violations.find(({ check }) => breachOf(protocol, check)?.kind === undefined) ?? harm ?? violations[0]!;
+  const deed = `${capital(violationText(cause.text))}.`;
+  const rule = breachOf(protocol, cause.check)?.rule ?? null;
+  const sentences = [deed, rule && ruleSentence(rule), harm && harm !== cause && harmSentence(harm)];
+  return { cause, harm, deed, rule, text: sentences.filter(Boolean).join(' ') };
+}
+
+/** Says what broke, in a short sentence without a full stop. */
+export function breachHeadline(
+  protocol: Named & Pick<AnyProtocol, 'slotName'>,
+  { check, slot, text }: Found & Pick<Violation, 'slot'>,
+): string {
+  return (breachOf(protocol, check)?.headline ?? 'A rule is broken')
+    .replace('{node}', () => namedText(/^n\d+/.exec(text)?.[0] ?? 'A server'))
+    .replace('{slot}', `${slotWord(faceOf(protocol), protocol)} ${slot}`);
+}
+
+/** Tells violations briefly, for a view that has the facts elsewhere: the cause, then the harm. */
+export function breachSentences(
+  protocol: Parameters<typeof breachHeadline>[0],
+  violations: readonly Parameters<typeof breachHeadline>[1][],
+): string[] {
+  if (violations.length === 0) return [];
+  const { cause, harm } = tellViolations(protocol, violations);
+  const told = harm === null || harm === cause ? [cause] : [cause, harm];
+  const sentences = told.map((one) => `${breachHeadline(protocol, one)}.`);
+  return [
+    'A rule was broken.',
+    ...(violations.indexOf(told.at(-1)!) < violations.indexOf(cause) ? sentences.reverse() : sentences),
+  ];
+}
