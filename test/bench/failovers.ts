@@ -1,5 +1,5 @@
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
 
 const STEP_US = 100_000;

@@ -489,7 +489,7 @@ test('picture: an outcome that can still change', async ({ person }) => {
 test('picture: etcd beside ZooKeeper', async ({ person }) => {
   const { app, page } = person;
   await person.begin(PAXOS);
-  await app.chooseFile(join(docs, '../src/features/experiments/atlas/stories/etcd-or-zookeeper.yaml'));
+  await app.chooseFile(join(docs, '../src/scenario/comparisons/etcd-or-zookeeper.yaml'));
   await person.menu('open');
   await expect(page.getByRole('button', { name: 'Isolate the leader' })).toBeVisible();
   const now = await app.request('compare:advance', { by: 1 });

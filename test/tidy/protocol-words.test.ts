@@ -43,7 +43,7 @@ const kept: readonly (readonly [file: string, text: string, reason: string])[] =
 ];
 
 /** Scenarios that compare several protocols have to name them, and belong to none. */
-const COMPARISONS = /^src\/features\/experiments\/(?:atlas\/stories|sweep\/experiments)\/[\w-]+\.yaml$/;
+const COMPARISONS = /^src\/scenario\/(?:comparisons|experiments)\/[\w-]+\.yaml$/;
 
 /** The adapter of the Go lab names the student's package, which is none of Synod's protocols. */
 const GO_LAB = 'src/features/programs/go-lab/';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
-import { saveStderr } from '#features/programs/cli/stderr.ts';
+import { saveStderr } from '#session/terminal/program/stderr.ts';
 import { withProgram, typedLaunch, type ProgramLaunch } from '#features/programs/cli/launch.ts';
 import { driveProgram, failedStart } from '#features/programs/cli/drive.ts';
 import { withNetwork, builtInRun, SEED_COUNT, programPlan } from '#session/terminal/run/plan.ts';

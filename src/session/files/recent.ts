@@ -1,6 +1,6 @@
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
-import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
+import { parseComparisonFile } from '#scenario/comparison-file.ts';
 import { startOfSaved } from '#features/experiments/compare/run/start.ts';
 import { isComparisonId } from './comparison-journal.ts';
 import { programOf } from '#protocols/program/config.ts';

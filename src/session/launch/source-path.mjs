@@ -3,7 +3,7 @@
 
 /** Released manuals name stories by these paths. The files may have moved since, and packages do not have them. */
 const SOURCE_PATH =
-  /(?:^|\/)src\/(?:scenario\/library|protocols\/\w+\/(?:stories|lessons|challenges)|(?:(?:features\/)?experiments\/)?(?:atlas\/stories|sweep\/experiments))\/([\w-]+)\.yaml$/;
+  /(?:^|\/)src\/(?:scenario\/(?:library|comparisons|experiments)|protocols\/\w+\/(?:stories|lessons|challenges)|(?:experiments\/)?(?:atlas\/stories|sweep\/experiments))\/([\w-]+)\.yaml$/;
 
 /**
  * The name of the story that a path into Synod's source stands for.

@@ -1,5 +1,5 @@
-import { comparisonStories as comparisons } from '#features/experiments/atlas/stories.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { comparisonStories as comparisons } from '#scenario/comparison-stories.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { exerciseTexts } from '#scenario/exercises.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { matchName } from '#util/spelling.ts';

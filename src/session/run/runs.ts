@@ -4,7 +4,7 @@ import { CommandError } from '#cluster/commands/commands.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
-import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
+import { parseComparisonFile } from '#scenario/comparison-file.ts';
 import { comparisonStartOf, startOfSaved, type ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { RecoveredSession } from '../files/recent-runs.ts';

@@ -100,14 +100,14 @@ export const safety: RuleTable = {
       rule: 'a history without a success is no pass',
       edit: ['isProgram ? answered.succeeded', 'isProgram ? 1'],
       test: [
-        'unit/features/programs/cli/outcome.test.ts',
+        'unit/session/terminal/program/outcome.test.ts',
         'a history without a success is no pass, although it is linearizable',
       ],
     },
     {
       rule: 'an undecided history is no pass',
       edit: ["verdict.type === 'unknown' ?", 'false ?'],
-      test: ['unit/features/programs/cli/outcome.test.ts', 'an undecided or cut history is no pass'],
+      test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided or cut history is no pass'],
     },
   ],
   'src/protocols/program/checks/invariants.ts': [

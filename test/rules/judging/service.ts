@@ -71,21 +71,21 @@ export const service: RuleTable = {
       ],
     },
   ],
-  'src/features/programs/cli/required-service.ts': [
+  'src/session/terminal/program/required-service.ts': [
     {
       rule: 'two leaders are no election',
       edit: ['.size === 1) return', '.size >= 1) return'],
-      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/session/terminal/program/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
     {
       rule: 'a run may end during an election',
       edit: ['if (lostAt !== null &&', 'if (false &&'],
-      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/session/terminal/program/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
     {
       rule: 'an election must end in time',
       edit: ['&& end - lostAt < SILENCE_US', ''],
-      test: ['unit/features/programs/cli/required-service.test.ts', 'without clients, a run with %s is %s'],
+      test: ['unit/session/terminal/program/required-service.test.ts', 'without clients, a run with %s is %s'],
     },
   ],
   'src/cluster/results/leadership.ts': [
@@ -266,21 +266,24 @@ export const service: RuleTable = {
       test: ['unit/cluster/results/summary.test.ts', 'the first election is no failover'],
     },
   ],
-  'src/features/programs/cli/required-recovery.ts': [
+  'src/session/terminal/program/required-recovery.ts': [
     {
       rule: 'only a write after the last fault is a recovery',
       edit: ['call.at!.invoked >= at &&', ''],
-      test: ['unit/features/programs/cli/required-recovery.test.ts', 'only a write after the last fault is a recovery'],
+      test: [
+        'unit/session/terminal/program/required-recovery.test.ts',
+        'only a write after the last fault is a recovery',
+      ],
     },
     {
       rule: '--require-recovery fails a late peer',
       edit: ['if (late) return', 'if (false) return'],
-      test: ['unit/features/programs/cli/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
+      test: ['unit/session/terminal/program/required-recovery.test.ts', 'a peer of a lab must catch up in time'],
     },
     {
       rule: '--require-recovery fails a peer without the last entry',
       edit: ['return idle ?', 'return false ?'],
-      test: ['unit/features/programs/cli/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
+      test: ['unit/session/terminal/program/required-recovery.test.ts', 'a peer of a lab must reach the last index'],
     },
   ],
 };

@@ -234,11 +234,11 @@ export const verdicts: RuleTable = {
       test: ['unit/features/fuzz/test/verdict.test.ts', 'different answers fail the test as not deterministic'],
     },
   ],
-  'src/features/programs/cli/outcome.ts': [
+  'src/session/terminal/program/outcome.ts': [
     {
       rule: 'a cut history is no pass',
       edit: ['programVerdict(evidence)', 'programVerdict({ ...evidence, full: false })'],
-      test: ['unit/features/programs/cli/outcome.test.ts', 'an undecided or cut history is no pass'],
+      test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided or cut history is no pass'],
     },
     {
       rule: '--require-service fails a run that stops serving',
@@ -247,7 +247,7 @@ export const verdicts: RuleTable = {
         '{ ...outcome }',
       ],
       test: [
-        'unit/features/programs/cli/outcome.test.ts',
+        'unit/session/terminal/program/outcome.test.ts',
         'the demands for service and recovery fail a linearizable run that has stopped serving',
       ],
     },
@@ -255,7 +255,7 @@ export const verdicts: RuleTable = {
       rule: '--require-recovery fails a run without writes',
       edit: ['return why === null ||', 'return true ||'],
       test: [
-        'unit/features/programs/cli/outcome.test.ts',
+        'unit/session/terminal/program/outcome.test.ts',
         'the demands for service and recovery fail a linearizable run that has stopped serving',
       ],
     },
@@ -263,7 +263,7 @@ export const verdicts: RuleTable = {
       rule: 'a process that ends is a failure of a run',
       edit: ["if (event.type === 'crash' &&", 'if (false &&'],
       test: [
-        'unit/features/programs/cli/outcome.test.ts',
+        'unit/session/terminal/program/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',
       ],
     },
@@ -271,7 +271,7 @@ export const verdicts: RuleTable = {
       rule: 'a crash by command is no failure',
       edit: ["event.error !== '' &&", ''],
       test: [
-        'unit/features/programs/cli/outcome.test.ts',
+        'unit/session/terminal/program/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',
       ],
     },

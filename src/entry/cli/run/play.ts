@@ -10,7 +10,7 @@ import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts
 import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#session/launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '#session/terminal/files/files.ts';
 import { drained, isOutputClosed, warn } from '#session/terminal/output.ts';
-import { saveStderr } from '#features/programs/cli/stderr.ts';
+import { saveStderr } from '#session/terminal/program/stderr.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
 import { withNetwork } from '#session/terminal/run/plan.ts';

@@ -1,6 +1,6 @@
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { measureAlias, sweepColumns } from '../compare/columns.ts';
-import { parseComparisonFile } from '../compare/run/file.ts';
+import { parseComparisonFile } from '#scenario/comparison-file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
 import { lineOf, readScenarioSource, ScenarioError } from '#scenario/parse.ts';
 import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';

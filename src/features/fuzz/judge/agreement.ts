@@ -10,7 +10,7 @@ import { commandsOf } from './healing.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { lateText } from '#cluster/checks/incident/laggard.ts';
 import { briefWait, notRecovered } from './recovery.ts';
-import { FIRST_PROBE_US, type AgreementRule } from '#features/programs/rules.ts';
+import { FIRST_PROBE_US, type AgreementRule } from '#protocols/program/rules.ts';
 import { loopText, Standstills } from './standstills.ts';
 
 const LOOK_US = 100_000;

@@ -14,7 +14,7 @@ import {
   servingWith,
   unreportedRecovery,
 } from '../judge/recovery.ts';
-import { rulesOf } from '#features/programs/rules.ts';
+import { rulesOf } from '#protocols/program/rules.ts';
 import { awaitingService, lackOfService } from '../judge/service.ts';
 import { withScript } from '../shrink/commands.ts';
 import { RECOVERY } from '../checks.ts';

@@ -17,7 +17,7 @@ import type { JobUpdate } from '#session/jobs/job.ts';
 import { lateAgreement, lateLastEntry } from '../judge/agreement.ts';
 import type { Recovery } from '../judge/doubts.ts';
 import { laggardOf, reportedRecovery } from '../judge/recovery.ts';
-import { rulesOf } from '#features/programs/rules.ts';
+import { rulesOf } from '#protocols/program/rules.ts';
 import { awaitingService, lackOfService } from '../judge/service.ts';
 import { LOOK_MS, RealTimeRun } from './real-time-run.ts';
 import { ALIVE, factsOf, findingAsIs, until } from './round.ts';

@@ -2,7 +2,7 @@ import { printableLine } from '#util/printable.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import { clearProgress, showProgress } from '#session/terminal/jobs/run.ts';
 import type { ProgramNotices } from './launch.ts';
-import { stderrText } from './stderr.ts';
+import { stderrText } from '#session/terminal/program/stderr.ts';
 
 export const printedNotices: ProgramNotices = { warn, onBuild };
 

@@ -3,7 +3,7 @@ import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { filesNamedBy } from '#features/programs/processes/shell-command.ts';
 import { STDIO, UsageError } from '../options/values.ts';
-import { LOG_NAME } from '#features/programs/cli/stderr.ts';
+import { LOG_NAME } from '../program/stderr.ts';
 import type { ProgramLaunch } from '#features/programs/cli/launch.ts';
 
 export interface FolderUse {

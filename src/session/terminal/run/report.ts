@@ -31,7 +31,7 @@ import { eventLine, RANK_FIELD } from '#view/exports/event-line.ts';
 import { lossTexts } from '#view/exports/loss-texts.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
 import { PROGRAM, programOf } from '#protocols/program/config.ts';
-import { outcomeLines, ProgramJudge, type ProgramOutcome } from '#features/programs/cli/outcome.ts';
+import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#cluster/checks/recheck.ts';
 import { newValuesText } from '#cluster/results/setting-changes.ts';
@@ -53,7 +53,7 @@ import { withNames } from '#util/names.ts';
 import { harmIn } from '#cluster/world/violations.ts';
 import { clientHarms } from '#protocols/kit/proofs/harm.ts';
 import { violationLines } from './violation-lines.ts';
-import { checkedLines } from '#features/programs/cli/checked-lines.ts';
+import { checkedLines } from '../program/checked-lines.ts';
 import { reportedSort } from '#protocols/program/journal.ts';
 import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { comparisonStories } from '#features/experiments/atlas/stories.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { comparisonStories } from '#scenario/comparison-stories.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { summaries } from '#protocols/summaries.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import ComparisonLayer from '#renderer/features/experiments/ComparisonLayer.vue';

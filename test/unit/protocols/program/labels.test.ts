@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ProgramJudge } from '#features/programs/cli/outcome.ts';
+import { ProgramJudge } from '#session/terminal/program/outcome.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import { ballotKey } from '#protocols/program/labels/ballot.ts';
 import { traitsOf } from '#protocols/program/traits.ts';

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
-import { parseComparisonFile } from '#features/experiments/compare/run/file.ts';
+import { parseComparisonFile } from '#scenario/comparison-file.ts';
 import {
   reseeded,
   comparisonStartOf,

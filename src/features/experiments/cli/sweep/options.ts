@@ -1,6 +1,6 @@
 import { measureAlias, sweepColumns } from '#features/experiments/compare/columns.ts';
 import { chartKinds, SEEDS_MAX } from '#scenario/sweep.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { POINTS_MAX, RUNS_MAX, SEEDS_DEFAULT, VALUES_MAX } from '#features/experiments/sweep/limits.ts';
 import { splitValues } from '#features/experiments/sweep/values.ts';
 import {

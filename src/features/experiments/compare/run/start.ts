@@ -7,7 +7,7 @@ import { Refusal } from '#util/refusal.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import type { SweepSpec } from '#scenario/sweep.ts';
 import type { ComparedStart } from './cluster.ts';
-import type { ComparisonFile } from './file.ts';
+import type { ComparisonFile } from '#scenario/comparison-file.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 
 export interface ComparisonStart {

@@ -5,7 +5,7 @@ import { sweepText } from '#features/experiments/cli/sweep/report.ts';
 import { columnNamed, sweepColumns } from '#features/experiments/compare/columns.ts';
 import { sweepSvg } from '#features/experiments/sweep/chart/svg.ts';
 import { sweepCsv } from '#features/experiments/sweep/csv.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
 import { notesOf } from '#features/experiments/sweep/text.ts';
 import { protocolOf, protocols } from '#protocols/kits.ts';

@@ -10,7 +10,7 @@ import { chartKinds } from '#scenario/sweep.ts';
 import { chartOption } from '#features/experiments/sweep/chart/option.ts';
 import { sweepSvg } from '#features/experiments/sweep/chart/svg.ts';
 import { sweepCsv } from '#features/experiments/sweep/csv.ts';
-import { experiments } from '#features/experiments/sweep/experiments.ts';
+import { experiments } from '#scenario/experiments.ts';
 import { gridOf } from '#features/experiments/sweep/grid.ts';
 import { experimentIn, sweepIn } from '#features/experiments/sweep/read.ts';
 import type { SweepResults } from '#features/experiments/sweep/results.ts';

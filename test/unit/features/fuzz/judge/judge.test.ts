@@ -1,6 +1,6 @@
 /** The judge, the focused runs and the accounts of findings, on a Raft with snapshots. Quick cases use known seeds. */
 import { describe, expect, it } from 'vitest';
-import { RecoveryJudge } from '#features/programs/cli/required-recovery.ts';
+import { RecoveryJudge } from '#session/terminal/program/required-recovery.ts';
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import type { ExecutedRun } from '#features/fuzz/execute.ts';
@@ -13,7 +13,7 @@ import { usualFaults, type ProgramFault } from '#features/fuzz/program/target.ts
 import type { FuzzRequest } from '#session/jobs/job.ts';
 import { commandsOf } from '#features/fuzz/judge/healing.ts';
 import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
-import { rulesOf } from '#features/programs/rules.ts';
+import { rulesOf } from '#protocols/program/rules.ts';
 import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import type { Programs } from '#protocols/kit/programs.ts';

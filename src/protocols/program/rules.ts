@@ -1,4 +1,4 @@
-import { goLabOf } from '#protocols/program/go-lab/command.ts';
+import { goLabOf } from './go-lab/command.ts';
 
 /** The time of an `AgreementRule` counts from the first write that the judge sends, this long after healing. */
 export const FIRST_PROBE_US = 1_000_000;

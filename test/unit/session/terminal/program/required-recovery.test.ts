@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { rulesOf } from '#features/programs/rules.ts';
-import { RecoveryJudge } from '#features/programs/cli/required-recovery.ts';
+import { rulesOf } from '#protocols/program/rules.ts';
+import { RecoveryJudge } from '#session/terminal/program/required-recovery.ts';
 
 const S = 1_000_000;
 const decided = (node: number, slot: number, seconds: number) => ({ type: 'decided', node, slot, at: seconds * S });

@@ -3,7 +3,7 @@ import { secondsText } from '#cluster/checks/incident/incident.ts';
 import { isWritten } from '#cluster/checks/incident/no-service.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { EventType, RunEvent } from '#cluster/events/events.ts';
-import { FIRST_PROBE_US, type ProgramRules } from '../rules.ts';
+import { FIRST_PROBE_US, type ProgramRules } from '#protocols/program/rules.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 
 const CHANGES: readonly EventType[] = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ElectionJudge } from '#features/programs/cli/required-service.ts';
+import { ElectionJudge } from '#session/terminal/program/required-service.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 
 const lead = (node: number, seconds: number, on = true) => ({ type: 'lead', node, at: seconds * 1e6, on });

@@ -7,7 +7,7 @@ import { failureText } from '#cluster/checks/linearizability/sentences.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { programExactness, type ProgramExactness } from '#cluster/setup/program.ts';
 import type { Run } from '#cluster/setup/run.ts';
-import { rulesOf } from '../rules.ts';
+import { rulesOf } from '#protocols/program/rules.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { programOf, type ProgramMode } from '#protocols/program/config.ts';

@@ -8,10 +8,7 @@ import { SLOW } from '#test/support/tiers.ts';
 
 /** Returns, by cluster title, the number of slots decided between `from` and `to` seconds. */
 function decidedIn(name: string, from: number, to: number): Record<string, number> {
-  const text = readFileSync(
-    new URL(`../../../../../src/features/experiments/atlas/stories/${name}.yaml`, import.meta.url),
-    'utf8',
-  );
+  const text = readFileSync(new URL(`../../../src/scenario/comparisons/${name}.yaml`, import.meta.url), 'utf8');
   const { starts } = comparisonStartOf(parseComparison(text, name), null, 1);
   return Object.fromEntries(
     starts.map(({ title, header }) => {
