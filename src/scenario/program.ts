@@ -1,6 +1,6 @@
 /** Scenarios whose servers run a user's program. Reading one starts nothing. */
 import * as z from 'zod';
-import { whyRefused } from '#cluster/setup/program.ts';
+import { whyRefused } from '#cluster/commands/program-commands.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { COMMAND_LENGTH_MAX, isProgram, type ProgramConfig } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';

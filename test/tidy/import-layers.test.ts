@@ -41,6 +41,13 @@ describe('import layers', () => {
     ['renderer/App.vue', 'src/cluster/inline/inline.ts', 'a wall'],
   ])('%s may not import %s', (from, to, rule) => expect(brokenRule(from, to)).toContain(rule));
 
+  it('a part of the cluster loads only earlier parts, but takes types from any', () => {
+    const [events, world] = ['src/cluster/events/x.ts', 'src/cluster/world/y.ts'];
+    expect(brokenRule(events, world)).toBe('in src/cluster, events comes before world');
+    expect(brokenRule(events, world, true)).toBeNull();
+    expect(brokenRule(world, events)).toBeNull();
+  });
+
   it('no import of the source breaks a rule', () => {
     expect(imports.length).toBeGreaterThan(1000);
     const broken = imports.flatMap(({ from, to, isType }) => {
@@ -84,6 +91,12 @@ describe('import layers', () => {
     expect(relative.filter(({ from, name, to }) => name.startsWith('../../../') || topOf(to) !== topOf(from))).toEqual(
       [],
     );
+  });
+
+  it('the architecture page lists the parts of the cluster in their order', () => {
+    const sections = read('docs/internals/architecture.md').split(/^## /m);
+    const section = sections.find((text) => text.startsWith('The parts of the cluster'));
+    expect(section.match(/(?<=^\| `)[\w-]+(?=`)/gm)).toEqual(RUN_TIME_ORDERS['src/cluster']);
   });
 
   it('the architecture page lists the folders in their order', () => {

@@ -11,7 +11,7 @@ import {
 import { readdir, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import type { ProcessIdentity } from '#cluster/run-file/journal.ts';
+import type { ProcessIdentity } from '#util/process-identity.ts';
 import { removeFolder } from '#util/system/busy-files.ts';
 import { ranOnThisMachine } from '#util/system/machine.ts';
 import { isRunning, ownIdentity } from '#util/system/process-identity.ts';

@@ -126,7 +126,7 @@ export type EventBody =
   | { readonly type: 'handStuck'; readonly obstacle: Obstacle }
   /** An entry of the node's `Standing` has changed; `null` removes it. */
   | { readonly type: 'standing'; readonly node: NodeId; readonly key: string; readonly value: Json }
-  /** A check (check/monitor.ts) failed in the preceding step. */
+  /** A check (checks/monitor.ts) failed in the preceding step. */
   | ({ readonly type: 'violation' } & Violation);
 
 export type EventType = EventBody['type'];

@@ -13,14 +13,7 @@ import type { RunFile, WrittenExpectations } from './run-file.ts';
 import { isOutput, packBlock, type OutputBlock } from './output.ts';
 import { textChecksum } from './text-sum.ts';
 import { JOURNAL_FORMAT } from './versions.ts';
-
-export interface ProcessIdentity {
-  readonly pid: number;
-  /** The start time, in the format of `src/util/system/process-identity.ts`; empty if unknown. */
-  readonly start: string;
-  /** The host name and machine ID, because machines can share a home folder. Empty in version 1. */
-  readonly host: string;
-}
+import type { ProcessIdentity } from '#util/process-identity.ts';
 
 export interface JournalSession {
   readonly title: string;

@@ -1,5 +1,5 @@
 /**
- * The scheduler's interface to the live checks (check/monitor.ts). The monitor receives every event and reports
+ * The scheduler's interface to the live checks (checks/monitor.ts). The monitor receives every event and reports
  * violations after each step, which become events too. It depends only on events, so a replay finds the same violations
  * at the same positions.
  */

@@ -5,7 +5,7 @@
  * run in parallel, each on one batch of inputs, and their outputs are merged in the order (time, node, position in the
  * output) before the network draws loss and latency. The events do not depend on the slices' length.
  *
- * The scheduler does no I/O. A driver (simulator/inline.ts, host/thread/router-worker.ts) requests a slice, runs its batches
+ * The scheduler does no I/O. A driver (inline/inline.ts, threads/router-server.ts) requests a slice, runs its batches
  * and returns the outputs.
  */
 import { assert } from '#util/assert.ts';

@@ -5,8 +5,6 @@ import { isObject, parsed } from '#protocols/program/json-text.ts';
 import { program } from '#protocols/program/machine.ts';
 import type { Command } from '../commands/commands.ts';
 import { createHeader, type Run, type RunHeader } from './run.ts';
-
-export { whyRefused } from '../commands/program-commands.ts';
 import { decidingProgram } from '#protocols/program/labels/machine.ts';
 
 /**

@@ -17,7 +17,7 @@ import {
   type RecordPosition,
   type JournalSession,
 } from '#cluster/run-file/journal.ts';
-import type { ProcessIdentity } from '#cluster/run-file/journal.ts';
+import type { ProcessIdentity } from '#util/process-identity.ts';
 import { removeFile } from '#util/system/busy-files.ts';
 import { ownIdentity } from '#util/system/process-identity.ts';
 import { systemFault } from '#util/system/system-errors.ts';

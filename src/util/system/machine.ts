@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { hostname, uptime } from 'node:os';
-import type { ProcessIdentity } from '#cluster/run-file/journal.ts';
+import type { ProcessIdentity } from '../process-identity.ts';
 
 const QUERY_TIMEOUT_MS = 5000;
 

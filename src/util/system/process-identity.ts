@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { uptime } from 'node:os';
-import type { ProcessIdentity } from '#cluster/run-file/journal.ts';
+import type { ProcessIdentity } from '../process-identity.ts';
 import { ownHost } from './machine.ts';
 
 /** The tolerance for comparing start times: `ps` counts whole seconds, and file times are coarse. */
