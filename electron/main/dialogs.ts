@@ -10,8 +10,8 @@ import {
 import { isUnattended } from './failures.ts';
 import type { DocumentKind } from '#session/files/document.ts';
 import type { Dialogs } from '#session/files/file-access.ts';
-import { consentText } from './own/consent-text.ts';
-import type { ProgramDialogs } from './own/user-programs.ts';
+import { consentText } from '#features/programs/desktop/consent-text.ts';
+import type { ProgramDialogs } from '#features/programs/desktop/user-programs.ts';
 import { LastFolder } from './files/last-folder.ts';
 
 let last: LastFolder | undefined;

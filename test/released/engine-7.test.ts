@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../build/setup/paths.mjs';
-import { ProgressFile } from '#electron/main/files/progress-file.ts';
+import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import { claimDataFolder } from '#session/files/data-folder.ts';
 import { openRunFile } from '../../src/scenario/run-file.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';

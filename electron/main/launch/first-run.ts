@@ -3,7 +3,7 @@ import type { SessionInfo } from '#cluster/events/frames.ts';
 import { SCENARIO_NODES_DEFAULT } from '#scenario/schema.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import type { Files } from '#session/files/files.ts';
-import { ProgramStartError, type UserPrograms } from '../own/user-programs.ts';
+import { ProgramStartError, type UserPrograms } from '#features/programs/desktop/user-programs.ts';
 import { drawSeed, defaultRunStart } from '#session/run/runs.ts';
 import type { LaunchRequest } from './second-instance.ts';
 import { TaskCancelledError } from '#session/tasks.ts';

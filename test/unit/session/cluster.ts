@@ -17,14 +17,14 @@ import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expe
 import type { Journal } from '#session/files/autosave.ts';
 import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from '#session/run/handles.ts';
 import type { Files } from '#session/files/files.ts';
-import { Consents } from '#electron/main/own/consents.ts';
-import { UserPrograms } from '#electron/main/own/user-programs.ts';
+import { Consents } from '#features/programs/desktop/consents.ts';
+import { UserPrograms } from '#features/programs/desktop/user-programs.ts';
 import type { ClusterService, ServiceOptions } from '#session/run/cluster-service.ts';
 import type { DocumentState } from '#session/files/document.ts';
 import { withNames } from '#util/names.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
 import { journalsIn } from '#electron/main/files/journal-folder.ts';
-import { ProgressFile } from '#electron/main/files/progress-file.ts';
+import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import type { AppHost } from '#entry/window/app.ts';
 import type { Dialogs } from '#session/files/file-access.ts';
 

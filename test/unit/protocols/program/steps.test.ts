@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rerunHeader } from '#electron/main/own/rerun.ts';
+import { rerunHeader } from '#features/programs/desktop/rerun.ts';
 import { readStep } from '#scenario/trace/read-step.ts';
 import { FORMS } from '#scenario/trace/grammar/forms.ts';
 import { libraryText } from '#scenario/library.ts';

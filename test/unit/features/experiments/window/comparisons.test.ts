@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { RecentRunList } from '#session/files/recent.ts';
 import { parseSource, readRunOrScenario } from '#session/run/runs.ts';
-import { SweepCache } from '#electron/main/files/sweep-cache.ts';
+import { SweepCache } from '#features/experiments/desktop/sweep-cache.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { comparisonStartOf, type ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

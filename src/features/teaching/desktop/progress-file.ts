@@ -4,19 +4,13 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
 import type { MainProblem } from '#session/contract/contract.ts';
-import {
-  legacyProgress,
-  mergeProgress,
-  NO_PROGRESS,
-  progressSchema,
-  type SavedProgress,
-} from '#features/teaching/window/progress.ts';
+import { legacyProgress, mergeProgress, NO_PROGRESS, progressSchema, type SavedProgress } from '../window/progress.ts';
 import { renameFile } from '#util/system/busy-files.ts';
 import { withFolderLock } from '#util/system/folder-lock.ts';
 import { systemCode, systemFault } from '#util/system/system-errors.ts';
 import { saveText, WriteError } from '#util/system/write-file.ts';
 import { sameJson } from '#util/json.ts';
-import { APP_ORIGIN } from '../security/asset.ts';
+import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 const NOT_SAVED = 'Your progress is not being saved';
 const RETRY_MS = 3000;

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import type { KnownProgram } from '#features/programs/window/contract.ts';
+import type { KnownProgram } from '../window/contract.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { saveText } from '#util/system/write-file.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultNetwork } from '#cluster/network/settings.ts';
-import { paceOf } from '#electron/main/own/pace.ts';
+import { paceOf } from '#features/programs/desktop/pace.ts';
 
 it('a program that is asked to propose gets the network and client of the built-in Paxos', () => {
   const pace = (choices) => paceOf({ mode: 'lock-step', instances: 1 }, choices);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adoptLoginPath } from '#electron/main/own/login-path.ts';
+import { adoptLoginPath } from '#features/programs/desktop/login-path.ts';
 
 const answers = async () => '/opt/homebrew/bin:/usr/bin';
 const fails = () => Promise.reject(new Error('no shell'));

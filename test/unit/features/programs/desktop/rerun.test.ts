@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rerunTitle } from '#electron/main/own/rerun.ts';
+import { rerunTitle } from '#features/programs/desktop/rerun.ts';
 
 test('the rerun of a finding does not claim its violation, and other titles stay', () => {
   for (const title of ['Agreement violated, seed 1', 'Agreement violated: Your program, seed 1'])

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { ProgressFile } from '#electron/main/files/progress-file.ts';
+import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
 import { legacyProgress, mergeProgress, type ProgressEntry } from '#features/teaching/window/progress.ts';
 import { refuse, replace } from '#test/support/windows.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { hashOf } from '#session/jobs/job-journal.ts';
 import { saveText } from '#util/system/write-file.ts';
 import { isPlain } from '#scenario/units.ts';
-import { SweepResults } from '#features/experiments/sweep/results.ts';
-import type { Sweep } from '#features/experiments/sweep/sweep.ts';
+import { SweepResults } from '../sweep/results.ts';
+import type { Sweep } from '../sweep/sweep.ts';
 
 const SWEEPS_MAX = 30;
 const EXTENSION = '.results';
