@@ -7,7 +7,7 @@ import NoteDialog from './NoteDialog.vue';
 import ProposeDialog from './ProposeDialog.vue';
 
 // Find, Note and Propose load eagerly: keys typed before their text field exists would be lost.
-const CompareDialog = onDemand(() => import('#renderer/features/experiments/CompareDialog.vue'));
+const CompareDialog = onDemand(() => import('../panels/branches/CompareDialog.vue'));
 const ExportDialog = onDemand(() => import('./ExportDialog.vue'));
 const GivenDialog = onDemand(() => import('./given/GivenDialog.vue'));
 const HistoryDialog = onDemand(() => import('../panels/history/HistoryDialog.vue'));

@@ -6,8 +6,8 @@ import { systemNamed, systems } from '#protocols/systems.ts';
 import UiSelect from '#renderer/components/UiSelect.vue';
 import IconButton from '#renderer/components/IconButton.vue';
 import type { DeploymentPlan } from '#renderer/dialogs/deployment/deployment.ts';
-import { defaultClusterChoice, settingsOf, type ClusterChoice } from './choice.ts';
-import ClusterSettings from './ClusterSettings.vue';
+import { defaultClusterChoice, settingsOf, type ClusterChoice } from '#renderer/dialogs/cluster-choice.ts';
+import ClusterSettings from '#renderer/dialogs/ClusterSettings.vue';
 
 defineProps<{ number: number; plan: DeploymentPlan; removable: boolean }>();
 const choice = defineModel<ClusterChoice>({ required: true });

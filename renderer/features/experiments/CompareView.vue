@@ -19,7 +19,7 @@ import { questionHeadline } from '#view/model/withheld.ts';
 import { isStarting } from '#view/model/situation.ts';
 import { stableList } from '#renderer/lib/stable.ts';
 import type { useRun } from '#renderer/stores/run.ts';
-import { useComparisonActions } from './actions.ts';
+import { useComparisonActions } from './action-overrides.ts';
 import ClusterPane from './ClusterPane.vue';
 import CompareBar from './CompareBar.vue';
 import CompareLines from './CompareLines.vue';

@@ -12,7 +12,7 @@ import CountField from '#renderer/dialogs/CountField.vue';
 import DeploymentFields from '#renderer/dialogs/deployment/DeploymentFields.vue';
 import { randomSeedText, parseSeedText } from '#renderer/dialogs/seed.ts';
 import SeedField from '#renderer/dialogs/SeedField.vue';
-import { clusterRequestOf, defaultClusterChoice } from './choice.ts';
+import { clusterRequestOf, defaultClusterChoice } from '#renderer/dialogs/cluster-choice.ts';
 import ClusterFields from './ClusterFields.vue';
 import { useComparisonForm } from './form.ts';
 import { useComparison } from './store.ts';

@@ -4,7 +4,7 @@ import { ref, shallowRef } from 'vue';
 import { COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
 import { protocols } from '#protocols/kits.ts';
 import { DEFAULT_DEPLOYMENT } from '#renderer/dialogs/deployment/deployment.ts';
-import { defaultClusterChoice, type ClusterChoice } from './choice.ts';
+import { defaultClusterChoice, type ClusterChoice } from '#renderer/dialogs/cluster-choice.ts';
 
 export const useComparisonForm = defineStore('comparison-form', () => {
   /** The default selection: protocols that serve clients, because they are the most comparable. */

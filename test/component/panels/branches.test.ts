@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import CompareDialog from '#renderer/features/experiments/CompareDialog.vue';
+import CompareDialog from '#renderer/panels/branches/CompareDialog.vue';
 import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
 import { treeRows } from '#renderer/panels/branches/tree.ts';
 import { useActions } from '#renderer/actions/actions.ts';

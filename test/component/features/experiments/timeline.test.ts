@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defineComponent, h } from 'vue';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { useKeyboard } from '#renderer/actions/keyboard.ts';
-import { useComparisonActions } from '#renderer/features/experiments/actions.ts';
+import { useComparisonActions } from '#renderer/features/experiments/action-overrides.ts';
 import CompareTime from '#renderer/features/experiments/CompareTime.vue';
 import { useComparisonNotes } from '#renderer/features/experiments/notes.ts';
 import { useComparison } from '#renderer/features/experiments/store.ts';

@@ -6,14 +6,14 @@ import { effectiveConfig, withEngineDefaults } from '#protocols/kit/config/engin
 import type { SettingGroup } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
-import UiSwitch from '#renderer/components/UiSwitch.vue';
-import type { DeploymentPlan } from '#renderer/dialogs/deployment/deployment.ts';
-import ChoiceSetting from '#renderer/panels/settings/ChoiceSetting.vue';
-import { fieldApplies } from '#renderer/panels/settings/fault-fields.ts';
-import NumberSetting from '#renderer/panels/settings/NumberSetting.vue';
-import { patchOfConfig } from '#renderer/panels/settings/protocol-settings.ts';
-import SystemFlags from '#renderer/panels/settings/SystemFlags.vue';
-import { patchedConfig, type ClusterChoice } from './choice.ts';
+import UiSwitch from '../components/UiSwitch.vue';
+import type { DeploymentPlan } from './deployment/deployment.ts';
+import ChoiceSetting from '../panels/settings/ChoiceSetting.vue';
+import { fieldApplies } from '../panels/settings/fault-fields.ts';
+import NumberSetting from '../panels/settings/NumberSetting.vue';
+import { patchOfConfig } from '../panels/settings/protocol-settings.ts';
+import SystemFlags from '../panels/settings/SystemFlags.vue';
+import { patchedConfig, type ClusterChoice } from './cluster-choice.ts';
 
 const props = defineProps<{ presets: PresetChoice; plan: DeploymentPlan; isOpen: boolean }>();
 const own = defineModel<ClusterChoice['config']>({ required: true });

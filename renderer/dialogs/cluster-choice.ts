@@ -3,7 +3,7 @@ import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { Setting } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
-import { withUnit } from '#renderer/panels/settings/fault-fields.ts';
+import { withUnit } from '../panels/settings/fault-fields.ts';
 
 type ConfigValues = { readonly [field: string]: unknown };
 
