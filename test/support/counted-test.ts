@@ -3,7 +3,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { defaultFaults, type ProgramTarget } from '#features/fuzz/program/target.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { startPrograms } from '#features/programs/processes/processes.ts';

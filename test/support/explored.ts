@@ -1,4 +1,4 @@
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import { Exploration } from '#features/search/explore/explore-job.ts';
 
 export function explored(request: ExploreRequest): Exploration {

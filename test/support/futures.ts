@@ -4,7 +4,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import type { FutureAnswer } from '#features/search/futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '#features/search/futures/can-change.ts';
 import { HEALTHY_NETWORK } from '#features/fuzz/healing.ts';
-import type { RunPrefix, Finding } from '#session/jobs/job.ts';
+import type { RunPrefix, Finding } from '#features/search/job.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

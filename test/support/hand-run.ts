@@ -3,7 +3,7 @@
  * packets and conflicting votes, which timed runs rarely stop at.
  */
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
-import type { RunPrefix } from '#session/jobs/job.ts';
+import type { RunPrefix } from '#features/search/job.ts';
 import { RunMoment } from '#features/search/futures/moment.ts';
 import { deliverablePackets } from '#features/search/explore/replay-path.ts';
 import { isClient } from '#protocols/kit/protocol.ts';

@@ -1,4 +1,4 @@
-import { runPiece } from '#entry/workers/pieces.ts';
+import { runPiece } from '#features/fuzz/processes/pieces.ts';
 import type { RunList } from '#session/jobs/run-list.ts';
 import { finish } from '#cluster/inline/replay.ts';
 

@@ -1,4 +1,4 @@
-import type { Finding, Job, JobResult } from '#session/jobs/job.ts';
+import type { Finding, Job, JobResult } from '#features/search/job.ts';
 
 export interface FinishedJob {
   readonly findings: readonly Finding[];

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Halt } from '#session/run/halt.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
 import { jobStarter } from '#electron/main/engine.ts';
-import type { JobRequest, JobUpdate } from '#session/jobs/job.ts';
+import type { JobRequest, JobUpdate } from '#features/search/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { silenceError } from '#util/system/computer-failures.ts';

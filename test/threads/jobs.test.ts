@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
 import { countIn } from '#features/fuzz/tally.ts';
-import type { Finding, FuzzRequest, JobProgress, JobResult } from '#session/jobs/job.ts';
+import type { Finding, FuzzRequest, JobProgress, JobResult } from '#features/search/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { runJob, type JobPlan } from '#session/jobs/run-job.ts';
 import { runJobInline } from '../support/jobs.ts';

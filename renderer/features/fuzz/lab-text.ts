@@ -1,7 +1,7 @@
 import { failedChecksText } from '#features/fuzz/finding-text.ts';
 import type { LabUpdate, LabRequest } from '#features/fuzz/window/contract.ts';
 import { requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
-import type { RunSize } from '#session/jobs/job.ts';
+import type { RunSize } from '#features/search/job.ts';
 import { coverageText as reachedText } from '#features/fuzz/test/coverage.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';

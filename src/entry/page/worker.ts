@@ -40,6 +40,6 @@ async function serve(port: Port, given: Assignment): Promise<void> {
     case 'comparison':
       return (await import('#features/experiments/window/serve-comparison.ts')).serveComparison(port, given.data);
     case 'job':
-      return serveJobs(port, (await import('../workers/built-in-pieces.ts')).runBuiltInPiece);
+      return serveJobs(port, (await import('../workers/features.ts')).runBuiltInPiece);
   }
 }

@@ -1,4 +1,4 @@
-import type { Finding, RunSize } from '#session/jobs/job.ts';
+import type { Finding, RunSize } from '#features/search/job.ts';
 import { ABOUT_MAX } from '#cluster/run-file/schema.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { mutantNamed } from '#protocols/kits.ts';

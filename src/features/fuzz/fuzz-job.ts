@@ -1,4 +1,4 @@
-import type { FuzzRequest, Job, JobUpdate } from '#session/jobs/job.ts';
+import type { FuzzRequest, Job, JobUpdate } from '#features/search/job.ts';
 import { shrinking } from './shrink/shrink.ts';
 import { executing } from './execute.ts';
 import { findingOf, sizeOf } from './finding.ts';

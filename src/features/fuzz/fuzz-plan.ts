@@ -1,7 +1,7 @@
 /** Splits fuzz runs among threads, and merges their findings in seed order. */
 import { ListPlan } from '#util/list-plan.ts';
-import type { Finding, FuzzRequest, JobUpdate, JobProgress, JobRequest, JobResult } from '#session/jobs/job.ts';
-import type { ExplorePlan } from '#session/jobs/whole-plan.ts';
+import type { Finding, FuzzRequest, JobUpdate, JobProgress, JobRequest, JobResult } from '#features/search/job.ts';
+import type { ExplorePlan } from '#features/search/whole-plan.ts';
 import { countIn, mergedSometimes, sumOf, FuzzTally, RUNS, VIOLATIONS } from './tally.ts';
 
 /** The number of runs in one piece of work for a thread, chosen so that a piece takes a few tenths of a second. */

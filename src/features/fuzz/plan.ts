@@ -4,8 +4,8 @@ import { canChangeJob } from '#features/search/futures/can-change.ts';
 import { decisionJob } from '#features/search/futures/decision.ts';
 import { fuzzJob } from './fuzz-job.ts';
 import { FuzzJobPlan } from './fuzz-plan.ts';
-import type { Job, JobRequest } from '#session/jobs/job.ts';
-import { SinglePiecePlan, type ExplorePlan } from '#session/jobs/whole-plan.ts';
+import type { Job, JobRequest } from '#features/search/job.ts';
+import { SinglePiecePlan, type ExplorePlan } from '#features/search/whole-plan.ts';
 import { eachWithNames } from '#util/names.ts';
 
 export function planOf(request: JobRequest): ExplorePlan {

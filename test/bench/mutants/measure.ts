@@ -1,4 +1,4 @@
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import { explorable } from '#protocols/proofs.ts';
 import { exploreJob } from '#features/search/explore/explore-job.ts';
 import { mutants } from '#protocols/kits.ts';

@@ -1,6 +1,6 @@
 /** Runs real jobs in this thread, step by step under the test's control. */
 import type { StartJob } from '#features/fuzz/window/lab.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { Refusal } from '#util/refusal.ts';
 

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
 import { parseDocument } from 'yaml';
 import manifest from '#package.json' with { type: 'json' };
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { anchorPaths } from '#features/programs/processes/shell-command.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

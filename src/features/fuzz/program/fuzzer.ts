@@ -6,7 +6,7 @@ import { programOf } from '#protocols/program/config.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { messagesToSynod } from '#protocols/program/journal.ts';
 import { Refusal } from '#util/refusal.ts';
-import type { Finding, FuzzRequest, Job, JobUpdate, RunSize } from '#session/jobs/job.ts';
+import type { Finding, FuzzRequest, Job, JobUpdate, RunSize } from '#features/search/job.ts';
 import { shrinkingProgram } from '../shrink/program.ts';
 import type { ExecutedRun } from '../execute.ts';
 import { findingOf, sizeOf, type FailingRun } from '../finding.ts';

@@ -7,7 +7,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { LIVENESS } from '../checks.ts';
 import { differenceText } from '../program/fuzzer.ts';
 import { ELECTION_PATIENCE_S } from '../program/retry.ts';
-import type { JobUpdate } from '#session/jobs/job.ts';
+import type { JobUpdate } from '#features/search/job.ts';
 import { callsIn, termsIn } from './go-lab-output.ts';
 import { RealTimeRun } from './real-time-run.ts';
 import { ALIVE, factsOf, findingAsIs } from './round.ts';

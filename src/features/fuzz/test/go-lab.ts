@@ -2,7 +2,7 @@
 import { commandOf, goLabOf, type GoLab } from '#protocols/program/go-lab/command.ts';
 import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '#protocols/program/go-lab/course.ts';
 import { NO_EXCEPTION } from '../checks.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { milestonesIn } from './go-lab-output.ts';
 import type { PartReport, StageReport, TestReport } from './report.ts';
 import { RESTARTS, testStages, type TestStage } from './stages.ts';

@@ -4,7 +4,7 @@ import type { ExecutedRun } from '../execute.ts';
 import { sampleProgramRun, timingOf, trialRun } from '../program/sample.ts';
 import { NotDeterministic, type ProgramFuzzer } from '../program/fuzzer.ts';
 import type { FuzzRun } from '../run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobUpdate } from '#session/jobs/job.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobUpdate } from '#features/search/job.ts';
 import { unservedKind } from '../judge/service.ts';
 import { until, ALIVE, factsOf, findingAsIs } from './round.ts';
 import type { RoundResult, TestClock, TestRound } from './test.ts';

@@ -2,7 +2,7 @@
 import { mix } from '#util/random.ts';
 import type { MeasuredTiming } from '../program/timing.ts';
 import { programFaults } from '../program/target.ts';
-import type { JobProgress, JobResult, JobUpdate } from '#session/jobs/job.ts';
+import type { JobProgress, JobResult, JobUpdate } from '#features/search/job.ts';
 import { RESTARTS } from './stages.ts';
 import { TestTally, type StageTally } from './tally.ts';
 import type { RoundResult, TestRequest, TestRound } from './test.ts';

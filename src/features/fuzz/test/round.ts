@@ -3,7 +3,7 @@ import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { ExecutedRun } from '../execute.ts';
 import { findingOf } from '../finding.ts';
 import { explained } from '../program/explain.ts';
-import type { JobUpdate } from '#session/jobs/job.ts';
+import type { JobUpdate } from '#features/search/job.ts';
 import { labWarningsIn, milestonesIn } from './go-lab-output.ts';
 import type { RoundResult } from './test.ts';
 

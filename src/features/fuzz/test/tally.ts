@@ -3,7 +3,7 @@ import { programSort, uncheckedReports, type ProgramSort } from '#protocols/prog
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
 import { hasClients, programFaults, requestNoun, usualFaults, type ProgramFault } from '../program/target.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { CoverageTally } from './coverage.ts';
 import { LabTally } from './go-lab.ts';
 import { HEALING, HEALTHY, PARTITIONS, RESTARTS, testStages, wallClockFaults, type TestStage } from './stages.ts';

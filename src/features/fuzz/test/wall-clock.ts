@@ -13,7 +13,7 @@ import type { ExecutedRun } from '../execute.ts';
 import { PROGRAM_NODES_DEFAULT } from '../program/sample.ts';
 import { clientViewOf } from '../program/explain.ts';
 import { strikes } from '../program/faults.ts';
-import type { JobUpdate } from '#session/jobs/job.ts';
+import type { JobUpdate } from '#features/search/job.ts';
 import { lateAgreement, lateLastEntry } from '../judge/agreement.ts';
 import type { Recovery } from '../judge/doubts.ts';
 import { laggardOf, reportedRecovery } from '../judge/recovery.ts';

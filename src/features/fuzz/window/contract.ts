@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { seedSchema } from '#cluster/setup/run.ts';
 import { programFaults } from '../program/target.ts';
-import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '#session/jobs/job.ts';
-import { EXPLORE_NODES_MAX } from '#session/jobs/job.ts';
+import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '#features/search/job.ts';
+import { EXPLORE_NODES_MAX } from '#features/search/job.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { protocols } from '#protocols/kits.ts';
 import { TEST_SECONDS } from '../test/stages.ts';

@@ -1,6 +1,6 @@
 import type { LabFinding, LabKind, LabUpdate, LabRequest, LabState } from './contract.ts';
 import { findingText } from '../finding-text.ts';
-import type { Finding, JobUpdate, JobProgress, JobResult } from '#session/jobs/job.ts';
+import type { Finding, JobUpdate, JobProgress, JobResult } from '#features/search/job.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { withNames } from '#util/names.ts';
 import { namedText } from '#protocols/kit/named-text.ts';

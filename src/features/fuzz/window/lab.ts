@@ -14,7 +14,7 @@ import {
   type JobUpdate,
   type JobRequest,
   type JobResult,
-} from '#session/jobs/job.ts';
+} from '#features/search/job.ts';
 import { explorable, explorableHere, fuzzProfileOf } from '#protocols/proofs.ts';
 import { assertSearchable } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { mutantNamed, protocolNamed } from '#protocols/kits.ts';

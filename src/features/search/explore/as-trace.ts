@@ -9,7 +9,7 @@ import { TRACE_STEPS_MAX, type RunOccurrence, type TraceStep, type WaitingMessag
 import { kitNamed } from '#protocols/kits.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { TRACE_SEED_DEFAULT } from '#scenario/trace.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '../job.ts';
 import { FIRST_LOG_MARK, startFrom } from './replay-path.ts';
 
 export interface RetoldFinding {

@@ -1,4 +1,4 @@
-import type { ExploreRequest, Finding, Job, JobProgress, JobResult } from '#session/jobs/job.ts';
+import type { ExploreRequest, Finding, Job, JobProgress, JobResult } from '../job.ts';
 import type { SearchStart, SearchSetup } from './search-setup.ts';
 import { ConnectedSearch } from './connected-search.ts';
 import { describeSteps } from './describe.ts';

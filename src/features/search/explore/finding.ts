@@ -3,7 +3,7 @@ import { mutantNamed } from '#protocols/kits.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
-import type { Finding, RunSize } from '#session/jobs/job.ts';
+import type { Finding, RunSize } from '../job.ts';
 import type { PropertyViolation } from '#protocols/kit/proofs/model.ts';
 import { FIRST_LOG_MARK, type PathReplay } from './replay-path.ts';
 import type { SearchStep } from './search.ts';

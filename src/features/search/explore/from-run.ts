@@ -7,7 +7,7 @@ import { protocolOf } from '#protocols/kits.ts';
 import { searchOf } from '#protocols/proofs.ts';
 import type { Searchable } from '#protocols/kit/proofs/proofs.ts';
 import { nameOf, ProtocolError, type AnyProtocol } from '#protocols/kit/protocol.ts';
-import type { RunPrefix, ExploreRequest } from '#session/jobs/job.ts';
+import type { RunPrefix, ExploreRequest } from '../job.ts';
 import type { ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import { deliverablePackets, FIRST_LOG_MARK, hasConnections, settleConnections, continueFrom } from './replay-path.ts';
 import type { SearchSetup } from './search-setup.ts';

@@ -14,7 +14,7 @@ import { protocolOf } from '#protocols/kits.ts';
 import { outlookOf } from '#protocols/proofs.ts';
 import { textOf } from '#protocols/log-service/command.ts';
 import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
-import { EXPLORE_NODES_MAX } from '#session/jobs/job.ts';
+import { EXPLORE_NODES_MAX } from '../job.ts';
 import type { Locals } from './locals.ts';
 import { SlotVoteReader } from './outlook-votes.ts';
 import { deliverablePackets, FIRST_LOG_MARK } from './replay-path.ts';

@@ -15,7 +15,7 @@ import { Refusal } from '#util/refusal.ts';
 import { encodeMessage } from './steps.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { goTo, replayTo } from '#cluster/inline/replay.ts';
-import type { RunPrefix } from '#session/jobs/job.ts';
+import type { RunPrefix } from '../job.ts';
 import type { SearchLabel, Labelled } from './labels.ts';
 import type { SearchRequest, SearchModel, ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import type { SearchStep } from './search.ts';

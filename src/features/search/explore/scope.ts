@@ -3,7 +3,7 @@ import { completeNetwork } from '#cluster/network/settings.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { mutantNamed, protocolOf } from '#protocols/kits.ts';
 import { searchOf } from '#protocols/proofs.ts';
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '../job.ts';
 import { setupAfterRun } from './from-run.ts';
 import type { SearchSetup } from './search-setup.ts';
 import { VALUES } from './values.ts';

@@ -9,7 +9,7 @@
  */
 import { Visited } from '../spec/visited.ts';
 import { Refusal } from '#util/refusal.ts';
-import { EXPLORE_NODES_MAX } from '#session/jobs/job.ts';
+import { EXPLORE_NODES_MAX } from '../job.ts';
 import type { PropertyViolation, SearchModel } from '#protocols/kit/proofs/model.ts';
 import { Locals } from './locals.ts';
 import type { CrashPlace } from './steps.ts';

@@ -12,7 +12,7 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolOf } from '#protocols/kits.ts';
 import { Refusal } from '#util/refusal.ts';
 import { futureFinding } from './future-finding.ts';
-import type { AdversaryRequest, Job } from '#session/jobs/job.ts';
+import type { AdversaryRequest, Job } from '../job.ts';
 import { futureFrom, shortestPath, quickPath, stateBudget, type OutcomePath } from './outlook.ts';
 import { eventsOf, type OutlookOptions } from '../explore/outlook.ts';
 import { deliverablePackets, settleConnections, takeOverNetwork } from '../explore/replay-path.ts';

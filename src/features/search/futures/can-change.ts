@@ -15,7 +15,7 @@ import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
 import { Witnesses, whyUnplayed } from './exact/witnesses.ts';
 import { futureFinding, stepsOf } from './future-finding.ts';
-import type { Finding, Job, JobUpdate, JobResult, OutlookRequest, RunPrefix } from '#session/jobs/job.ts';
+import type { Finding, Job, JobUpdate, JobResult, OutlookRequest, RunPrefix } from '../job.ts';
 import { RunMoment } from './moment.ts';
 import { searchOutcomes } from './outlook.ts';
 import { keepingTcp, leavesTcp } from './over-tcp.ts';

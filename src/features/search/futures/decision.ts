@@ -12,7 +12,7 @@ import { witnessOf } from './can-change.ts';
 import { exactOutcomes } from './exact/analysis.ts';
 import { Witnesses } from './exact/witnesses.ts';
 import { futureFinding } from './future-finding.ts';
-import type { DecisionRequest, Job, JobUpdate, JobResult } from '#session/jobs/job.ts';
+import type { DecisionRequest, Job, JobUpdate, JobResult } from '../job.ts';
 import { RunMoment, type Decided } from './moment.ts';
 import { futureFrom, replayOutcomePath, shortestPath, stateBudget, type StateBudget } from './outlook.ts';
 import { keepingTcp } from './over-tcp.ts';

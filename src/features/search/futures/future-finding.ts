@@ -1,7 +1,7 @@
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import type { Run } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '../job.ts';
 
 /**
  * How a simulated continuation ends: a value is decided, any next request can be decided, or the outcome is still open.

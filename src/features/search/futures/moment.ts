@@ -6,7 +6,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { faceOf } from '#protocols/kits.ts';
-import type { RunPrefix, Finding } from '#session/jobs/job.ts';
+import type { RunPrefix, Finding } from '../job.ts';
 import { FIRST_LOG_MARK, startFrom } from '../explore/replay-path.ts';
 
 export interface Decided {

@@ -1,7 +1,7 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { futureFinding } from './future-finding.ts';
-import type { RunPrefix, Finding, Job, JobUpdate, JobResult, OutlookRequest } from '#session/jobs/job.ts';
+import type { RunPrefix, Finding, Job, JobUpdate, JobResult, OutlookRequest } from '../job.ts';
 import { ConnectedLocals } from '../explore/connected-locals.ts';
 import type { Labelled } from '../explore/labels.ts';
 import { Locals } from '../explore/locals.ts';

@@ -6,7 +6,7 @@ import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureQuestio
 import type { FutureAnswer } from '../futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '../futures/can-change.ts';
 import { stepsOf } from '../futures/future-finding.ts';
-import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '#session/jobs/job.ts';
+import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '../job.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { disasterOf, explorableHere } from '#protocols/proofs.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';

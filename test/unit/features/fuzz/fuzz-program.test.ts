@@ -4,7 +4,7 @@ import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { extraFaults, usualFaults, type ProgramFault } from '#features/fuzz/program/target.ts';
 import { ANSWERED, countIn, LIVE } from '#features/fuzz/tally.ts';
-import type { Finding, FuzzRequest } from '#session/jobs/job.ts';
+import type { Finding, FuzzRequest } from '#features/search/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';

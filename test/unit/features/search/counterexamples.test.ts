@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest, JobUpdate } from '#session/jobs/job.ts';
+import type { ExploreRequest, JobUpdate } from '#features/search/job.ts';
 import { Exploration, exploreJob } from '#features/search/explore/explore-job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';

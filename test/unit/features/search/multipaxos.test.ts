@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import { Exploration } from '#features/search/explore/explore-job.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { explored as searched } from '#test/support/explored.ts';

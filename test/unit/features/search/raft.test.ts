@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createHeader } from '#cluster/setup/run.ts';
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import type { Exploration } from '#features/search/explore/explore-job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';

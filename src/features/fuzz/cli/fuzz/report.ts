@@ -15,7 +15,7 @@ import {
 import { hasClients, requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
 import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
 import { failedChecksText, findingText } from '#features/fuzz/finding-text.ts';
-import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#session/jobs/job.ts';
+import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#features/search/job.ts';
 import { plural } from '#util/plural.ts';
 import { invocation } from '#session/terminal/invocation.ts';
 import type { SavedFinding } from '../finding-files.ts';

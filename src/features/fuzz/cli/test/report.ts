@@ -1,4 +1,4 @@
-import type { JobProgress } from '#session/jobs/job.ts';
+import type { JobProgress } from '#features/search/job.ts';
 import { coverageText } from '#features/fuzz/test/coverage.ts';
 import type { StageReport, TestReport } from '#features/fuzz/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';

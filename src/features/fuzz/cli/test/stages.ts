@@ -1,5 +1,5 @@
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
-import type { JobProgress } from '#session/jobs/job.ts';
+import type { JobProgress } from '#features/search/job.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { wallClockFaults } from '#features/fuzz/test/stages.ts';
 import type { TestReport, TestVerdict } from '#features/fuzz/test/report.ts';

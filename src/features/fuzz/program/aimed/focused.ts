@@ -1,8 +1,8 @@
 /** The runs of the `full` plan that set up one hard situation. They come at fixed turns, so a short test has some. */
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import type { FuzzRequest } from '#session/jobs/job.ts';
 import { rulesOf } from '#protocols/program/rules.ts';
+import type { FuzzRequest } from '#features/search/job.ts';
 import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { hasClients } from '../target.ts';

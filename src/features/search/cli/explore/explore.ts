@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
-import type { ExploreRequest, Finding } from '#session/jobs/job.ts';
+import type { ExploreRequest, Finding } from '#features/search/job.ts';
 import { asTrace } from '#features/search/explore/as-trace.ts';
 import { Exploration } from '#features/search/explore/explore-job.ts';
 import { Refusal } from '#util/refusal.ts';

@@ -1,4 +1,4 @@
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import { VALUES } from '#features/search/explore/values.ts';
 import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
 import { matchProtocol, protocolNamed } from '#protocols/kits.ts';

@@ -11,7 +11,7 @@ import { UsageError } from '#session/terminal/options/values.ts';
 import type { WhyOptions } from './options.ts';
 import { FIRST_LOG_MARK, startFrom } from '#features/search/explore/replay-path.ts';
 import { afterEvent, placeText, stepAt } from '#cluster/world/place.ts';
-import type { RunPrefix } from '#session/jobs/job.ts';
+import type { RunPrefix } from '#features/search/job.ts';
 
 /** Returns the text to print. @param place the end of `prefix`. @throws UsageError if the protocol holds no elections. */
 export function electionsReport(

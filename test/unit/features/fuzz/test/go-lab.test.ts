@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { usualFaults } from '#features/fuzz/program/target.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { labParts } from '#features/fuzz/test/go-lab.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { withSnapshots } from '#protocols/program/go-lab/command.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { usualFaults } from '#features/fuzz/program/target.ts';
-import type { Finding, JobUpdate } from '#session/jobs/job.ts';
+import type { Finding, JobUpdate } from '#features/search/job.ts';
 import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { WallClockTester } from '#features/fuzz/test/wall-clock.ts';

@@ -4,7 +4,7 @@ import type { ExecutedRun } from '#features/fuzz/execute.ts';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { timingOf, trialRun } from '#features/fuzz/program/sample.ts';
 import { usualFaults } from '#features/fuzz/program/target.ts';
-import type { Finding } from '#session/jobs/job.ts';
+import type { Finding } from '#features/search/job.ts';
 import { electionRound } from '#features/fuzz/test/election.ts';
 import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
 import { RealTimeRun } from '#features/fuzz/test/real-time-run.ts';

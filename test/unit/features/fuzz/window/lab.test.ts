@@ -11,7 +11,7 @@ import { mainMessages } from '#session/contract/contract.ts';
 import { labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
-import type { Finding, JobProgress, JobRequest, JobResult } from '#session/jobs/job.ts';
+import type { Finding, JobProgress, JobRequest, JobResult } from '#features/search/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { appInfo, testService } from '#test/unit/session/cluster.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ExploreRequest } from '#session/jobs/job.ts';
+import type { ExploreRequest } from '#features/search/job.ts';
 import { Locals } from '#features/search/explore/locals.ts';
 import { scopeOf } from '#features/search/explore/scope.ts';
 import { DatagramSearch } from '#features/search/explore/search.ts';

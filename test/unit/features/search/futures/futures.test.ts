@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunPrefix } from '#session/jobs/job.ts';
+import type { RunPrefix } from '#features/search/job.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunPrefix, Finding } from '#session/jobs/job.ts';
+import type { RunPrefix, Finding } from '#features/search/job.ts';
 import { searchOutcomes } from '#features/search/futures/outlook.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { FIRST_LOG_MARK, startFrom } from '#features/search/explore/replay-path.ts';

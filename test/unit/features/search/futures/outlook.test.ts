@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
-import type { RunPrefix, Finding } from '#session/jobs/job.ts';
+import type { RunPrefix, Finding } from '#features/search/job.ts';
 import { searchOutcomes } from '#features/search/futures/outlook.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { Locals } from '#features/search/explore/locals.ts';

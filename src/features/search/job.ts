@@ -1,6 +1,6 @@
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
-import type { FutureAnswer } from '#features/search/futures/answer.ts';
+import type { FutureAnswer } from './futures/answer.ts';
 import type { ProgramTarget } from '#features/fuzz/program/target.ts';
 import type { TestReport } from '#features/fuzz/test/report.ts';
 

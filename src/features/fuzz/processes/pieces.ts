@@ -1,14 +1,14 @@
-import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
-import type { FuzzRequest } from '#session/jobs/job.ts';
+import { ProgramFuzzer } from '../program/fuzzer.ts';
+import type { FuzzRequest } from '#features/search/job.ts';
 import { jobPrograms } from '#features/programs/processes/job-programs.ts';
 import type { JobPrograms } from '#protocols/kit/programs.ts';
-import { electionRound } from '#features/fuzz/test/election.ts';
-import { ELECTION } from '#features/fuzz/test/go-lab.ts';
-import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
-import type { TestRound } from '#features/fuzz/test/test.ts';
-import { WallClockTester } from '#features/fuzz/test/wall-clock.ts';
+import { electionRound } from '../test/election.ts';
+import { ELECTION } from '../test/go-lab.ts';
+import { lockStepRound } from '../test/lock-step.ts';
+import type { TestRound } from '../test/test.ts';
+import { WallClockTester } from '../test/wall-clock.ts';
 import { realClock } from '#session/jobs/real-clock.ts';
-import { runBuiltInPiece, type BuiltInPiece } from './built-in-pieces.ts';
+import { runBuiltInPiece, type BuiltInPiece } from '#entry/workers/features.ts';
 
 /** A thread serves one job and so one program, but the stages of a test may add to its command. */
 let current: { command: string; programs: JobPrograms; fuzzer: ProgramFuzzer; wallClock: WallClockTester } | undefined;
