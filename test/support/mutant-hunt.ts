@@ -1,7 +1,7 @@
 import { executing, type ExecutedRun } from '#features/fuzz/execute.ts';
 import type { FailingRun } from '#features/fuzz/finding.ts';
 import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#features/search/job.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#features/fuzz/job.ts';
 import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
 
 /** Each mutant is fuzzed from this many start seeds, spaced so that no two hunts share a run. */

@@ -2,7 +2,7 @@ import { foundersOf } from '#cluster/setup/deployment.ts';
 import { withHeader } from '#features/fuzz/full/extension.ts';
 import { withSlowSyncs } from '#features/fuzz/full/slow-syncs.ts';
 import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';
-import type { FuzzPlanName } from '#features/search/job.ts';
+import type { FuzzPlanName } from '#features/fuzz/job.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import { createRandom } from '#util/random.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
 import { countIn } from '#features/fuzz/tally.ts';
-import type { Finding, FuzzRequest, JobProgress, JobResult } from '#features/search/job.ts';
+import type { Finding, JobProgress, JobResult } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { runJob, type JobPlan } from '#session/jobs/run-job.ts';
 import { runJobInline } from '../support/jobs.ts';

@@ -14,7 +14,7 @@ export const RUN_TIME_ORDERS: Record<string, readonly string[]> = {
 
 /** Outside the features, only these files name one: a list for each entry point. */
 export const FEATURE_LISTS = [
-  'src/entry/{cli,library,page,window}/features.ts',
+  'src/entry/{cli,library,page,window,workers}/features.ts',
   'src/entry/window/contract.ts',
   'src/entry/workers/*-worker.ts',
   'electron/main/features.ts',
@@ -26,8 +26,8 @@ export const IMPURE = [
   'src/util/system',
   'src/cluster/{threads,replayer}',
   'src/session/{files,jobs,run,terminal,start-up.ts,tasks.ts}',
-  'src/features/*/{cli,window,desktop}',
-  'src/features/programs/{processes,go-lab}',
+  'src/features/*/{cli,window,desktop,processes}',
+  'src/features/programs/go-lab',
   'src/entry',
 ];
 

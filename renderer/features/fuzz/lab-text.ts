@@ -1,5 +1,5 @@
-import { failedChecksText } from '#features/fuzz/finding-text.ts';
 import type { LabUpdate, LabRequest } from '#features/fuzz/window/contract.ts';
+import { failedChecksText } from '#features/search/finding-text.ts';
 import { requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
 import type { RunSize } from '#features/search/job.ts';
 import { coverageText as reachedText } from '#features/fuzz/test/coverage.ts';

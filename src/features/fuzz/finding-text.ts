@@ -1,8 +1,6 @@
-/** Tells what a job has found in plain words, for the lab and the terminal alike. */
-import { breachHeadline, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
-import { protocolNamed } from '#protocols/kits.ts';
 import { JOIN_TIME, LIVENESS, MESSAGE_COST, NO_EXCEPTION, RECOVERY, RESPONSE_TIME } from './checks.ts';
+import { violationText, type FindingText } from '#features/search/finding-text.ts';
 
 /** These checks judge a whole run, so no protocol has words for them. Their texts say what was expected. */
 const headlines: { readonly [check: string]: string } = {
@@ -15,32 +13,6 @@ const headlines: { readonly [check: string]: string } = {
   [RECOVERY]: 'A server does not recover',
 };
 
-export interface FindingText {
-  /** What broke, in a short sentence without a full stop. */
-  readonly headline: string;
-  /** What a node did, as a sentence. */
-  readonly deed: string;
-  /** The sentence about the rule that forbids it; empty if there are no words for the check. */
-  readonly rule: string;
-  /** The further lines of a program's finding, which say what led to it. */
-  readonly details: readonly string[];
-}
-
-export function findingText(
-  protocol: string,
-  { check, slot, text }: Pick<Violation, 'check' | 'slot' | 'text'>,
-): FindingText {
-  const [first = '', ...details] = text.split('\n');
-  const machine = protocolNamed(protocol);
-  const { deed, rule } = tellViolations(machine, [{ check, text: first.replace(/\.$/, '') }]);
-  const headline = headlines[check] ?? breachHeadline(machine, { check, slot, text });
-  const sentence = rule === null ? '' : ruleSentence(rule);
-  // A program's explanation may state the rule itself.
-  return { headline, deed, rule: sentence, details: details[0] === sentence ? details.slice(1) : details };
-}
-
-/** The one sentence that names the checks, as `--only` and `expect` take them. */
-export function failedChecksText(checks: readonly string[]): string {
-  const names = [...new Set(checks)];
-  return `The ${names.length === 1 ? 'check' : 'checks'} that failed: ${names.join(', ')}.`;
+export function findingText(protocol: string, violation: Pick<Violation, 'check' | 'slot' | 'text'>): FindingText {
+  return violationText(protocol, violation, headlines[violation.check]);
 }

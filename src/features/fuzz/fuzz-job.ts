@@ -1,4 +1,5 @@
-import type { FuzzRequest, Job, JobUpdate } from '#features/search/job.ts';
+import type { Job, JobUpdate } from '#features/search/job.ts';
+import type { FuzzRequest } from './job.ts';
 import { shrinking } from './shrink/shrink.ts';
 import { executing } from './execute.ts';
 import { findingOf, sizeOf } from './finding.ts';

@@ -1,6 +1,7 @@
 /** Splits fuzz runs among threads, and merges their findings in seed order. */
 import { ListPlan } from '#util/list-plan.ts';
-import type { Finding, FuzzRequest, JobUpdate, JobProgress, JobRequest, JobResult } from '#features/search/job.ts';
+import type { Finding, JobUpdate, JobProgress, JobResult } from '#features/search/job.ts';
+import type { FuzzRequest, JobRequest } from './job.ts';
 import type { ExplorePlan } from '#features/search/whole-plan.ts';
 import { countIn, mergedSometimes, sumOf, FuzzTally, RUNS, VIOLATIONS } from './tally.ts';
 
@@ -21,7 +22,7 @@ interface QueuedFinding {
   begun: boolean;
 }
 
-export class FuzzJobPlan implements ExplorePlan {
+export class FuzzJobPlan implements ExplorePlan<JobRequest> {
   private readonly request: FuzzRequest;
   private readonly pieces: ListPlan<FuzzRequest, PendingPiece>;
   private readonly pendingPieces = new Map<JobRequest, PendingPiece>();

@@ -5,7 +5,7 @@
 import type { AnyFuzzProfile } from '#protocols/kit/proofs/fuzz.ts';
 import { createRandom } from '#util/random.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
-import type { FuzzPlanName } from '#features/search/job.ts';
+import type { FuzzPlanName } from './job.ts';
 import { sampleBasicRun } from './basic.ts';
 import { sampleDeepRun } from './deep/sample.ts';
 import { sampleFullRun } from './full/sample.ts';

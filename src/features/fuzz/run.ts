@@ -1,7 +1,7 @@
 import type { Deployment } from '#cluster/setup/deployment.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from './job.ts';
 import type { Driver, Pace } from './deep/driver.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { Turn } from './program/phases/turns.ts';

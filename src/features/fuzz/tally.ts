@@ -1,5 +1,6 @@
 import { checksOfSort, programSort, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
-import type { FuzzRequest, JobProgress, JobResult } from '#features/search/job.ts';
+import type { JobProgress, JobResult } from '#features/search/job.ts';
+import type { FuzzRequest } from './job.ts';
 import type { ExecutedRun } from './execute.ts';
 import { coverageName, hasClients, successes, TRAFFIC_READ, type ProgramTarget } from './program/target.ts';
 

@@ -1,38 +1,8 @@
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import type { FutureAnswer } from './futures/answer.ts';
-import type { ProgramTarget } from '#features/fuzz/program/target.ts';
-import type { TestReport } from '#features/fuzz/test/report.ts';
 
 export const EXPLORE_NODES_MAX = 8;
-
-/** How the fuzzer draws its runs (docs/reference/fuzzer.md). */
-export const fuzzPlans = ['full', 'deep', 'basic'] as const;
-export type FuzzPlanName = (typeof fuzzPlans)[number];
-/** The plan of `synod fuzz` and of the Lab. */
-export const FUZZ_PLAN_DEFAULT = 'full' satisfies FuzzPlanName;
-
-export interface FuzzRequest {
-  readonly type: 'fuzz';
-  readonly protocol: string;
-  readonly mutant: string | null;
-  /** @default basic */
-  readonly plan?: FuzzPlanName;
-  /** The engine whose rules the runs follow. @default the current one */
-  readonly engine?: number;
-  /** The number of runs; their seeds count up from `seed`. */
-  readonly runs: number;
-  readonly seed: number;
-  /** The initial number of servers. @default drawn from each run's seed */
-  readonly nodes?: number;
-  readonly shrink: boolean;
-  /** Reports only these checks, and continues past other violations. @default all */
-  readonly only?: readonly string[];
-  /** A user's lock-step program, in place of a built-in protocol. The job ends at its first finding. */
-  readonly program?: ProgramTarget;
-  /** Where the program's processes run; see `startPrograms`. */
-  readonly launch?: { readonly cwd: string; readonly folder: string; readonly worker: string };
-}
 
 export interface ExploreRequest {
   readonly type: 'explore';
@@ -96,7 +66,7 @@ export interface AdversaryRequest {
   readonly steps: number;
 }
 
-export type JobRequest = FuzzRequest | ExploreRequest | OutlookRequest | DecisionRequest | AdversaryRequest;
+export type SearchRequest = ExploreRequest | OutlookRequest | DecisionRequest | AdversaryRequest;
 
 export interface Finding {
   readonly violation: Violation;
@@ -125,8 +95,6 @@ export interface JobProgress {
   /** Fraction done, 0 to 1; null if unknown. */
   readonly done: number | null;
   readonly counts: readonly { readonly name: string; readonly value: number }[];
-  /** Only for the test of a program. */
-  readonly test?: TestReport;
 }
 
 export interface JobResult {

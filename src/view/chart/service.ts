@@ -2,7 +2,7 @@ import type { EChartsOption, LineSeriesOption } from 'echarts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
 import { fitted, textWidth } from '../picture/shapes.ts';
 import { latencyText, tickText } from '#util/format.ts';
-import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from '#features/experiments/sweep/chart/option.ts';
+import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from './style.ts';
 
 export interface NamedSeries {
   readonly title: string;

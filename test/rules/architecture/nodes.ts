@@ -6,7 +6,7 @@ export const nodes: RuleTable = {
     {
       rule: 'a folder imports only from those above it',
       edit: ['export function assert', "import '#cluster/setup/run.ts'; export function assert"],
-      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+      test: ['tidy/import-layers.test.ts', 'no import of the source breaks a rule'],
     },
   ],
   'src/protocols/twophase/machine.ts': [

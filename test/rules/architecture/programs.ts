@@ -76,7 +76,7 @@ export const programs: RuleTable = {
     {
       rule: 'the library imports nothing from the command line',
       edit: ['export async function testProgram', "import '#entry/cli/main.ts'; export async function testProgram"],
-      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+      test: ['tidy/import-layers.test.ts', 'no import of the source breaks a rule'],
     },
   ],
   'src/features/programs/processes/probe.ts': [

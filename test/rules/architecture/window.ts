@@ -46,7 +46,7 @@ export const window: RuleTable = {
     {
       rule: 'the window imports nothing that needs Node',
       edit: ['const GRACE_MS', "import '#cluster/threads/frames.ts'; const GRACE_MS"],
-      test: ['tidy/import-layers.test.ts', 'every source file imports only from its allowed layers'],
+      test: ['tidy/import-layers.test.ts', 'no import of the source breaks a rule'],
     },
     {
       rule: 'text updates share one clock',

@@ -1,5 +1,6 @@
+/** The pieces of jobs that run a user's program. */
 import { ProgramFuzzer } from '../program/fuzzer.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../job.ts';
 import { jobPrograms } from '#features/programs/processes/job-programs.ts';
 import type { JobPrograms } from '#protocols/kit/programs.ts';
 import { electionRound } from '../test/election.ts';
@@ -8,7 +9,6 @@ import { lockStepRound } from '../test/lock-step.ts';
 import type { TestRound } from '../test/test.ts';
 import { WallClockTester } from '../test/wall-clock.ts';
 import { realClock } from '#session/jobs/real-clock.ts';
-import { runBuiltInPiece, type BuiltInPiece } from '#entry/workers/features.ts';
 
 /** A thread serves one job and so one program, but the stages of a test may add to its command. */
 let current: { command: string; programs: JobPrograms; fuzzer: ProgramFuzzer; wallClock: WallClockTester } | undefined;
@@ -24,17 +24,21 @@ function testersOf({ launch, program }: Pick<FuzzRequest, 'launch' | 'program'>)
   return (current = { command, programs, fuzzer: new ProgramFuzzer(programs), wallClock });
 }
 
-export function* runPiece(piece: BuiltInPiece | TestRound): Generator<{ readonly type: string }, unknown> {
-  if (piece.type === 'fuzz' && piece.program !== undefined) return yield* testersOf(piece).fuzzer.job(piece);
-  switch (piece.type) {
-    case 'test-round': {
-      const { programs, fuzzer, wallClock } = testersOf(piece.request);
-      if (piece.stage === ELECTION) return yield* electionRound(programs.reused, realClock, piece);
-      return yield* piece.request.mode === 'wall-clock'
-        ? wallClock.round(piece)
-        : lockStepRound(fuzzer, realClock, piece);
-    }
-    default:
-      return yield* runBuiltInPiece(piece);
-  }
+type Work = Generator<{ readonly type: string }, unknown>;
+
+/** @param runOther runs the pieces that need no process */
+export function withProgramPieces<Other extends { readonly type: string }>(runOther: (piece: Other) => Work) {
+  return function* (piece: Other | TestRound): Work {
+    if (isTestRound(piece)) return yield* testRound(piece);
+    return yield* isFuzz(piece) && piece.program !== undefined ? testersOf(piece).fuzzer.job(piece) : runOther(piece);
+  };
+}
+
+const isTestRound = (piece: { readonly type: string }): piece is TestRound => piece.type === 'test-round';
+const isFuzz = (piece: { readonly type: string }): piece is FuzzRequest => piece.type === 'fuzz';
+
+function testRound(piece: TestRound): Work {
+  const { programs, fuzzer, wallClock } = testersOf(piece.request);
+  if (piece.stage === ELECTION) return electionRound(programs.reused, realClock, piece);
+  return piece.request.mode === 'wall-clock' ? wallClock.round(piece) : lockStepRound(fuzzer, realClock, piece);
 }

@@ -4,7 +4,7 @@ import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { messagesToSynod } from '#protocols/program/journal.ts';
 import { createRandom, nextFloat, nextInteger, nextItem } from '#util/random.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../job.ts';
 import { proposedValue } from '../judge/decisions.ts';
 import { withScript } from '../shrink/commands.ts';
 import { LIVENESS, NO_EXCEPTION } from '../checks.ts';

@@ -2,10 +2,11 @@
 import { mix } from '#util/random.ts';
 import type { MeasuredTiming } from '../program/timing.ts';
 import { programFaults } from '../program/target.ts';
-import type { JobProgress, JobResult, JobUpdate } from '#features/search/job.ts';
+import type { JobResult, JobUpdate } from '#features/search/job.ts';
 import { RESTARTS } from './stages.ts';
 import { TestTally, type StageTally } from './tally.ts';
 import type { RoundResult, TestRequest, TestRound } from './test.ts';
+import type { LabProgress } from '../job.ts';
 
 /** The share of the time in which rounds start. The rest lets the last round heal. */
 const STARTING_SHARE = { 'lock-step': 0.95, 'wall-clock': 0.8 };
@@ -105,7 +106,7 @@ export class TestPlan {
     return this.failing !== null && !this.running.has(this.failing);
   }
 
-  result(): JobResult {
+  result(): JobResult & { readonly progress: LabProgress } {
     const test = this.tally.report(null, this.running.size > 0);
     return { progress: { done: 1, counts: [], test }, complete: test.verdict !== 'incomplete', sometimes: [] };
   }
@@ -130,7 +131,7 @@ export class TestPlan {
 
   private update(): JobUpdate {
     const done = Math.max(0, Math.min(1, (this.now() - this.begun) / (this.request.seconds * 1000)));
-    const progress: JobProgress = {
+    const progress: LabProgress = {
       done,
       counts: [],
       test: this.tally.report(this.stages[this.index] ?? this.stages.at(-1)!),

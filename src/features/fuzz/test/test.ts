@@ -5,7 +5,7 @@ import type { ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import type { MeasuredTiming } from '../program/timing.ts';
 import type { ProgramFault, ProgramTarget } from '../program/target.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../job.ts';
 import type { Recovery } from '../judge/doubts.ts';
 
 export interface TestRequest extends Pick<FuzzRequest, 'protocol' | 'mutant' | 'seed' | 'nodes' | 'launch'> {

@@ -1,7 +1,8 @@
 import * as z from 'zod';
 import { seedSchema } from '#cluster/setup/run.ts';
 import { programFaults } from '../program/target.ts';
-import type { ExploreRequest, FuzzRequest, JobProgress, JobResult, RunSize } from '#features/search/job.ts';
+import type { ExploreRequest, JobResult, RunSize } from '#features/search/job.ts';
+import type { FuzzRequest, LabProgress } from '../job.ts';
 import { EXPLORE_NODES_MAX } from '#features/search/job.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { protocols } from '#protocols/kits.ts';
@@ -95,7 +96,7 @@ export interface LabUpdate {
   readonly why: string;
   /** Wall-clock ms. */
   readonly elapsed: number;
-  readonly progress: JobProgress;
+  readonly progress: LabProgress;
   /** The per-second rate of the job's first progress counter; `null` if not known yet. */
   readonly rate: number | null;
   /** The job did all the requested work. */

@@ -1,5 +1,5 @@
 import { defaultFaults, extraFaults, type ProgramTarget } from '../program/target.ts';
-import type { FuzzPlanName } from '#features/search/job.ts';
+import type { FuzzPlanName } from '../job.ts';
 import { shellWord } from '#util/shell-word.ts';
 
 interface FuzzCommandOptions {

@@ -7,14 +7,8 @@ import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
 import { programFaults, type ProgramFault } from '../program/target.ts';
-import {
-  FUZZ_PLAN_DEFAULT,
-  type Finding,
-  type FuzzRequest,
-  type JobUpdate,
-  type JobRequest,
-  type JobResult,
-} from '#features/search/job.ts';
+import type { Finding, JobUpdate, JobResult } from '#features/search/job.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobRequest } from '../job.ts';
 import { explorable, explorableHere, fuzzProfileOf } from '#protocols/proofs.ts';
 import { assertSearchable } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { mutantNamed, protocolNamed } from '#protocols/kits.ts';

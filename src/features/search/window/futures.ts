@@ -6,7 +6,7 @@ import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureQuestio
 import type { FutureAnswer } from '../futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '../futures/can-change.ts';
 import { stepsOf } from '../futures/future-finding.ts';
-import type { RunPrefix, ExploreRequest, Finding, JobRequest, JobResult } from '../job.ts';
+import type { RunPrefix, ExploreRequest, Finding, SearchRequest, JobResult } from '../job.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { disasterOf, explorableHere } from '#protocols/proofs.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
@@ -69,7 +69,7 @@ export class Futures {
     return service.tasks.run('Searching possible futures', async ({ progress, signal }) => {
       signal.addEventListener('abort', () => asking.abort(), { once: true });
       const { protocol } = from.header;
-      const request: JobRequest = {
+      const request: SearchRequest = {
         type: 'outlook',
         protocol,
         from,
@@ -90,7 +90,7 @@ export class Futures {
     this.#decisionController?.abort();
     const deciding = (this.#decisionController = new AbortController());
     const from = await this.#runAt({ place: null, cluster });
-    const request: JobRequest = {
+    const request: SearchRequest = {
       type: 'decision',
       protocol: from.header.protocol,
       from,
@@ -159,7 +159,7 @@ export class Futures {
     assertSearchable(from.header.mutant);
     return this.#parts.service.tasks.run('Playing the adversary', async ({ progress, signal }) => {
       signal.addEventListener('abort', () => asking.abort(), { once: true });
-      const request: JobRequest = {
+      const request: SearchRequest = {
         type: 'adversary',
         protocol: from.header.protocol,
         from,
@@ -224,7 +224,7 @@ export class Futures {
   }
 
   async #run(
-    request: JobRequest,
+    request: SearchRequest,
     signal: AbortSignal,
     onProgress: (done: number) => void = () => {},
   ): Promise<{ readonly result: JobResult; readonly findings: readonly Finding[] }> {

@@ -12,7 +12,7 @@ import { parseScenario } from '#scenario/parse.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { naps } from '#test/support/naps.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT } from '#features/search/job.ts';
+import { FUZZ_PLAN_DEFAULT } from '#features/fuzz/job.ts';
 import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';

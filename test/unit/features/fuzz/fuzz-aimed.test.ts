@@ -8,7 +8,7 @@ import { explained } from '#features/fuzz/program/explain.ts';
 import { retryOf } from '#features/fuzz/program/retry.ts';
 import { usualFaults, type ProgramFault } from '#features/fuzz/program/target.ts';
 import type { FuzzRun } from '#features/fuzz/run.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { shrinkingProgram } from '#features/fuzz/shrink/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun, type FuzzRun } from '#features/fuzz/fuzz-run.ts';
-import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#features/search/job.ts';
+import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '#features/fuzz/job.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { unsampledSettings } from '#protocols/kit/config/sample.ts';
 import { protocolNamed } from '#protocols/kits.ts';

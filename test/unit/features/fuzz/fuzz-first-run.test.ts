@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { FuzzTally, RUNS } from '#features/fuzz/tally.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { memoryPrograms, primaryCopy, type MemoryProgram } from '#test/support/memory-programs.ts';

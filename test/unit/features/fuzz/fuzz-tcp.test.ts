@@ -8,7 +8,7 @@ import { overtakingLines, overtakingsIn } from '#features/fuzz/program/overtakin
 import { sampleProgramRun, timingOf, trialRun } from '#features/fuzz/program/sample.ts';
 import { usualFaults } from '#features/fuzz/program/target.ts';
 import type { FuzzRun } from '#features/fuzz/run.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { withScript } from '#features/fuzz/shrink/commands.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { finish } from '#cluster/inline/replay.ts';

@@ -5,7 +5,7 @@ import { executing } from '#features/fuzz/execute.ts';
 import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { EVENTS, HISTORIES, LIVE, RUNS, UNKNOWN } from '#features/fuzz/tally.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { CLIENT_FIRST, type NodeId } from '#protocols/kit/protocol.ts';

@@ -2,10 +2,10 @@ import type { EChartsOption, LineSeriesOption } from 'echarts';
 import { figureText, type Figure, type MeasureColumn } from '../../compare/columns.ts';
 import { figureAt } from '../../compare/ranking.ts';
 import { textWidth } from '#view/picture/shapes.ts';
-import { FONT } from '#view/picture/svg.ts';
 import type { ChartKind } from '#scenario/sweep.ts';
 import type { Axis, SweepOutline, SweepPoint, Sample, SweepReport } from '../sweep.ts';
 import { measureOf, typicalWord, worstWord } from '../text.ts';
+import { axisStyle, COLOURS, SYMBOLS, textStyle, type ChartFrame } from '#view/chart/style.ts';
 
 export interface ChartMark {
   readonly point: number;
@@ -13,17 +13,6 @@ export interface ChartMark {
   readonly text: string;
 }
 
-export interface ChartFrame {
-  readonly ink: (token: string) => string;
-  readonly width: number;
-  /** Height reserved for a title above the chart and for notes below it, px. */
-  readonly top: number;
-  readonly bottom: number;
-}
-
-/** Ordered so that neighbours differ in both themes. Red comes last, since it marks a violation. */
-export const COLOURS = [3, 5, 7, 6, 4, 16, 8, 9, 11, 2, 17, 1].map((node) => `--node-${node}`);
-export const SYMBOLS = ['circle', 'rect', 'diamond', 'roundRect'];
 const DASHES = [[], [7, 4], [2, 3], [9, 3, 2, 3]];
 /** A scale is logarithmic if its largest value is this many times its smallest. */
 const LOG_RATIO = { setting: 16, measure: 100 };
@@ -116,21 +105,6 @@ function markOf(report: SweepReport, point: SweepPoint, what: string, sample: Sa
     seed: sample.seed,
     text: `${what}: ${figureText(measureOf(report), sample)}`,
   };
-}
-
-export const textStyle = ({ ink }: ChartFrame) => ({ fontFamily: `Inter Variable, ${FONT}`, color: ink('--text-2') });
-
-export function axisStyle(name: string, { ink }: ChartFrame) {
-  return {
-    name,
-    nameLocation: 'middle',
-    nameGap: 32,
-    nameTextStyle: { color: ink('--text'), fontWeight: 600 },
-    axisLine: { onZero: false, lineStyle: { color: ink('--line-strong') } },
-    axisTick: { show: false },
-    axisLabel: { color: ink('--text-2'), hideOverlap: true },
-    splitLine: { lineStyle: { color: ink('--line') } },
-  } as const;
 }
 
 const spans = (values: readonly number[], ratio: number): boolean =>

@@ -1,5 +1,6 @@
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
-import type { Finding, FuzzRequest, JobUpdate } from '#features/search/job.ts';
+import type { Finding, JobUpdate } from '#features/search/job.ts';
+import type { FuzzRequest } from '../../job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
 import { mutants, mutantsOf } from '#protocols/kits.ts';

@@ -2,7 +2,7 @@ import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION, RECOVERY } from '#features/fuzz/checks.ts';
 import { SEED_MAX } from '#features/fuzz/fuzz-job.ts';
 import { hasClients, PROGRAM_RUNS, PROGRAM_RUNS_BASIC, type ProgramTarget } from '#features/fuzz/program/target.ts';
-import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '#features/search/job.ts';
+import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '../../job.ts';
 import { PROTOCOL_DEFAULT } from '#protocols/default.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { checksOfSort } from '#protocols/program/checks/unchecked.ts';

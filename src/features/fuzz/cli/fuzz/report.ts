@@ -14,8 +14,10 @@ import {
 } from '#features/fuzz/tally.ts';
 import { hasClients, requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
 import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
-import { failedChecksText, findingText } from '#features/fuzz/finding-text.ts';
-import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '#features/search/job.ts';
+import { findingText } from '#features/fuzz/finding-text.ts';
+import { failedChecksText } from '#features/search/finding-text.ts';
+import type { Finding, JobProgress, JobResult } from '#features/search/job.ts';
+import { fuzzPlans } from '../../job.ts';
 import { plural } from '#util/plural.ts';
 import { invocation } from '#session/terminal/invocation.ts';
 import type { SavedFinding } from '../finding-files.ts';

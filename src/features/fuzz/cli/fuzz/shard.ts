@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../../job.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
 import type { Resume } from '#session/terminal/jobs/resume.ts';
 import { rangeOf, type ShardFormat } from '#session/terminal/jobs/shards.ts';

@@ -1,4 +1,3 @@
-import type { JobProgress } from '#features/search/job.ts';
 import { coverageText } from '#features/fuzz/test/coverage.ts';
 import type { StageReport, TestReport } from '#features/fuzz/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
@@ -11,6 +10,7 @@ import type { ParsedTestOptions } from './definition.ts';
 import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
 import { printedNotices } from '#features/programs/cli/notices.ts';
 import type { TestListener } from './stages.ts';
+import type { LabProgress } from '../../job.ts';
 
 const indented = (lines: readonly string[]): string => lines.join('\n').replaceAll(/^/gm, '  ');
 
@@ -34,7 +34,7 @@ export class TestPrinter implements TestListener {
       write(`Testing ${program.command} (${mode})${program.transport ? ' over TCP' : ''} for up to ${seconds} s\n`);
   }
 
-  progress({ done, test }: JobProgress): void {
+  progress({ done, test }: LabProgress): void {
     const current = this.#printEnded(test!.stages);
     showProgress(
       current

@@ -1,5 +1,4 @@
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
-import type { JobProgress } from '#features/search/job.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { wallClockFaults } from '#features/fuzz/test/stages.ts';
 import type { TestReport, TestVerdict } from '#features/fuzz/test/report.ts';
@@ -24,6 +23,7 @@ import { noticesInto, withProgram, type ProgramNotices } from '#features/program
 import type { ParsedTestOptions } from './definition.ts';
 import { strictExitCode } from '#session/terminal/run/conclude.ts';
 import { workerFile } from '#session/terminal/worker-file.ts';
+import type { LabProgress } from '../../job.ts';
 
 const exitCodes: Record<TestVerdict, number> = {
   passed: EXIT_OK,
@@ -36,7 +36,7 @@ const exitCodes: Record<TestVerdict, number> = {
 
 export interface TestListener {
   begin?(mode: ProgramMode): void;
-  progress?(progress: JobProgress): void;
+  progress?(progress: LabProgress): void;
   end(report: TestReport, saved: SavedFinding | null): void;
   readonly notices: ProgramNotices;
   /** Without these, a finding is saved only after shrinking. */

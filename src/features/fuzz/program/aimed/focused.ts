@@ -2,7 +2,7 @@
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { rulesOf } from '#protocols/program/rules.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../../job.ts';
 import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { hasClients } from '../target.ts';

@@ -1,6 +1,6 @@
 /** Draws a run whose faults the driver aims. */
 import { nextFloat, nextItem, type Random } from '#util/random.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../../job.ts';
 import type { Pace, Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import { lockStepHeader } from '../header.ts';

@@ -1,5 +1,5 @@
 /** Draws a run whose faults are aimed at the two phases of a ballot. */
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '../../job.ts';
 import { proposedValue } from '#features/fuzz/judge/decisions.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { createRandom } from '#util/random.ts';

@@ -1,4 +1,4 @@
-import { failedChecksText, findingText } from '#features/fuzz/finding-text.ts';
+import { failedChecksText, violationText } from '../../finding-text.ts';
 import type { RetoldFinding } from '#features/search/explore/as-trace.ts';
 import type { Exploration } from '#features/search/explore/explore-job.ts';
 import { plural } from '#util/plural.ts';
@@ -62,7 +62,7 @@ export function exploreText(
     const { check, text, steps, finding } = counterexample;
     const { names, protocol } = finding.run.header;
     withNames(names, () => {
-      const { deed, rule } = findingText(protocol, { check, text, slot: finding.violation.slot });
+      const { deed, rule } = violationText(protocol, { check, text, slot: finding.violation.slot });
       lines.push(deed, ...(rule === '' ? [] : [rule]));
       lines.push(...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${namedText(step)}`));
     });

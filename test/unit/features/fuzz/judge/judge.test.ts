@@ -10,7 +10,7 @@ import { executingProgram } from '#features/fuzz/program/execute.ts';
 import { explained } from '#features/fuzz/program/explain.ts';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { usualFaults, type ProgramFault } from '#features/fuzz/program/target.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { commandsOf } from '#features/fuzz/judge/healing.ts';
 import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
 import { rulesOf } from '#protocols/program/rules.ts';

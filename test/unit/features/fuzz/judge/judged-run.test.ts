@@ -5,7 +5,7 @@ import { executingProgram } from '#features/fuzz/program/execute.ts';
 import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { trialRun } from '#features/fuzz/program/sample.ts';
 import type { FuzzRun } from '#features/fuzz/run.ts';
-import type { FuzzRequest } from '#features/search/job.ts';
+import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { JudgedRun } from '#features/fuzz/judge/judged-run.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { memoryPrograms, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
