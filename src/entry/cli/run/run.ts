@@ -11,7 +11,7 @@ import { consentedLaunch } from '#features/programs/cli/consent.ts';
 import { driveThreads } from '#session/terminal/drive/threads.ts';
 import { runLesson } from '#features/teaching/cli/lesson.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
-import { play } from './play.ts';
+import { play } from '#session/terminal/run/play.ts';
 import { runProgram } from '#features/programs/cli/run.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
 import { SEED_COUNT, builtInRun, otherPartWarnings } from '#session/terminal/run/plan.ts';

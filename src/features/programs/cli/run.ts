@@ -8,7 +8,7 @@ import { EXIT_INTERRUPTED, EXIT_PROGRAM } from '#session/launch/exit-codes.ts';
 import { printable } from '#util/printable.ts';
 import { noticesInto, withProgram, type ProgramLaunch } from './launch.ts';
 import { driveProgram, failedStart } from './drive.ts';
-import { play, type PlayOptions } from '#entry/cli/run/play.ts';
+import { play, type PlayOptions } from '#session/terminal/run/play.ts';
 import { printedNotices, printStderr } from './notices.ts';
 import { programPlan } from '#session/terminal/run/plan.ts';
 

@@ -10,7 +10,7 @@ import { write } from '#session/terminal/output.ts';
 import { plural } from '#util/plural.ts';
 import { printableLine } from '#util/printable.ts';
 import { withNames } from '#util/names.ts';
-import type { PlayOptions } from '#entry/cli/run/play.ts';
+import type { PlayOptions } from '#session/terminal/run/play.ts';
 
 export function runLesson(title: string, steps: readonly LessonStep[], file: string, options: PlayOptions): number {
   const unfit = (['until', 'loss', 'latency', 'transport', 'out'] as const).find((name) => options[name] !== null);

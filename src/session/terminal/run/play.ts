@@ -3,20 +3,20 @@ import { join } from 'node:path';
 import { solvesItself } from '#features/teaching/challenge/grade.ts';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
-import { STDIO } from '#session/terminal/options/values.ts';
-import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { STDIO } from '../options/values.ts';
+import { conclude, endingOf } from './conclude.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
-import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts';
+import type { DriveRequest, DriveResult } from '../drive/drive.ts';
 import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#session/launch/exit-codes.ts';
-import { reportWriterFor, saveOutput } from '#session/terminal/files/files.ts';
-import { drained, isOutputClosed, warn } from '#session/terminal/output.ts';
-import { saveStderr } from '#session/terminal/program/stderr.ts';
-import { RunReport } from '#session/terminal/run/report.ts';
-import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
-import { withNetwork } from '#session/terminal/run/plan.ts';
-import { savedRunText } from '#session/terminal/run/save.ts';
-import { printedParts } from '#session/terminal/run/printed-parts.ts';
-import { followRunNames } from '#session/terminal/names.ts';
+import { reportWriterFor, saveOutput } from '../files/files.ts';
+import { drained, isOutputClosed, warn } from '../output.ts';
+import { saveStderr } from '../program/stderr.ts';
+import { RunReport } from './report.ts';
+import type { ParsedRunOptions } from './definition.ts';
+import { withNetwork } from './plan.ts';
+import { savedRunText } from './save.ts';
+import { printedParts } from './printed-parts.ts';
+import { followRunNames } from '../names.ts';
 
 export interface PlayOptions extends ParsedRunOptions {
   /** The warnings that went to standard error before the run began. */
