@@ -6,6 +6,8 @@ export interface FailureText {
   readonly remedy: string;
   /** Whether a folder on another disk would help. */
   readonly isDisk?: boolean;
+  /** Whether a process was killed for lack of memory. A program that leaks would be killed at every attempt. */
+  readonly isMemoryKill?: boolean;
 }
 
 /**

@@ -9,7 +9,30 @@ export const ORDERS: Record<string, readonly string[]> = {
 
 /** The same, for imports that exist at run time. A type may come from any part. */
 export const RUN_TIME_ORDERS: Record<string, readonly string[]> = {
-'src/cluster': ['network', 'disk', 'client', 'members', 'step-syntax', 'setup', 'events', 'commands', 'by-hand', 'world', 'results', 'state', 'execute', 'script', 'scheduler', 'runner', 'replay', 'run-file', 'checks', 'inline', 'threads', 'replayer'],
+  'src/cluster': [
+    'network',
+    'disk',
+    'client',
+    'members',
+    'step-syntax',
+    'setup',
+    'events',
+    'commands',
+    'by-hand',
+    'world',
+    'results',
+    'state',
+    'execute',
+    'script',
+    'scheduler',
+    'runner',
+    'replay',
+    'run-file',
+    'checks',
+    'inline',
+    'threads',
+    'replayer',
+  ],
 };
 
 /** Outside the features, only these files name one: a list for each entry point. */

@@ -47,6 +47,8 @@ export class ResumingCluster implements ClusterHandle {
   #lastFrame: Frame | null = null;
   /** The number of frames that earlier threads sent. */
   #earlierFrames = 0;
+  /** The attempts in which the system killed the program for lack of memory. */
+  readonly #outOfMemory = new Set<ClusterHandle>();
 
   private constructor(engine: Engine, replayer: ReplayerHandle, options: ResumingOptions, threads: ClusterHandle) {
     const { resume } = options;
@@ -179,7 +181,13 @@ export class ResumingCluster implements ClusterHandle {
   }
 
   #fail(failure: SystemFailure): void {
-    if (this.#halt.failure !== null || this.#isClosed) return;
+    if (this.#isClosed) return;
+    if (failure.text.isMemoryKill && this.#outOfMemory.add(this.#threads).size > 1) {
+      this.#showPaused();
+      this.close().catch(this.#engine.report);
+      return this.#giveUp(sentence(failure));
+    }
+    if (this.#halt.failure !== null) return;
     this.#showPaused();
     if (!this.#canResume) return this.#giveUp(`${sentence(failure)} A program on the real clock cannot be paused.`);
     this.#earlierFrames = this.#lastFrame?.frame ?? 0;

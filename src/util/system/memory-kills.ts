@@ -66,6 +66,7 @@ export function memoryFailure(victim: string, advice = ''): SystemFailure {
   return new SystemFailure({
     reason: `the system killed ${victim} for lack of memory`,
     remedy: `Close other programs or raise the memory limit, and try again. ${advice}`.trimEnd(),
+    isMemoryKill: true,
   });
 }
 
