@@ -7,6 +7,7 @@ import { PROBLEMS_MAX, type FileProblem } from '#cluster/run-file/error.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { comparedListSchema, type ComparedEntry } from './compared.ts';
 import {
+  parseScenario,
   isComparison,
   lineOf,
   readScenarioSource,
@@ -165,4 +166,11 @@ export function titlesOf(
     titles.push(free);
   }
   return titles;
+}
+
+export function clustersIn(text: string, name: string, until: number | null = null): ReadComparison {
+  if (isComparisonText(text, name)) return parseComparison(text, name, until);
+  const scenario = parseScenario(text, name, null, {}, until);
+  const { title, ...cluster } = scenario;
+  return { title, compared: [{ title: titlesOf([cluster])[0]!, scenario }] };
 }

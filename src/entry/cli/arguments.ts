@@ -1,52 +1,21 @@
 import { didYouMean, matchName } from '#util/spelling.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '#session/terminal/options/values.ts';
-import { flag, type CommandDeclaration, type RequestOf } from '#session/terminal/options/declare.ts';
+import { flag, type CommandDeclaration } from '#session/terminal/options/declare.ts';
 import { allStoryNames } from '#session/launch/stories.ts';
-import { appCommand } from './app/options.ts';
-import { atlasCommand } from '#features/experiments/cli/atlas/options.ts';
-import { checkCommand } from './check/options.ts';
-import { compareCommand } from '#features/experiments/cli/compare/options.ts';
-import { completionCommand } from './completion/options.ts';
-import { exploreCommand } from '#features/search/cli/explore/options.ts';
-import { exportCommand } from './export/options.ts';
-import { fuzzCommand } from '#features/fuzz/cli/fuzz/options.ts';
-import { gradeCommand } from '#features/teaching/cli/grade/options.ts';
-import { libraryCommand } from './library/options.ts';
-import { newCommand } from '#features/programs/cli/new/options.ts';
-import { practiceCommand } from '#features/teaching/cli/practice/options.ts';
-import { replayCommand } from './replay/options.ts';
-import { runCommand } from './run/options.ts';
-import { schemaCommand } from './schema/options.ts';
-import { specCommand } from '#features/search/cli/spec/options.ts';
-import { sweepCommand } from '#features/experiments/cli/sweep/options.ts';
-import { whyCommand } from '#features/search/cli/why/options.ts';
-import { testCommand } from '#features/fuzz/cli/test/options.ts';
 import { helpOf } from '#session/terminal/options/parser.ts';
+import type { CliRequest } from '#session/terminal/subcommand.ts';
+import { commands } from './commands.ts';
 
-export const commands = [
-  appCommand,
-  runCommand,
-  newCommand,
-  testCommand,
-  libraryCommand,
-  practiceCommand,
-  gradeCommand,
-  replayCommand,
-  exportCommand,
-  compareCommand,
-  sweepCommand,
-  whyCommand,
-  checkCommand,
-  fuzzCommand,
-  exploreCommand,
-  specCommand,
-  atlasCommand,
-  schemaCommand,
-  completionCommand,
-];
+/** The help or the version, for which no command runs. */
+interface PrintRequest {
+  readonly type: 'print';
+  readonly text: string;
+}
 
-export type CliRequest = RequestOf<(typeof commands)[number]>;
+export function isPrint(request: CliRequest): request is PrintRequest {
+  return request.type === 'print';
+}
 
 const synod: CommandDeclaration = {
   name: '',
@@ -75,7 +44,7 @@ export function helpText(name?: string): string {
 }
 
 /** Parses the arguments after the program's name. @throws UsageError */
-export function readArguments(args: readonly string[]): CliRequest {
+export function readArguments(args: readonly string[]): CliRequest | PrintRequest {
   const [first = 'help', ...rest] = args;
   if (['help', '--help', '-h'].includes(first.toLowerCase())) return { type: 'print', text: helpText(rest[0]) };
   if (rest.includes('--help') || rest.includes('-h')) return { type: 'print', text: helpText(first) };

@@ -6,9 +6,9 @@ import { computerFailure } from '#util/system/computer-failures.ts';
 import { EXIT_FAILED, EXIT_OK } from '#session/launch/exit-codes.ts';
 import { exitCode, watchOutput, write } from '#session/terminal/output.ts';
 
-/** The commands whose exit code is a verdict. */
-const JUDGING = ['test', 'fuzz', 'explore', 'spec', 'check', 'grade', 'replay'];
 const STDERR = 2;
+
+let owesVerdict = false;
 
 /** Once `finished` has resolved: the arguments for Electron, or null if no window should open. */
 export let windowArguments: readonly string[] | null = null;
@@ -16,7 +16,7 @@ export let windowArguments: readonly string[] | null = null;
 /** Resolves to the exit code. The installed app awaits this, because it loads the CLI in-process. */
 export const finished: Promise<number> = start(process.argv.slice(2))
   .catch(reportStartFailure)
-  .then((code) => (process.exitCode = exitCode(code, JUDGING.includes(process.argv[2]!))));
+  .then((code) => (process.exitCode = exitCode(code, owesVerdict)));
 
 async function start(args: readonly string[]): Promise<number> {
   watchOutput();
@@ -26,6 +26,7 @@ async function start(args: readonly string[]): Promise<number> {
     return EXIT_OK;
   }
   const cli = await import('./main.ts');
+  owesVerdict = cli.givesVerdict(args);
   const code = await cli.main(args);
   windowArguments = cli.windowArguments;
   return code;

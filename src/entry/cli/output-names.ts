@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import type { CliRequest } from './arguments.ts';
+import type { CliRequest, OutKind, Subcommand } from '#session/terminal/subcommand.ts';
 import { formatOf } from './export/options.ts';
 
 const UNSUPPORTED = /\.(?:png|jpe?g|gif|webp|pdf|mp4|xlsx?|md|ya?ml)$/i;
@@ -7,11 +7,11 @@ const UNSUPPORTED = /\.(?:png|jpe?g|gif|webp|pdf|mp4|xlsx?|md|ya?ml)$/i;
 /**
  * Warns about file extensions that do not match the output format. These are not errors, as scripts may use any name.
  */
-export function extensionWarnings(request: CliRequest): string[] {
+export function extensionWarnings(command: Subcommand, { svg = null, out = null }: CliRequest): string[] {
   const warnings = [];
-  if ('svg' in request && request.svg !== null && namesFormat(request.svg) && !/\.svg$/i.test(request.svg))
-    warnings.push(`--svg writes SVG, whatever the extension of ${request.svg}. Use a name that ends in .svg.`);
-  const warning = 'out' in request && request.out !== null ? outWarning(request.type, request.out) : null;
+  if (svg !== null && namesFormat(svg) && !/\.svg$/i.test(svg))
+    warnings.push(`--svg writes SVG, whatever the extension of ${svg}. Use a name that ends in .svg.`);
+  const warning = command.out !== undefined && out !== null ? outWarning(command.out, out) : null;
   return warning === null ? warnings : [...warnings, warning];
 }
 
@@ -19,13 +19,13 @@ function namesFormat(path: string): boolean {
   return formatOf(extname(path)) !== undefined || UNSUPPORTED.test(path);
 }
 
-function outWarning(command: CliRequest['type'], out: string): string | null {
-  if (command === 'export' || command === 'practice') return null;
-  if (command === 'library' || command === 'grade')
+function outWarning(kind: OutKind, out: string): string | null {
+  if (kind === 'document') return null;
+  if (kind === 'text')
     return /\.(?:xlsx?|pdf|docx?)$/i.test(out) ? `--out writes plain text, whatever the extension of ${out}.` : null;
   const format = formatOf(extname(out));
   const typed = /^[\w./-]+$/.test(out) ? out : `"${out}"`;
-  if (command === 'run') {
+  if (kind === 'run') {
     if (!namesFormat(out)) return null;
     const advice =
       format === undefined
@@ -37,9 +37,9 @@ function outWarning(command: CliRequest['type'], out: string): string | null {
   const warning = `--out takes ${out} as a folder, not a file.`;
   if (/\.jsonl?$/i.test(out))
     return `${warning} For the result as JSON, move that folder away and use --json > ${typed}`;
-  if (command === 'compare' && format === 'csv')
+  if (format === 'csv' && kind.suggests?.includes(format))
     return `${warning} For the table, move that folder away and use --csv > ${typed}`;
-  if (command === 'compare' && format === 'svg')
+  if (format === 'svg' && kind.suggests?.includes(format))
     return `${warning} For the picture, move that folder away and use --svg ${typed}`;
   return `${warning} Look inside it for what was saved.`;
 }

@@ -1,16 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { resolve } from 'node:path';
 import type { DriveRequest, DriveResult } from '#session/terminal/drive/drive.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
 import { saveStderr } from '#session/terminal/program/stderr.ts';
-import { withProgram, typedLaunch, type ProgramLaunch } from '#features/programs/cli/launch.ts';
-import { driveProgram, failedStart } from '#features/programs/cli/drive.ts';
-import { withNetwork, builtInRun, SEED_COUNT, programPlan } from '#session/terminal/run/plan.ts';
+import { withNetwork, builtInRun, SEED_COUNT } from '#session/terminal/run/plan.ts';
 import { checkWritable } from '#session/terminal/run/save.ts';
 import { driveThreads } from '#session/terminal/drive/threads.ts';
-import { makeFolder } from '#util/system/make-folder.ts';
-import { StartFailure } from '#features/programs/processes/probe.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { withUntil } from '#scenario/trace.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -20,6 +15,7 @@ import { publicError } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { pathOf, readScenario } from './source.ts';
 import type { RunOptions, RunResult, Source } from './types.ts';
+import { features } from './features.ts';
 
 const OPTIONS = [...optionsOf(runDefinition), 'cwd', 'onEvent', 'signal'];
 
@@ -45,8 +41,8 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
   const { out, stderr } = request;
   const until = request.until ?? read?.until ?? null;
   if (until === null) throw new Refusal('the run has no end: set until in the scenario or the options, such as "30 s"');
-  const launch = launchOf(request, read?.program, options.cwd);
-  guardOutputs(request, launch ?? undefined);
+  const program = features.programs.programFor(read, request, options.cwd);
+  guardOutputs(request, program?.files);
   if (out !== null) await checkWritable(out);
   const seed = request.seed ?? randomInt(SEED_COUNT);
   const remarks = [...(read?.remarks ?? [])];
@@ -67,43 +63,10 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
     return { ...result, warnings };
   };
 
-  if (launch === null) {
+  if (program === null) {
     const hasThreads = options.host !== undefined && request.host === 'threads';
     return play(builtInRun(read, seed, request), request.speed, hasThreads ? driveThreads : driveInline);
   }
 
-  const plan = programPlan(launch, read, seed, request);
-  if (stderr !== null) await makeFolder(stderr);
-  try {
-    return await withProgram(
-      launch,
-      { ...plan.cluster, signal },
-      ({ traits, start }) => {
-        const { scenario, speed } = plan.started(traits);
-        return play(scenario, speed, (drive) => driveProgram(drive, start));
-      },
-      { warn: (warning) => remarks.push(warning) },
-    );
-  } catch (error) {
-    signal.throwIfAborted();
-    if (!(error instanceof StartFailure)) throw error;
-    remarks.push(error.message);
-    return play(plan.unstarted(), 1, async (drive) => failedStart(drive, error.reason));
-  }
-}
-
-/** @param written the scenario's own program, which is never started unasked */
-function launchOf(
-  { program, file }: RunRequest,
-  written: string | undefined,
-  cwd: string | undefined,
-): ProgramLaunch | null {
-  if (program !== null)
-    return cwd === undefined ? typedLaunch(program, written, file) : { command: program, cwd: resolve(cwd) };
-  if (written !== undefined)
-    throw new Refusal(
-      `the scenario wants to run ${JSON.stringify(written)}. If you trust it, pass it as the option program`,
-    );
-  if (cwd !== undefined) throw new Refusal('cwd needs program');
-  return null;
+  return program.run(seed, play, signal, (warning) => remarks.push(warning));
 }

@@ -7,6 +7,7 @@ import { otherPartWarnings } from '#session/terminal/run/plan.ts';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
 import { isPlain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';
+import { features } from './features.ts';
 import { refuseValue } from './options.ts';
 import { withoutLines } from './refusals.ts';
 import type { Source } from './types.ts';
@@ -49,7 +50,7 @@ export async function readScenario(
     const read = parseScenario(text, name, program, transport === null ? {} : { transport }, until);
     if (read.lesson !== undefined)
       throw new Refusal(`${name} is a lesson, whose steps make their own runs: use synod run`);
-    const all = [...read.remarks, ...otherPartWarnings(read, text, name)];
+    const all = [...read.remarks, ...otherPartWarnings(read, text, name, features.teaching.challengeWarnings)];
     const placed = (remark: string): string => (isObject ? remark.replace(', line 1:', ':') : remark);
     const expect = read.expect.map((one) => (one.forewarning ? { ...one, forewarning: placed(one.forewarning) } : one));
     return { ...read, remarks: all.map(placed), expect, text, ...(seed !== null && { seed }) };

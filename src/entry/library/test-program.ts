@@ -1,11 +1,10 @@
 import { resolve } from 'node:path';
-import { findingSummary } from '#features/fuzz/cli/follow-up.ts';
-import { runTest, type TestListener } from '#features/fuzz/cli/test/stages.ts';
-import { testDefinition } from '#features/fuzz/cli/test/definition.ts';
+import { features } from './features.ts';
 import { optionsOf, refuseValue, signalOf, parseOptions, typedOptions } from './options.ts';
 import { publicError } from './refusals.ts';
 import type { TestOptions, TestResult } from './types.ts';
 
+const { testDefinition, test } = features.fuzz;
 const OPTIONS = [...optionsOf(testDefinition, 'program', 'goLab'), 'cwd', 'signal'];
 
 /**
@@ -17,19 +16,7 @@ export async function testProgram(program: string, options: TestOptions = {}): P
   try {
     if (typeof program !== 'string') refuseValue('program', 'a command, such as "python3 node.py"', program);
     const request = parseOptions(testDefinition, [['program', program], ...typedOptions(options, OPTIONS)]);
-    const signal = signalOf(options);
-    const warnings: string[] = [];
-    let result!: Omit<TestResult, 'exitCode'>;
-    const listener: TestListener = {
-      notices: { warn: (warning) => warnings.push(warning) },
-      end(report, saved) {
-        warnings.push(...report.warnings, ...(saved?.problem ? [saved.problem] : []));
-        result = { ...report, verdict: report.verdict!, finding: saved && findingSummary(saved), warnings };
-      },
-    };
-    const exitCode = await runTest(request, resolve(options.cwd ?? '.'), listener, signal);
-    signal.throwIfAborted();
-    return { ...result, exitCode };
+    return await test(request, resolve(options.cwd ?? '.'), signalOf(options));
   } catch (error) {
     throw publicError(error, 'testProgram');
   }

@@ -3,7 +3,7 @@ import { readOptions } from '#electron/main/launch/options.ts';
 import { startForResume } from '#session/terminal/jobs/resume.ts';
 import { runCommand } from '#entry/cli/run/options.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
-import { chosenClusters, clustersIn } from '#features/experiments/compare/clusters.ts';
+import { chosenClusters } from '#features/experiments/compare/clusters.ts';
 import { recordRun } from '#features/experiments/compare/run/repeat.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
@@ -11,6 +11,7 @@ import { systemOf } from '#protocols/systems.ts';
 import { comparisonText } from '#scenario/comparison-text.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { SLOW } from '../../support/tiers.ts';
+import { clustersIn } from '#scenario/comparison.ts';
 
 const file = (rest: string) => `synod: 1\ntitle: T\n${rest}\n`;
 const read = (text: string, overrides = {}) =>

@@ -7,7 +7,7 @@ import { expandShorthands } from '#scenario/expand.ts';
 import { scenarioJsonSchema } from '#scenario/json-schema.ts';
 import { alternatives, rootShape } from '#scenario/shapes.ts';
 import type { SchemaShape } from '#scenario/shorthands.ts';
-import { clustersIn } from '#features/experiments/compare/clusters.ts';
+import { clustersIn } from '#scenario/comparison.ts';
 
 const ajv = new Ajv({ allErrors: true, verbose: true, inlineRefs: false, code: { optimize: false } });
 const accepts = ajv.compile(scenarioJsonSchema());

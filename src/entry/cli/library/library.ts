@@ -1,9 +1,8 @@
 import { comparisonStories } from '#scenario/comparison-stories.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { clustersIn, parseComparison } from '#scenario/comparison.ts';
 import { exercises } from '#scenario/exercises.ts';
 import { library, libraryFile } from '#scenario/library.ts';
 import { experiments } from '#scenario/experiments.ts';
-import { clustersIn } from '#features/experiments/compare/clusters.ts';
 
 /** Lists the stories, filtered by `story` and `protocol` unless those are null. */
 export function listStories(story: string | null, protocol: string | null, json: boolean): string {

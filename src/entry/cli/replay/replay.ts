@@ -9,7 +9,7 @@ import { protocolOf } from '#protocols/kits.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import { STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { hasStarted } from '#session/terminal/program/outcome.ts';
-import { saveStderr } from '#session/terminal/program/stderr.ts';
+import { printStderr, saveStderr } from '#session/terminal/program/stderr.ts';
 import { selectBranch } from '#session/terminal/files/branch.ts';
 import { readRuns } from '#session/terminal/files/clusters.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
@@ -26,7 +26,6 @@ import { inputName } from '#session/terminal/files/input.ts';
 import { conclude } from '#session/terminal/run/conclude.ts';
 import { printedParts } from '#session/terminal/run/printed-parts.ts';
 import { followRunNames } from '#session/terminal/names.ts';
-import { printStderr } from '#features/programs/cli/notices.ts';
 
 /** @throws UsageError or RunFileError if the file cannot be replayed. */
 export async function replay(options: ReplayOptions): Promise<number> {

@@ -6,21 +6,19 @@ import { interruptSignal, UNSEEN_MS } from '#session/terminal/command.ts';
 import { printWarnings, warnAboutYaml } from '#session/terminal/files/files.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import { assertFileKind } from '#session/terminal/files/file-kind.ts';
-import { guardOutputs } from '#session/terminal/files/output-guard.ts';
-import { consentedLaunch } from '#features/programs/cli/consent.ts';
 import { driveThreads } from '#session/terminal/drive/threads.ts';
-import { runLesson } from '#features/teaching/cli/lesson.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
 import { play } from '#session/terminal/run/play.ts';
-import { runProgram } from '#features/programs/cli/run.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
-import { SEED_COUNT, builtInRun, otherPartWarnings } from '#session/terminal/run/plan.ts';
+import { SEED_COUNT, builtInRun, otherPartWarnings, type ScenarioWarnings } from '#session/terminal/run/plan.ts';
 import { checkWritable } from '#session/terminal/run/save.ts';
+import { loadRunParts } from '../features.ts';
 
 /** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
 export async function run(given: ParsedRunOptions): Promise<number> {
-  const read = given.file === null ? null : await readScenario(given.file, given);
-  const options = { ...given, warned: read?.warned ?? [] };
+  const { runLesson, runProgram, challengeWarnings, solvesItself } = await loadRunParts();
+  const read = given.file === null ? null : await readScenario(given.file, given, challengeWarnings);
+  const options = { ...given, warned: read?.warned ?? [], solvesItself };
   if (read?.lesson !== undefined) {
     printWarnings(read.remarks);
     return runLesson(read.title, read.lesson, inputName(options.file!), {
@@ -30,11 +28,8 @@ export async function run(given: ParsedRunOptions): Promise<number> {
   }
   if (options.out !== null && options.out !== STDIO) await checkWritable(options.out);
   const seed = options.seed ?? randomInt(SEED_COUNT);
-  const launch = await consentedLaunch(options.program, read?.program, options.file);
-  if (launch !== null) {
-    guardOutputs(given, launch);
-    return runProgram(launch, read && withUntil(read, options.until), seed, options);
-  }
+  const programCode = await runProgram(read, seed, options);
+  if (programCode !== null) return programCode;
   const scenario = builtInRun(read && withUntil(read, options.until), seed, options);
   const mayFail = read !== null || scenario.header.mutant !== undefined;
   const signal = interruptSignal((options.until ?? scenario.until) === null ? 0 : mayFail ? Infinity : UNSEEN_MS);
@@ -45,12 +40,13 @@ export async function run(given: ParsedRunOptions): Promise<number> {
 async function readScenario(
   file: string,
   { program, seed, transport, until }: ParsedRunOptions,
+  challengeWarnings: ScenarioWarnings,
 ): Promise<ReadScenario & { readonly warned: readonly string[] }> {
   const text = await readInput(file, 'scenario');
   assertFileKind(['scenario'], file, text);
   const scenario = parseScenario(text, inputName(file), program, transport === null ? {} : { transport }, until);
   const remarks = warnAboutYaml(text, file, scenario.remarks);
-  const others = otherPartWarnings(scenario, text, inputName(file));
+  const others = otherPartWarnings(scenario, text, inputName(file), challengeWarnings);
   printWarnings(others);
   const warned = [...scenario.remarks.filter((remark) => !remarks.includes(remark)), ...others];
   return { ...scenario, remarks, warned, ...(seed !== null && { seed }) };

@@ -9,5 +9,5 @@ export const schemaCommand = declareCommand(
     options: {},
     examples: ['synod schema > scenario.schema.json'],
   },
-  () => ({ type: 'print', text: schemaText() }),
+  () => ({ type: 'schema', text: schemaText() }),
 );

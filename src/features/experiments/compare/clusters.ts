@@ -7,15 +7,8 @@ import { ENGINE_PRESETS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
 import type { ComparedEntry } from '#scenario/compared.ts';
-import {
-  entriesIn,
-  isComparisonText,
-  parseComparison,
-  scenarioFor,
-  titlesOf,
-  type ReadComparison,
-} from '#scenario/comparison.ts';
-import { isComparison, parseScenario, readScenarioSource, scenarioIn } from '#scenario/parse.ts';
+import { clustersIn, entriesIn, scenarioFor, titlesOf, type ReadComparison } from '#scenario/comparison.ts';
+import { isComparison, readScenarioSource, scenarioIn } from '#scenario/parse.ts';
 import { timeText } from '#scenario/quantity.ts';
 import { nodesOf, type Scenario } from '#scenario/schema.ts';
 import type { Plain } from '#scenario/units.ts';
@@ -48,13 +41,6 @@ interface ChosenCluster {
 const CLIENT_SETTINGS = ['load', 'clientTimeout'];
 /** The protocols' names for how long a follower waits for its leader. */
 const TIMEOUTS = ['electionMin', 'syncLimit'];
-
-export function clustersIn(text: string, name: string, until: number | null = null): ReadComparison {
-  if (isComparisonText(text, name)) return parseComparison(text, name, until);
-  const scenario = parseScenario(text, name, null, {}, until);
-  const { title, ...cluster } = scenario;
-  return { title, compared: [{ title: titlesOf([cluster])[0]!, scenario }] };
-}
 
 /** Returns the file's clusters as the overrides change them; null without any. @throws Refusal for a saved comparison. */
 export function chosenClusters(text: string, name: string, overrides: ClusterOverrides): ChosenComparison | null {

@@ -4,14 +4,14 @@ import { parseComparisonFile } from '#scenario/comparison-file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
 import { lineOf, readScenarioSource, ScenarioError } from '#scenario/parse.ts';
 import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';
-import type { ReadComparison } from '#scenario/comparison.ts';
+import { clustersIn, type ReadComparison } from '#scenario/comparison.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName } from '#util/spelling.ts';
 import { gridOf, SweepError } from './grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from './limits.ts';
 import type { Sweep } from './sweep.ts';
-import { chosenClusters, clustersIn, type ClusterOverrides } from '../compare/clusters.ts';
+import { chosenClusters, type ClusterOverrides } from '../compare/clusters.ts';
 
 interface Overrides extends ClusterOverrides {
   readonly vary?: SweepSpec['vary'] | null;

@@ -1,8 +1,6 @@
 import { printableLine } from '#util/printable.ts';
-import type { JournalEntry } from '#cluster/commands/commands.ts';
 import { clearProgress, showProgress } from '#session/terminal/jobs/run.ts';
 import type { ProgramNotices } from './launch.ts';
-import { stderrText } from '#session/terminal/program/stderr.ts';
 
 export const printedNotices: ProgramNotices = { warn, onBuild };
 
@@ -14,9 +12,4 @@ function onBuild(done: number, title: string): void {
   if (done === 0) process.stderr.write(`${printableLine(title)}…\n`);
   else if (done === 1) clearProgress();
   else showProgress(`${Math.floor(100 * done)} % (only the first build compiles the standard library)`);
-}
-
-export function printStderr(entries: readonly JournalEntry[]): void {
-  const text = stderrText(entries);
-  if (text !== '') process.stderr.write(text);
 }

@@ -6,18 +6,27 @@ import { STDIO } from '#session/terminal/options/values.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
 import { EXIT_INTERRUPTED, EXIT_PROGRAM } from '#session/launch/exit-codes.ts';
 import { printable } from '#util/printable.ts';
-import { noticesInto, withProgram, type ProgramLaunch } from './launch.ts';
+import { noticesInto, withProgram } from './launch.ts';
 import { driveProgram, failedStart } from './drive.ts';
 import { play, type PlayOptions } from '#session/terminal/run/play.ts';
-import { printedNotices, printStderr } from './notices.ts';
-import { programPlan } from '#session/terminal/run/plan.ts';
+import { printedNotices } from './notices.ts';
+import { programPlan } from './plan.ts';
+import { consentedLaunch } from './consent.ts';
+import { filesNamedBy } from '../processes/shell-command.ts';
+import { withUntil } from '#scenario/trace.ts';
+import { guardOutputs } from '#session/terminal/files/output-guard.ts';
+import { printStderr } from '#session/terminal/program/stderr.ts';
 
+/** Returns the exit code, or null if neither the scenario nor the options name a program. */
 export async function runProgram(
-  launch: ProgramLaunch,
-  read: ReadScenario | null,
+  given: ReadScenario | null,
   seed: number,
   options: PlayOptions,
-): Promise<number> {
+): Promise<number | null> {
+  const launch = await consentedLaunch(options.program, given?.program, options.file);
+  if (launch === null) return null;
+  guardOutputs(options, filesNamedBy(launch.command, launch.cwd));
+  const read = given && withUntil(given, options.until);
   const { stderr } = options;
   const plan = programPlan(launch, read, seed, options);
   const warned = [...options.warned];

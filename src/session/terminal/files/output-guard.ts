@@ -1,10 +1,8 @@
 /** Refuses a command whose outputs would replace one of its inputs, or each other, before it starts. */
 import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { filesNamedBy } from '#features/programs/processes/shell-command.ts';
 import { STDIO, UsageError } from '../options/values.ts';
 import { LOG_NAME } from '../program/stderr.ts';
-import type { ProgramLaunch } from '#features/programs/cli/launch.ts';
 
 export interface FolderUse {
   /** Names of the files that the command may create. */
@@ -25,11 +23,11 @@ const INPUT_FIELDS = ['file', 'files', 'from', 'challenge'];
 const [STDIN, STDOUT] = [0, 1];
 
 /**
- * @param launch the program that the command will start, if its scenario names it
+ * @param programFiles the files of the program that the command will start
  * @throws UsageError
  */
-export function guardOutputs(request: object, launch?: ProgramLaunch, outputs: Outputs = {}): void {
-  const inputs = inputsOf(request, launch);
+export function guardOutputs(request: object, programFiles: readonly string[] = [], outputs: Outputs = {}): void {
+  const inputs = inputsOf(request, programFiles);
   const outputsIn = (field: string) =>
     stringsIn(request, field)
       .filter((path) => path !== STDIO)
@@ -60,11 +58,8 @@ export function guardOutputs(request: object, launch?: ProgramLaunch, outputs: O
     }
 }
 
-function inputsOf(request: object, launch?: ProgramLaunch): Set<string | null> {
-  const paths = [
-    ...INPUT_FIELDS.flatMap((field) => stringsIn(request, field)),
-    ...(launch === undefined ? [] : filesNamedBy(launch.command, launch.cwd)),
-  ];
+function inputsOf(request: object, programFiles: readonly string[]): Set<string | null> {
+  const paths = [...INPUT_FIELDS.flatMap((field) => stringsIn(request, field)), ...programFiles];
   return new Set(paths.map((path) => fileIdentity(path === STDIO ? STDIN : path)));
 }
 

@@ -5,8 +5,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withoutNewerPresets } from '#cluster/setup/presets.ts';
-import { EXACT_ENGINES } from '#cluster/setup/run.ts';
-import type { ComparedStart } from '#features/experiments/compare/run/cluster.ts';
+import { EXACT_ENGINES, type RunHeader } from '#cluster/setup/run.ts';
 import { journalOrigin, type JournalOrigin } from '#session/jobs/job-journal.ts';
 import { systemCode } from '#util/system/system-errors.ts';
 import { ENGINE_EXACT_CONDITIONS, ENGINE_VERSION, ENGINE_PRESETS } from '#protocols/kit/engine.ts';
@@ -67,7 +66,7 @@ export async function loadResume(
  * Returns a copy of `start` that uses the resumed job's engine version, unless `start` already has an earlier version.
  * @throws Refusal if that engine cannot run it.
  */
-export function startForResume<Start extends Pick<ComparedStart, 'header'> & Partial<Pick<ComparedStart, 'expected'>>>(
+export function startForResume<Start extends { readonly header: RunHeader; readonly expected?: Expected | null }>(
   { engine: newest, folder }: Resume,
   start: Start,
 ): Start {

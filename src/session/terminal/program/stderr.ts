@@ -20,10 +20,15 @@ function lineText({ at, node, text }: ReturnType<typeof linesOf>[number]): strin
   return `${clockText(at)}  ${nameOf(node)} | ${printableLine(text)}`;
 }
 
-export function stderrText(entries: readonly JournalEntry[]): string {
+function stderrText(entries: readonly JournalEntry[]): string {
   return linesOf(entries)
     .map((line) => `${lineText(line)}\n`)
     .join('');
+}
+
+export function printStderr(entries: readonly JournalEntry[]): void {
+  const text = stderrText(entries);
+  if (text !== '') process.stderr.write(text);
 }
 
 export function lastStderr({ header, journal }: Run): string[] {

@@ -1,6 +1,5 @@
 import { warningsBeforeRun } from '#scenario/expectations.ts';
 import { join } from 'node:path';
-import { solvesItself } from '#features/teaching/challenge/grade.ts';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { STDIO } from '../options/values.ts';
@@ -21,6 +20,8 @@ import { followRunNames } from '../names.ts';
 export interface PlayOptions extends ParsedRunOptions {
   /** The warnings that went to standard error before the run began. */
   readonly warned: readonly string[];
+  /** Whether the run is a challenge whose own commands reach its goal. */
+  readonly solvesItself: (driven: DriveResult) => boolean;
 }
 
 /** @param started false for a program that never answered `init` */
@@ -68,7 +69,7 @@ export async function play(
       problem: (about, detail) => report.problem(about, detail),
     },
   });
-  if (solvesItself(driven))
+  if (options.solvesItself(driven))
     report.problem('Goal reached', 'the commands in this file solve the challenge by themselves');
   const ending = endingOf(report, driven, options);
   const { program } = ending;

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { wordsOf } from '#test/manual/pages.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
-import { commands, helpText, readArguments } from '#entry/cli/arguments.ts';
+import { commands } from '#entry/cli/commands.ts';
+import { helpText, readArguments } from '#entry/cli/arguments.ts';
 import * as codes from '#session/launch/exit-codes.ts';
 import { commandNames } from '#session/launch/command-names.ts';
 
@@ -151,6 +152,10 @@ test.each([
 test('the help lists every exit code, and the launcher knows every command', () => {
   for (const code of Object.values(codes)) expect(helpText()).toMatch(RegExp(`\\s${code} `));
   expect([...commandNames, 'app'].sort()).toEqual([...commands.map(({ name }) => name), 'help'].sort());
+});
+
+test('a command says what its --out names, if it has one', () => {
+  for (const { name, options, out } of commands) expect(out !== undefined, name).toBe('out' in options);
 });
 
 test.each(commands)('the help of $name fits a terminal, and its examples parse', ({ name, examples }) => {

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { readArguments } from '#entry/cli/arguments.ts';
+import { findCommand, readArguments } from '#entry/cli/arguments.ts';
 import { extensionWarnings } from '#entry/cli/output-names.ts';
 
 const read = (line: string) => readArguments(line.split(' '));
+const warningsOf = (line: string) => extensionWarnings(findCommand(line.split(' ')[0])!, read(line));
 
 test.each([
   ['run --out x.HTML', '--out - | synod export - --out x.HTML'],
@@ -15,7 +16,7 @@ test.each([
   ['explore --out x.synod', 'as a folder'],
   ['atlas --out x.svg', 'as a folder'],
 ])("%s warns about the output file's extension", (line, advice) => {
-  expect(extensionWarnings(read(line))).toEqual([expect.stringContaining(advice)]);
+  expect(warningsOf(line)).toEqual([expect.stringContaining(advice)]);
 });
 
 test.each([
@@ -26,7 +27,7 @@ test.each([
   'compare blocked --out week.2 --svg x.SVG',
   'library',
 ])("%s gives no warning about the output file's name", (line) => {
-  expect(extensionWarnings(read(line))).toEqual([]);
+  expect(warningsOf(line)).toEqual([]);
 });
 
 test.each([

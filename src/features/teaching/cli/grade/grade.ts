@@ -21,7 +21,7 @@ import { isReport, reports, gradeWarnings, type GradedFile } from './report.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
 import { strictExitCode } from '#session/terminal/run/conclude.ts';
 import { followRunNames } from '#session/terminal/names.ts';
-import { guardCommand } from '#entry/cli/command-outputs.ts';
+import { guardOutputs } from '#session/terminal/files/output-guard.ts';
 import { fileIdentity } from '#session/terminal/files/output-guard.ts';
 import { startOf } from '#session/files/run-file.ts';
 import { isNamedAsSubmission, listPath, type Listed } from './listing.ts';
@@ -60,7 +60,7 @@ export async function grade(options: GradeOptions): Promise<number> {
   if (absent.length === listed.length) throw new Refusal(noneFound);
   const runs = listed.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
-    guardCommand({ ...options, files: runs });
+    guardOutputs({ ...options, files: runs }, [], { isSilent: true });
     await checkTarget(out);
   }
   const signal = interruptSignal();

@@ -2,9 +2,10 @@ import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readArguments } from '#entry/cli/arguments.ts';
+import { findCommand, readArguments } from '#entry/cli/arguments.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
-import { guardCommand } from '#entry/cli/command-outputs.ts';
+import { guardCommand } from '#session/terminal/subcommand.ts';
+import { filesNamedBy } from '#features/programs/processes/shell-command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-guard-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,6 +16,7 @@ linkSync(join(folder, 'in'), join(folder, 'link'));
 
 /** Parses a command line, with `@` standing for the temporary folder. */
 const request = (line: string) => readArguments(line.split(' ').map((word) => word.replace('@', `${folder}/`)));
+const guard = (line: string) => guardCommand(findCommand(line.split(' ')[0])!, request(line));
 
 test.each([
   'run @in --out @./in',
@@ -32,7 +34,7 @@ test.each([
   'sweep @dir/sweep.progress --out @dir',
   'atlas --merge @old @dir/atlas.svg --out @dir',
 ])('%s is refused: an output is an input', (line) => {
-  expect(() => guardCommand(request(line))).toThrow('would overwrite the input');
+  expect(() => guard(line)).toThrow('would overwrite the input');
 });
 
 test.each([
@@ -44,7 +46,7 @@ test.each([
   'sweep @in --svg @new --out @new',
   'sweep @in --svg @dir/sweep.progress --out @dir',
 ])('%s is refused: two outputs are one file', (line) => {
-  expect(() => guardCommand(request(line))).toThrow('could both write');
+  expect(() => guard(line)).toThrow('could both write');
 });
 
 test.each([
@@ -60,11 +62,11 @@ test.each([
   'explore --from @in --out @.',
   'atlas --merge @dir/atlas.json @in --out @dir',
 ])('the output files of %s are allowed', (line) => {
-  expect(() => guardCommand(request(line))).not.toThrow();
+  expect(() => guard(line)).not.toThrow();
 });
 
 test("a run is not saved over its program's script", () => {
-  const launch = { command: 'python3 "node.py" --bug', cwd: folder };
-  expect(() => guardOutputs(request('run --out @node.py'), launch)).toThrow('would overwrite the input');
-  expect(() => guardOutputs(request('run --out @old'), launch)).not.toThrow();
+  const files = filesNamedBy('python3 "node.py" --bug', folder);
+  expect(() => guardOutputs(request('run --out @node.py'), files)).toThrow('would overwrite the input');
+  expect(() => guardOutputs(request('run --out @old'), files)).not.toThrow();
 });

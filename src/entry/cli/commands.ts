@@ -1,0 +1,77 @@
+import { EXIT_OK } from '#session/launch/exit-codes.ts';
+import { write } from '#session/terminal/output.ts';
+import { subcommand, type Subcommand } from '#session/terminal/subcommand.ts';
+import { app } from './app/app.ts';
+import { scripts } from './completion/completion.ts';
+import { features } from './features.ts';
+import { appCommand } from './app/options.ts';
+import { runCommand } from './run/options.ts';
+import { libraryCommand } from './library/options.ts';
+import { replayCommand } from './replay/options.ts';
+import { exportCommand } from './export/options.ts';
+import { checkCommand } from './check/options.ts';
+import { schemaCommand } from './schema/options.ts';
+import { completionCommand } from './completion/options.ts';
+
+const core = [
+  subcommand(appCommand, { run: app }),
+  subcommand(runCommand, { out: 'run', run: async (request) => (await import('./run/run.ts')).run(request) }),
+  subcommand(libraryCommand, {
+    out: 'text',
+    async run({ out, text }) {
+      await (await import('#session/terminal/files/files.ts')).printOrSave(out, text);
+      return EXIT_OK;
+    },
+  }),
+  subcommand(replayCommand, {
+    givesVerdict: true,
+    run: async (request) => (await import('./replay/replay.ts')).replay(request),
+  }),
+  subcommand(exportCommand, {
+    out: 'document',
+    run: async (request) =>
+      request.format === 'page'
+        ? (await import('./export/page.ts')).exportPage(request)
+        : (await import('./export/export.ts')).exportRun(request),
+  }),
+  subcommand(checkCommand, {
+    givesVerdict: true,
+    run: async (request) => (await import('./check/check.ts')).check(request),
+  }),
+  subcommand(schemaCommand, { run: ({ text }) => print(text) }),
+  subcommand(completionCommand, { run: ({ shell }) => print(scripts[shell](commands)) }),
+];
+
+/** A command that is not named here comes last. */
+const HELP_ORDER = [
+  'app',
+  'run',
+  'new',
+  'test',
+  'library',
+  'practice',
+  'grade',
+  'replay',
+  'export',
+  'compare',
+  'sweep',
+  'why',
+  'check',
+  'fuzz',
+  'explore',
+  'spec',
+  'atlas',
+  'schema',
+  'completion',
+];
+
+const placeOf = ({ name }: Subcommand): number => [...HELP_ORDER, name].indexOf(name);
+
+export const commands: readonly Subcommand[] = [...core, ...features.flatMap((feature) => feature.commands)].sort(
+  (a, b) => placeOf(a) - placeOf(b),
+);
+
+export function print(text: string): number {
+  write(text);
+  return EXIT_OK;
+}

@@ -1,0 +1,19 @@
+import type { CliFeature } from '#session/terminal/feature.ts';
+import { subcommand } from '#session/terminal/subcommand.ts';
+import { practiceCommand } from './practice/options.ts';
+import { gradeCommand } from './grade/options.ts';
+
+export const teaching = {
+  commands: [
+    subcommand(practiceCommand, {
+      out: 'document',
+      run: async (request) => (await import('./practice/practice.ts')).practice(request),
+    }),
+    subcommand(gradeCommand, {
+      out: 'text',
+      givesVerdict: true,
+      run: async (request) => (await import('./grade/grade.ts')).grade(request),
+    }),
+  ],
+  loadRunParts: async () => (await import('./run-parts.ts')).runParts,
+} satisfies CliFeature;

@@ -1,0 +1,21 @@
+import type { ReadScenario } from '#scenario/parse.ts';
+import type { LessonStep } from '#scenario/steps.ts';
+import type { ScenarioWarnings } from './run/plan.ts';
+import type { PlayOptions } from './run/play.ts';
+import type { Subcommand } from './subcommand.ts';
+
+/** What a feature adds to the command line. */
+export interface CliFeature {
+  readonly commands: readonly Subcommand[];
+  readonly loadRunParts?: () => Promise<Partial<RunParts>>;
+}
+
+/** What `synod run` leaves to features. */
+export interface RunParts {
+  /** Returns the exit code, or null if neither the scenario nor the options name a program. */
+  readonly runProgram: (read: ReadScenario | null, seed: number, options: PlayOptions) => Promise<number | null>;
+  /** Returns the exit code. */
+  readonly runLesson: (title: string, steps: readonly LessonStep[], file: string, options: PlayOptions) => number;
+  readonly challengeWarnings: ScenarioWarnings;
+  readonly solvesItself: PlayOptions['solvesItself'];
+}
