@@ -6,7 +6,7 @@
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef } from 'vue';
-import { mainMessages } from '#session/contract/contract.ts';
+import { mainMessages } from '#entry/window/contract.ts';
 import { useActions } from './actions/actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';

@@ -1,4 +1,4 @@
-import type { SynodBridge } from '#session/contract/contract.ts';
+import type { SynodBridge } from '#entry/window/contract.ts';
 
 declare global {
   interface Window {

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { app, BrowserWindow, ipcMain, Menu, session } from 'electron';
-import type { WindowChannel } from '#session/contract/contract.ts';
+import type { WindowChannel } from '#entry/window/contract.ts';
 import { claimDataFolder } from '#session/files/data-folder.ts';
 import { handOverText, userArguments, packArguments, needsNoValidation, userDataOf } from './launch/arguments.ts';
 import { runCliCommand, commandOf } from './launch/command-line.ts';

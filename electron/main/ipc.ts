@@ -2,7 +2,7 @@
  * IPC between the window and the main process. Each request's sender and argument are validated first; a refused
  * request changes nothing and returns a readable message.
  */
-import { windowRequests, type WindowChannel } from '#session/contract/contract.ts';
+import { windowRequests, type WindowChannel } from '#entry/window/contract.ts';
 import { handleRequest, refused, type RequestHandlers } from '#entry/window/handle-request.ts';
 import { isAppUrl } from './security/asset.ts';
 

@@ -1,6 +1,7 @@
 /** Exposes `window.synod` to the page: the contract's channels and nothing else of Electron or Node. */
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
-import type { IpcResult, MainChannel, SynodBridge, WindowChannel } from '#session/contract/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import type { MainChannel, SynodBridge, WindowChannel } from '#entry/window/contract.ts';
 
 // Listed here so that no schema loads before the page. The types keep the lists in step with the contract.
 const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {

@@ -1,4 +1,4 @@
-import type { WindowArgument } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { Setting } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';

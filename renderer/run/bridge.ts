@@ -1,6 +1,6 @@
 /** Injects the IPC bridge. It defaults to the window's run; a compared cluster provides its own bridge. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
-import type { SynodBridge } from '#session/contract/contract.ts';
+import type { SynodBridge } from '#entry/window/contract.ts';
 
 export const bridgeKey: InjectionKey<SynodBridge> = Symbol('bridge');
 

@@ -4,7 +4,8 @@
  * instead of an unbounded queue.
  */
 import { logRow, lossIn, type LogRow } from '#view/text/log.ts';
-import { mainMessages, type MainProblem, type SynodBridge } from '#session/contract/contract.ts';
+import { mainMessages, type SynodBridge } from '#entry/window/contract.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
 import type { LossCause } from '#cluster/events/events.ts';
 import type { Frame, SessionInfo, Playback } from '#cluster/events/frames.ts';
 import { splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';

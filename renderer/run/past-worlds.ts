@@ -2,7 +2,7 @@
  * Recent worlds of the past, from which nearby moments are built with events alone. By hand, a world holds every step
  * and waiting message, so it is too large to fetch for each move on the timeline.
  */
-import type { SynodBridge } from '#session/contract/contract.ts';
+import type { SynodBridge } from '#entry/window/contract.ts';
 import { forkWorld, type World } from '#cluster/world/world.ts';
 
 /** A world is kept if its `seq` is a multiple of this. */

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages } from '#session/contract/contract.ts';
+import { mainMessages } from '#entry/window/contract.ts';
 import type { Branch, Comparison, UndoLabels } from '#cluster/replay/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';

@@ -1,7 +1,7 @@
 /** What stands beside the stage: the side, with one panel at a time, and the card of a task or a finding. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { FINDING_TITLE } from '#features/fuzz/window/contract.ts';
+import { FINDING_TITLE } from '#view/text/finding-title.ts';
 import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';

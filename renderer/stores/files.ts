@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { mainMessages, type LibraryListing, type WindowArgument } from '#session/contract/contract.ts';
+import { mainMessages, type WindowArgument } from '#entry/window/contract.ts';
+import type { LibraryListing } from '#session/contract/contract.ts';
 import type { RecentRun, TaskProgress } from '#cluster/replay/timeline.ts';
 import { useBridge } from '../run/bridge.ts';
 import { commitTyping } from '../lib/commit-typing.ts';

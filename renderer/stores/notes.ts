@@ -1,7 +1,7 @@
 /** The store of timeline notes. A note appears when its place is reached; a question also pauses the run. */
 import { defineStore } from 'pinia';
 import { computed, nextTick, shallowRef, watch } from 'vue';
-import { mainMessages } from '#session/contract/contract.ts';
+import { mainMessages } from '#entry/window/contract.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { momentText } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';

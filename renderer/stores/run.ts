@@ -4,7 +4,8 @@
  */
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, triggerRef, watch } from 'vue';
-import { CANCELLED, type IpcResult, type CommandPlace, type WindowArgument } from '#session/contract/contract.ts';
+import { CANCELLED, type IpcResult, type CommandPlace } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import { NEED_A_STEP } from '#cluster/commands/commands.ts';
 import { whyAgainstRulesAt } from '#cluster/execute/challenge-rules.ts';
 import type { ChallengeMove } from '#cluster/commands/moves.ts';

@@ -5,7 +5,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Incident } from '#cluster/checks/incident/incident.ts';
-import { mainMessages } from '#session/contract/contract.ts';
+import { mainMessages } from '#entry/window/contract.ts';
 import { STRETCH_EVENTS } from '#cluster/events/overview.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';

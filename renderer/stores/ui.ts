@@ -2,7 +2,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckedFile } from '#cluster/checks/linearizability/check-file.ts';
-import type { MainProblem, WindowArgument } from '#session/contract/contract.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Cover } from './cover.ts';
 import { usePanes } from './panes.ts';

@@ -3,13 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { _electron, type ElectronApplication, type Locator, type Page } from '@playwright/test';
-import type {
-  IpcResult,
-  SynodBridge,
-  WindowArgument,
-  WindowChannel,
-  WindowResults,
-} from '#session/contract/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import type { SynodBridge, WindowArgument, WindowChannel, WindowResults } from '#entry/window/contract.ts';
 import { expect } from './expect.ts';
 import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';

@@ -8,7 +8,7 @@ import { programProber, realEngine } from '#electron/main/engine.ts';
 import { Files } from '#session/files/files.ts';
 import { Consents } from '#features/programs/desktop/consents.ts';
 import { UserPrograms } from '#features/programs/desktop/user-programs.ts';
-import { mainMessages, type MainChannel, type MainMessage } from '#session/contract/contract.ts';
+import { mainMessages, type MainChannel, type MainMessage } from '#entry/window/contract.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { appInfo } from '#test/unit/session/cluster.ts';
 import { eventually } from './eventually.ts';

@@ -3,7 +3,7 @@ import type { ComparisonThread } from '#features/experiments/window/comparison-t
 import type { Dialogs } from '#session/files/file-access.ts';
 import { handleRequest } from '#entry/window/handle-request.ts';
 import type { ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
-import type { MainChannel, WindowArgument, WindowChannel } from '#session/contract/contract.ts';
+import type { MainChannel, WindowArgument, WindowChannel } from '#entry/window/contract.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import type { FromLive } from '#features/experiments/compare/live.ts';

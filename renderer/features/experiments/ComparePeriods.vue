@@ -2,7 +2,7 @@
 /** What each fault did in each cluster: a row for each period, cluster and island. */
 import { computed } from 'vue';
 import { mergedPeriods } from '#features/experiments/compare/periods.ts';
-import type { WindowResults } from '#session/contract/contract.ts';
+import type { WindowResults } from '#entry/window/contract.ts';
 import PeriodTable from '#renderer/panels/results/PeriodTable.vue';
 import { useComparison } from './store.ts';
 

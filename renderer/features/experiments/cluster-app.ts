@@ -1,7 +1,7 @@
 /** Each cluster of a comparison is a Vue app with stores of its own, which reach that cluster through its bridge. */
 import { createPinia, disposePinia } from 'pinia';
 import { createApp, shallowReactive } from 'vue';
-import type { SynodBridge } from '#session/contract/contract.ts';
+import type { SynodBridge } from '#entry/window/contract.ts';
 import { bridgeKey } from '#renderer/run/bridge.ts';
 import { comparisonHostKey, type ComparisonHost } from '#renderer/run/comparison-host.ts';
 import { useFuture } from '#renderer/stores/future.ts';

@@ -1,5 +1,6 @@
 /** An IPC bridge for one compared cluster: addresses a run's requests to that cluster, or to the comparison. */
-import type { IpcResult, SynodBridge, WindowArgument } from '#session/contract/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import type { SynodBridge, WindowArgument } from '#entry/window/contract.ts';
 import type { ComparedCommandResult } from '#features/experiments/compare/live.ts';
 import type { Frame } from '#cluster/events/frames.ts';
 

@@ -2,7 +2,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { commandText } from '#view/text/command-text.ts';
-import { mainMessages, type IpcResult, type WindowArgument } from '#session/contract/contract.ts';
+import { mainMessages, type WindowArgument } from '#entry/window/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import type {
   ComparisonDocument,
   ComparisonInfo,

@@ -1,7 +1,7 @@
 /** The state of the lab's forms. Values persist across restarts. */
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
 import { labRanges } from '#features/fuzz/window/contract.ts';
-import type { WindowArgument } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import { PROGRAM_RUNS, defaultFaults, type ProgramFault, type ProgramTarget } from '#features/fuzz/program/target.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { mutantsOf, protocolNamed, protocols } from '#protocols/kits.ts';

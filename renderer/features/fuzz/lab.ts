@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { mainMessages, type IpcResult, type WindowArgument } from '#session/contract/contract.ts';
+import { mainMessages, type WindowArgument } from '#entry/window/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import type { LabFinding, LabKind, LabUpdate } from '#features/fuzz/window/contract.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { persistedRef } from '#renderer/stores/persisted-ref.ts';

@@ -5,7 +5,7 @@ import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { Diagnosis } from '#features/teaching/practice/diagnosis.ts';
 import type { LessonView } from '#features/teaching/window/contract.ts';
-import type { WindowArgument } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useFuture } from '#renderer/stores/future.ts';
 import { useProgress } from './progress.ts';

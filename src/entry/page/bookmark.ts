@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { App } from '../window/app.ts';
 import type { PageJournals } from './journals.ts';
-import { speedSchema } from '#features/experiments/window/compare-contract.ts';
+import { speedSchema } from '#session/contract/schemas.ts';
 
 export const bookmarkSchema = z.object({
   /** The keys of journals. */

@@ -1,6 +1,6 @@
 /** `window.synod` of the live page. Like Electron's IPC, it passes copies, later, and in order. */
 import { handleRequest, refused, type RequestHandlers } from '../window/handle-request.ts';
-import type { MainChannel, SynodBridge } from '#session/contract/contract.ts';
+import type { MainChannel, SynodBridge } from '../window/contract.ts';
 import { turn } from '#util/system/turn.ts';
 
 const messages = new EventTarget();

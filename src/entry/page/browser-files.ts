@@ -1,6 +1,6 @@
 /** A page reads the files that the user picks or drops, and offers downloads. A path is a bare name. */
 import { markedIfTable, type FileAccess } from '#session/files/file-access.ts';
-import type { WindowOutput } from '#session/contract/contract.ts';
+import type { CoreOutput } from '#session/contract/contract.ts';
 import { FILE_START_BYTES } from '#cluster/run-file/size.ts';
 import { checkSize, readText } from '#session/files/read-text.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -58,7 +58,7 @@ export function onDrop(take: (files: readonly File[]) => void): void {
     });
 }
 
-export async function copyInBrowser(what: WindowOutput<'copy'>): Promise<null> {
+export async function copyInBrowser(what: CoreOutput<'copy'>): Promise<null> {
   try {
     if ('text' in what) await navigator.clipboard.writeText(what.text);
     else

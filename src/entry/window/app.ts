@@ -13,12 +13,15 @@ import { ClusterService, type ServiceOptions } from '#session/run/cluster-servic
 import { Halt } from '#session/run/halt.ts';
 import { BestSolutions } from '#features/teaching/window/best-solutions.ts';
 import { Challenges } from '#features/teaching/window/challenges.ts';
+import type { Send } from '#session/contract/channels.ts';
+import type { mainMessages } from './contract.ts';
 
 export interface AppHost<Programs>
   extends
     ServiceOptions,
     Pick<ComparisonDeps, 'journals' | 'runList' | 'sweepCache'>,
     Pick<RequestDeps, 'info' | 'progress' | 'drop' | 'present' | 'setDraft' | 'zoom' | 'copy'> {
+  readonly send: Send<typeof mainMessages>;
   readonly access: FileAccess;
   readonly startComparison: ComparisonDeps['start'];
   readonly startLabJob: StartJob;

@@ -1,14 +1,12 @@
 import type * as z from 'zod';
-import { windowRequests, type IpcResult, type WindowChannel, type WindowResults } from '#session/contract/contract.ts';
+import { windowRequests, type WindowChannel, type WindowResults } from './contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import { schemaProblems, problemText } from '#cluster/commands/schema-problems.ts';
 import { Refusal } from '#util/refusal.ts';
 import { computerFailure } from '#util/system/computer-failures.ts';
+import type { Handlers } from '#session/contract/channels.ts';
 
-export type RequestHandlers = {
-  readonly [C in WindowChannel]: (
-    argument: z.output<(typeof windowRequests)[C]>,
-  ) => WindowResults[C] | Promise<WindowResults[C]>;
-};
+export type RequestHandlers = Handlers<typeof windowRequests, WindowResults>;
 
 /** Validates the argument and runs the handler. Never rejects. */
 export async function handleRequest<C extends WindowChannel>(

@@ -1,4 +1,4 @@
-import type { AppInfo, WindowOutput } from '#session/contract/contract.ts';
+import type { AppInfo, CoreOutput } from '#session/contract/contract.ts';
 import { exercises } from '#scenario/exercises.ts';
 import { library } from '#scenario/library.ts';
 import { practiceKits } from '#protocols/practice.ts';
@@ -34,8 +34,8 @@ export interface RequestDeps {
   drop(files: readonly string[]): Promise<void>;
   present(on: boolean): void;
   setDraft(excerpt: string): void;
-  zoom(how: WindowOutput<'window:zoom'>['how']): void;
-  copy(what: WindowOutput<'copy'>): Promise<null>;
+  zoom(how: CoreOutput<'window:zoom'>['how']): void;
+  copy(what: CoreOutput<'copy'>): Promise<null>;
 }
 
 export function requestHandlers({

@@ -1,11 +1,7 @@
-/**
- * The IPC contract between the main process and the window: one map of schemas per direction. Each side validates what
- * it receives.
- */
+/** The core's requests and messages. `src/entry/window/contract.ts` joins them with those of the features. */
 import * as z from 'zod';
 import type { CheckedFile } from '#cluster/checks/linearizability/check-file.ts';
 import { HISTORY_LENGTH_MAX } from '#cluster/checks/linearizability/file.ts';
-import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
 import type { Overview } from '#cluster/events/overview.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { commandSchema } from '#cluster/commands/commands.ts';
@@ -29,27 +25,7 @@ import type {
   UndoLabels,
 } from '#cluster/replay/timeline.ts';
 import { stepsRequests, type StepsResults } from './steps.ts';
-import { experimentRequests, type ExperimentResults } from '#features/experiments/window/contract.ts';
-import {
-  advanceSchema,
-  clusterSchema,
-  compareMessages,
-  compareRequests,
-  playbackSchema,
-  speedSchema,
-  type CompareResults,
-} from '#features/experiments/window/compare-contract.ts';
-import {
-  futureRequests,
-  placeSchema,
-  type DecisionPoint,
-  type AdversaryDelay,
-  type DisagreementForecast,
-} from '#features/search/window/contract.ts';
-import type { FutureAnswer } from '#features/search/futures/answer.ts';
-import { labUpdateShape, labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
-import { learnRequests, type LearnResults } from '#features/teaching/window/contract.ts';
-import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';
+import { advanceSchema, clusterSchema, playbackSchema, speedSchema, placeSchema } from './schemas.ts';
 import { deploymentShape } from '#cluster/setup/deployment.ts';
 import type { Period } from '#cluster/results/period.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
@@ -109,7 +85,7 @@ export const packedEventsSchema = z.object({
   bytes: z.instanceof(Uint8Array),
 });
 
-export const windowRequests = {
+export const coreRequests = {
   'app:info': z.undefined(),
   'session:info': z.undefined(),
   /** Returns the current run and starts streaming its frames, beginning with a snapshot. */
@@ -141,8 +117,6 @@ export const windowRequests = {
     .optional(),
   /** Pauses, then advances virtual time by exactly `by`, as fast as possible. Stops early at a violation. */
   'playback:advance': advanceSchema,
-  /** The judge's verdict on the current branch so far. */
-  'challenge:status': z.strictObject({ run: z.int().min(0) }),
   'node:inspect': z.strictObject({ cluster, node }),
   /**
    * Returns the run's state after `seq` events, with up to `before` earlier and `after` later events. Pauses the run
@@ -246,12 +220,6 @@ export const windowRequests = {
   'recent:open': z.strictObject({ id: z.string().max(100) }),
   'recent:discard': z.strictObject({ id: z.string().max(100) }),
   'task:cancel': z.strictObject({ id: z.int().min(0) }),
-  ...labRequests,
-  ...learnRequests,
-  ...programRequests,
-  ...futureRequests,
-  ...compareRequests,
-  ...experimentRequests,
   ...stepsRequests,
   /** Switches presentation mode: full screen, with everything enlarged. */
   'window:present': z.strictObject({ on: z.boolean() }),
@@ -262,22 +230,17 @@ export const windowRequests = {
   'window:draft': z.strictObject({ excerpt: z.string().max(DRAFT_EXCERPT_MAX) }),
   /** The past moment on screen, as a count of events; absent at the run's end. */
   'window:past': z.strictObject({ run: z.int().min(0), seq: z.int().min(0).optional() }),
-  /** Whether the comparison covers the run. If so, the window's title is that of the comparison. */
-  'window:comparison': z.strictObject({ shown: z.boolean() }),
   /** The window has processed this frame and can take another. */
   'frame:acknowledge': z.strictObject({ run: z.int().min(0), frame: z.int().min(0) }),
 } as const satisfies Record<string, z.ZodType>;
 
-export type WindowChannel = keyof typeof windowRequests;
-
-export interface WindowResults extends CompareResults, ExperimentResults, LearnResults, ProgramResults, StepsResults {
+export interface CoreResults extends StepsResults {
   'app:info': AppInfo;
   'window:present': null;
   'window:zoom': null;
   'window:dialog': null;
   'window:draft': null;
   'window:past': null;
-  'window:comparison': null;
   /** `null` while the run is still loading. */
   'session:info': SessionInfo | null;
   'session:attach': SessionInfo;
@@ -288,8 +251,6 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'playback:step': null;
   /** The virtual time reached, µs. */
   'playback:advance': number;
-  /** `null`: the run is not a challenge. */
-  'challenge:status': ChallengeStatus | null;
   'node:inspect': NodeInspection;
   'timeline:seek': TimelineMoment;
   'timeline:events': MomentEvents;
@@ -333,28 +294,11 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'recent:open': SessionInfo | null;
   'recent:discard': null;
   'task:cancel': null;
-  /** The new job's initial status. */
-  'lab:fuzz': LabUpdate;
-  'lab:test': LabUpdate;
-  'lab:fuzz-program': LabUpdate;
-  'lab:explore': LabUpdate;
-  'lab:cancel': null;
-  'lab:state': readonly LabUpdate[];
-  'lab:open': SessionInfo;
-  /** The file name; `null` if the user cancelled. */
-  'lab:save': string | null;
-  'lab:save-scenario': string | null;
-  'future:ask': FutureAnswer;
-  'future:decision': DecisionPoint;
-  'future:disaster': DisagreementForecast;
-  'future:adversary': AdversaryDelay;
-  'future:cancel': null;
-  'future:open': SessionInfo;
   'frame:acknowledge': null;
 }
 
-export type WindowArgument<C extends WindowChannel> = z.input<(typeof windowRequests)[C]>;
-export type WindowOutput<C extends WindowChannel> = z.output<(typeof windowRequests)[C]>;
+export type CoreArgument<C extends keyof CoreResults> = z.input<(typeof coreRequests)[C]>;
+export type CoreOutput<C extends keyof CoreResults> = z.output<(typeof coreRequests)[C]>;
 
 export const menuActions = [
   'new-run',
@@ -400,7 +344,7 @@ export interface MainProblem {
   readonly resolved?: boolean | undefined;
 }
 
-export const mainMessages = {
+export const coreMessages = {
   frame: z.custom<Frame>((given) => frameShape.safeParse(given).success, 'a frame was expected'),
   session: z.custom<SessionInfo>((given) => sessionShape.safeParse(given).success, 'a session was expected'),
   menu: z.enum(menuActions),
@@ -415,7 +359,6 @@ export const mainMessages = {
   /** Whether the open run has unsaved changes. */
   edited: z.boolean(),
   task: z.custom<TaskProgress>((given) => taskShape.safeParse(given).success, 'a task update was expected'),
-  lab: z.custom<LabUpdate>((given) => labUpdateShape.safeParse(given).success, 'a job update was expected'),
   recent: z.custom<readonly RecentRun[]>((given) => recentShape.safeParse(given).success, 'recent runs were expected'),
   problem: z.strictObject({
     title: z.string(),
@@ -426,17 +369,7 @@ export const mainMessages = {
     resolved: z.boolean().optional(),
   }),
   'history-file': z.null(),
-  ...compareMessages,
 } as const satisfies Record<string, z.ZodType>;
-
-export type MainChannel = keyof typeof mainMessages;
-export type MainMessage<C extends MainChannel> = z.output<(typeof mainMessages)[C]>;
-
-export interface SynodBridge {
-  request<C extends WindowChannel>(channel: C, argument: WindowArgument<C>): Promise<IpcResult<WindowResults[C]>>;
-  /** Returns a function that ends the subscription. */
-  on<C extends MainChannel>(channel: C, listener: (message: MainMessage<C>) => void): () => void;
-}
 
 const playbackShape = z.object({ playing: z.boolean(), speed: speedSchema });
 

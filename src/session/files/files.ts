@@ -2,7 +2,7 @@ import { basename, fileName } from '#util/system/file-name.ts';
 import { formats } from '#view/exports/formats.ts';
 import type { ExportRange } from '#view/exports/format.ts';
 import { endingAt, writeRun } from '#view/exports/write-run.ts';
-import type { AppInfo, WindowOutput } from '../contract/contract.ts';
+import type { AppInfo, CoreOutput } from '../contract/contract.ts';
 import type { ExportResult, ExportFormat } from '#view/exports/names.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
@@ -145,7 +145,7 @@ export class Files {
     });
   }
 
-  async saveScenario(written?: WindowOutput<'run:save-scenario'>): Promise<string | null> {
+  async saveScenario(written?: CoreOutput<'run:save-scenario'>): Promise<string | null> {
     const { document } = this.#service;
     const title = written?.title ?? document.title;
     return this.#saveAs('Save as Scenario', title, SCENARIOS, async (path) => {

@@ -1,5 +1,5 @@
 /** Opens and replaces the window's run, and routes requests to it, without importing Electron. */
-import type { CommandPlace, MainChannel, MainMessage, MainProblem, WindowArgument } from '../contract/contract.ts';
+import type { CommandPlace, MainProblem, coreMessages, CoreArgument } from '../contract/contract.ts';
 import type { StepsResults } from '../contract/steps.ts';
 import { CommandError, type Command } from '#cluster/commands/commands.ts';
 import type { SessionInfo, Playback } from '#cluster/events/frames.ts';
@@ -24,10 +24,11 @@ import { RunSession, type RunSessionOptions } from './session.ts';
 import { stepsTextOf } from './step-editing.ts';
 import { TaskCancelledError, Tasks } from '../tasks.ts';
 import { turn } from '#util/system/turn.ts';
+import type { Send } from '../contract/channels.ts';
 
 export interface ServiceOptions {
   readonly engine: Engine;
-  send<C extends MainChannel>(channel: C, message: MainMessage<C>): void;
+  readonly send: Send<typeof coreMessages>;
   onDocument(state: DocumentState): void;
   readonly directory: string;
   /** A unique name for this launch of the app, because folders of earlier launches may still exist. */
@@ -174,7 +175,7 @@ export class ClusterService {
     return place;
   }
 
-  async setPlayback(change: WindowArgument<'playback:set'>): Promise<null> {
+  async setPlayback(change: CoreArgument<'playback:set'>): Promise<null> {
     const session = await (change.playing === true ? this.#sessionWithConsent() : this.#current());
     const { playing = session.playback.playing, speed = session.playback.speed } = change;
     // Pass the times of the notes' questions to the router thread, so that it pauses there. The window would react too
@@ -248,16 +249,16 @@ export class ClusterService {
   }
 
   /** Returns a past moment, and pauses the run unless `pause` is false. */
-  seek(query: WindowArgument<'timeline:seek'>): Promise<TimelineMoment> {
+  seek(query: CoreArgument<'timeline:seek'>): Promise<TimelineMoment> {
     return this.#readPast(query, (replayer) => replayer.seek(query.seq, query.before, query.after));
   }
 
-  eventsAround(query: WindowArgument<'timeline:events'>): Promise<MomentEvents> {
+  eventsAround(query: CoreArgument<'timeline:events'>): Promise<MomentEvents> {
     return this.#readPast(query, (replayer) => replayer.eventsAround(query.seq, query.before, query.after));
   }
 
   async #readPast<T>(
-    { run, seq, pause }: WindowArgument<'timeline:seek'>,
+    { run, seq, pause }: CoreArgument<'timeline:seek'>,
     ask: (replayer: ReplayerHandle) => Promise<T>,
   ): Promise<T> {
     const session = await this.#current(run);
@@ -277,25 +278,25 @@ export class ClusterService {
     return (await this.#current(run)).queryReplayer(0, (replayer) => replayer.overview());
   }
 
-  async periodsUpTo({ run, skip, ...place }: WindowArgument<'timeline:periods'>) {
+  async periodsUpTo({ run, skip, ...place }: CoreArgument<'timeline:periods'>) {
     return (await this.#current(run)).queryReplayer(place.seq, (replayer) => replayer.periods(place, skip));
   }
 
-  async serviceUpTo({ run, ...place }: WindowArgument<'timeline:service'>) {
+  async serviceUpTo({ run, ...place }: CoreArgument<'timeline:service'>) {
     return (await this.#current(run)).queryReplayer(place.seq, (replayer) => replayer.service(place));
   }
 
-  async inspectPast({ run, seq, node }: WindowArgument<'timeline:inspect'>): Promise<NodeInspection> {
+  async inspectPast({ run, seq, node }: CoreArgument<'timeline:inspect'>): Promise<NodeInspection> {
     const session = await this.#current(run);
     session.assertHasNode(node);
     return session.queryReplayer(seq, (replayer) => replayer.inspect(seq, node));
   }
 
-  async linearize({ run, ...question }: WindowArgument<'history:linearize'>): Promise<Linearization> {
+  async linearize({ run, ...question }: CoreArgument<'history:linearize'>): Promise<Linearization> {
     return (await this.#current(run)).linearize(question);
   }
 
-  fork({ run, seq, isDetour }: WindowArgument<'branch:fork'>): Promise<SessionInfo> {
+  fork({ run, seq, isDetour }: CoreArgument<'branch:fork'>): Promise<SessionInfo> {
     return this.#editTree(async (tree) => {
       this.#sessionOf(run);
       await tree.fork(seq, isDetour);
@@ -309,13 +310,13 @@ export class ClusterService {
   }
 
   /** Resolves when the draft is on disk. @throws CommandError if another run is open by now. */
-  async setStepsDraft({ run, draft }: WindowArgument<'steps:draft'>): Promise<null> {
+  async setStepsDraft({ run, draft }: CoreArgument<'steps:draft'>): Promise<null> {
     this.#sessionOf(run);
     await this.document.editTree((tree) => tree.setDraft(draft ?? undefined), Boolean);
     return null;
   }
 
-  async playSteps({ text, fromStart }: WindowArgument<'steps:play'>): Promise<StepsResults['steps:play']> {
+  async playSteps({ text, fromStart }: CoreArgument<'steps:play'>): Promise<StepsResults['steps:play']> {
     (await this.#sessionWithConsent()).assertCanContinue();
     const play = async () => ({ ...(await this.document.playSteps(text, fromStart)), session: this.document.info });
     return this.#editTree(play, ({ isRead }) => isRead);

@@ -1,5 +1,4 @@
-import type * as z from 'zod';
-import type { windowRequests } from '../contract/contract.ts';
+import type { CoreOutput } from '../contract/contract.ts';
 import { CommandError } from '#cluster/commands/commands.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
@@ -52,7 +51,7 @@ export function defaultRunStart(choices: LaunchChoices & { readonly seed: number
 }
 
 /** Builds a run from the New Run dialog. @throws ProtocolError, SettingsError or CommandError for invalid choices. */
-export function runFromChoices(choices: z.output<(typeof windowRequests)['session:new']>): RunStart {
+export function runFromChoices(choices: CoreOutput<'session:new'>): RunStart {
   const { protocol, nodes, clients, seed, config, network, client, paused } = choices;
   const unknownNode = client.proposers?.find((node) => node > nodes);
   if (unknownNode !== undefined)

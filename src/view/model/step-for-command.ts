@@ -1,4 +1,3 @@
-import type { WindowArgument } from '#session/contract/contract.ts';
 import { stepForLinks } from '#cluster/by-hand/link-step.ts';
 import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
 import { handViewOf, stepForPacket } from '#cluster/world/by-hand/world-view.ts';
@@ -11,9 +10,10 @@ import { clientIn } from '#protocols/log-service/hand/standing.ts';
 import type { LogRequest } from '#protocols/log-service/log-request.ts';
 import { actingServer, hasLogSteps, hasRequestSteps } from './acting-server.ts';
 import { leaderOf } from './leader.ts';
+import type { CommandInput } from '#cluster/commands/moves.ts';
 
 /** Returns the step of a trace that does what a command does; `null` if a trace cannot say it. */
-export function stepForCommand(world: World, command: WindowArgument<'session:command'>): TraceStep | null {
+export function stepForCommand(world: World, command: CommandInput): TraceStep | null {
   if (command.type === 'packet') {
     const { action } = command;
     const packet = world.packets.get(command.packet);

@@ -9,15 +9,15 @@ import { afterAll, afterEach } from 'vitest';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { handleRequest, type RequestHandlers } from '#entry/window/handle-request.ts';
 import { createHeader } from '#cluster/setup/run.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import type {
-  IpcResult,
   MainChannel,
   MainMessage,
   SynodBridge,
   WindowArgument,
   WindowChannel,
   WindowResults,
-} from '#session/contract/contract.ts';
+} from '#entry/window/contract.ts';
 import type { Frame, Playback } from '#cluster/events/frames.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';

@@ -4,7 +4,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import type { WindowArgument } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import { LAPTOP, SynodApp, watchErrors } from '../app.ts';
 import { expect } from '../expect.ts';
 

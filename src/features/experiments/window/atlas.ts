@@ -4,12 +4,11 @@ import { allGraphs } from '../atlas/graphs.ts';
 import { atlasPlan, type ExamplePiece } from '../atlas/job.ts';
 import { allRows } from '../atlas/rows.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import type { WindowOutput, WindowResults } from '#session/contract/contract.ts';
-import { ATLAS_SEED } from './contract.ts';
+import { ATLAS_SEED, type ExperimentOutput, type ExperimentResults } from './contract.ts';
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import type { BackgroundJob } from './background-job.ts';
 
-type AtlasPageRequest = WindowOutput<'atlas:start'>;
+type AtlasPageRequest = ExperimentOutput<'atlas:start'>;
 
 export class Atlas {
   readonly job: BackgroundJob;
@@ -26,11 +25,11 @@ export class Atlas {
     );
   }
 
-  state(page: AtlasPageRequest): WindowResults['atlas:state'] {
+  state(page: AtlasPageRequest): ExperimentResults['atlas:state'] {
     return { ...this.job.state, cells: [...this.#cellsOf(page)] };
   }
 
-  open(wanted: WindowOutput<'atlas:open'>): Promise<WindowResults['atlas:open']> {
+  open(wanted: ExperimentOutput<'atlas:open'>): Promise<ExperimentResults['atlas:open']> {
     const cell = this.#cellsOf(wanted).find(isAt(wanted));
     if (!cell?.outcomes.includes(wanted.letter)) throw new CommandError('the atlas has no such run yet');
     const example = exampleOf(

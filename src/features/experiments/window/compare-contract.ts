@@ -10,6 +10,7 @@ import type { ComparisonEdit, ClusterFrame, ComparisonStatus, ComparedCommandRes
 import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
 import { deploymentShape } from '#cluster/setup/deployment.ts';
 import type { RepeatSummary } from '../compare/summary.ts';
+import { advanceSchema, clusterSchema, playbackSchema } from '#session/contract/schemas.ts';
 
 export const REPEAT_SEEDS = 200;
 
@@ -49,17 +50,7 @@ export interface RepeatedComparison extends RepeatSummary {
   readonly until: number;
 }
 
-export const clusterSchema = z
-  .int()
-  .min(0)
-  .max(COMPARED_MAX - 1);
 const cluster = clusterSchema;
-
-export const speedSchema = z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]);
-export const playbackSchema = z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() });
-
-/** `by` is in virtual µs. It is limited to a minute, since no other request is answered meanwhile. */
-export const advanceSchema = z.strictObject({ by: z.int().min(0).max(60_000_000) });
 
 export const compareRequests = {
   /** Starts a comparison. The current run stays open, paused. */
@@ -122,7 +113,11 @@ export const compareRequests = {
   /** Asks for a file and saves the table. */
   'compare:export': z.strictObject({ kind: z.enum(['csv', 'svg']), text: z.string().max(1_000_000) }),
   'compare:close': z.undefined(),
+  /** Whether the comparison covers the run. If so, the window's title is that of the comparison. */
+  'window:comparison': z.strictObject({ shown: z.boolean() }),
 } as const satisfies Record<string, z.ZodType>;
+
+export type CompareOutput<C extends keyof CompareResults> = z.output<(typeof compareRequests)[C]>;
 
 export interface CompareResults {
   'compare:new': ComparisonInfo;
@@ -153,6 +148,7 @@ export interface CompareResults {
   'compare:save-scenario': string | null;
   'compare:export': string | null;
   'compare:close': null;
+  'window:comparison': null;
 }
 
 export interface ComparedFrames {

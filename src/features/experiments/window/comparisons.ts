@@ -5,8 +5,10 @@ import {
   type ComparisonInfo,
   type ComparisonStory,
   type RepeatedComparison,
+  type compareMessages,
+  type CompareOutput,
 } from './compare-contract.ts';
-import type { MainChannel, MainMessage, MainProblem, WindowOutput } from '#session/contract/contract.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
 import type { SessionInfo, Playback } from '#cluster/events/frames.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
@@ -43,6 +45,8 @@ import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import { summariseRepeats } from '../compare/summary.ts';
 import type { JournalStore } from '#session/files/journal-store.ts';
 import { isThreadFailure, threadFailure } from '#util/system/computer-failures.ts';
+import type { Send } from '#session/contract/channels.ts';
+import type { ExperimentOutput } from './contract.ts';
 
 export interface ComparisonDeps {
   readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setPlayback' | 'document' | 'dialogHold'>;
@@ -52,7 +56,7 @@ export interface ComparisonDeps {
   readonly runList: RunList;
   readonly sweepCache: SweepStore;
   mayDiscard(): Promise<boolean>;
-  send<C extends MainChannel>(channel: C, message: MainMessage<C>): void;
+  readonly send: Send<typeof compareMessages>;
   report(error: unknown): void;
 }
 
@@ -192,7 +196,7 @@ export class Comparisons {
     speed = 1,
     transport,
     ...deployment
-  }: WindowOutput<'compare:new'>): Promise<ComparisonInfo> {
+  }: CompareOutput<'compare:new'>): Promise<ComparisonInfo> {
     const titles = titlesOf(clusters);
     const roundTrip = longestRoundTrip(completeNetwork(network), deployment.regions);
     const starts = clusters.map(({ mutant, ...choice }, index): ComparedStart => {
@@ -264,18 +268,18 @@ export class Comparisons {
     return open.sessionOf(cluster);
   }
 
-  async command(what: WindowOutput<'compare:command'>): Promise<ComparedCommandResult> {
+  async command(what: CompareOutput<'compare:command'>): Promise<ComparedCommandResult> {
     const followed = await this.document.command(what);
     if (followed.isKept === true) this.onEnd();
     return followed;
   }
 
-  undo(what: WindowOutput<'compare:undo'>): Promise<ComparisonEdit | null> {
+  undo(what: CompareOutput<'compare:undo'>): Promise<ComparisonEdit | null> {
     return this.document.undo(what);
   }
 
   /** @throws CommandError if another comparison has been opened since. */
-  async setNotes({ comparison, notes }: WindowOutput<'compare:notes'>): Promise<ComparisonDocument> {
+  async setNotes({ comparison, notes }: CompareOutput<'compare:notes'>): Promise<ComparisonDocument> {
     const open = this.document;
     if (open.number !== comparison) throw new CommandError('this comparison was closed, and another is open now');
     await open.setNotes(notes);
@@ -287,7 +291,7 @@ export class Comparisons {
     return null;
   }
 
-  showSweep(shown: WindowOutput<'sweep:show'>): null {
+  showSweep(shown: ExperimentOutput<'sweep:show'>): null {
     this.#open?.showSweep(shown);
     return null;
   }

@@ -52,6 +52,8 @@ export const experimentRequests = {
   'atlas:open': atlas.extend({ row: name, graph: name, letter: z.string().length(1) }),
 } as const satisfies Record<string, z.ZodType>;
 
+export type ExperimentOutput<C extends keyof ExperimentResults> = z.output<(typeof experimentRequests)[C]>;
+
 export interface ExperimentResults {
   'sweep:setup': SweepSetup;
   /** The form's validation error; null if the sweep started. */

@@ -6,8 +6,8 @@ import type { ComparedStart } from '../compare/run/cluster.ts';
 import { comparisonFileText, type ComparisonFile } from '#scenario/comparison-file.ts';
 import type { ComparisonStart } from '../compare/run/start.ts';
 import type { ComparisonEdit, ComparedCommandResult } from '../compare/live.ts';
-import type { ComparisonInfo } from './compare-contract.ts';
-import type { MainProblem, WindowOutput } from '#session/contract/contract.ts';
+import type { ComparisonInfo, CompareOutput } from './compare-contract.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
 import { ComparisonJournal } from '#session/files/comparison-journal.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
@@ -18,6 +18,7 @@ import { Document, type DocumentFile } from '#session/files/document.ts';
 import type { TaskControl } from '#session/tasks.ts';
 import { withShown } from '#scenario/sweep.ts';
 import type { JournalStore } from '#session/files/journal-store.ts';
+import type { ExperimentOutput } from './contract.ts';
 
 /** The title and description are empty unless a file supplied them. */
 export interface OpenComparisonOptions extends Omit<ComparisonStart, 'seed' | 'until' | 'remarks'> {
@@ -135,7 +136,7 @@ export class OpenComparison extends Document<ComparisonFile> {
     });
   }
 
-  undo(what: WindowOutput<'compare:undo'>): Promise<ComparisonEdit | null> {
+  undo(what: CompareOutput<'compare:undo'>): Promise<ComparisonEdit | null> {
     return this.edit(async () => {
       const edit = await this.thread.ask('undo', what);
       if (edit?.type === 'notes') await this.#applyNotes(withEdit(this.#notes, what.redo ? edit : inverseOf(edit)));
@@ -147,7 +148,7 @@ export class OpenComparison extends Document<ComparisonFile> {
    * Applies a command. A command in the past replaces the later history, which is kept under Recent runs if it held
    * user commands.
    */
-  command(what: WindowOutput<'compare:command'>): Promise<ComparedCommandResult> {
+  command(what: CompareOutput<'compare:command'>): Promise<ComparedCommandResult> {
     return this.edit(() => {
       const followed = this.#applyCommand(what);
       this.#commands = Promise.allSettled([this.#commands, followed]).then(() => null);
@@ -160,7 +161,7 @@ export class OpenComparison extends Document<ComparisonFile> {
   }
 
   /** Stores the sweep's view options, which does not count as an edit. */
-  showSweep(shown: WindowOutput<'sweep:show'>): void {
+  showSweep(shown: ExperimentOutput<'sweep:show'>): void {
     const { sweep } = this.#lastSweep;
     if (sweep === undefined) return;
     this.#lastSweep = { ...this.#lastSweep, sweep: withShown(sweep, shown) };
@@ -220,7 +221,7 @@ export class OpenComparison extends Document<ComparisonFile> {
     );
   }
 
-  async #applyCommand(what: WindowOutput<'compare:command'>): Promise<ComparedCommandResult> {
+  async #applyCommand(what: CompareOutput<'compare:command'>): Promise<ComparedCommandResult> {
     const [before, followed] = await Promise.all([this.#read(), this.thread.ask('command', what)]);
     const dropsWork = before.clusters.some(({ run }) =>
       run.journal.some(({ at, scripted }) => at > followed.at && scripted === undefined),

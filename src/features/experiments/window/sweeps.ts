@@ -1,7 +1,6 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { sweepColumns } from '../compare/columns.ts';
-import type { WindowOutput, WindowResults } from '#session/contract/contract.ts';
-import type { SweepSetup } from './contract.ts';
+import type { SweepSetup, ExperimentOutput, ExperimentResults } from './contract.ts';
 import { TIME_MAX_US, timeText, timeUs } from '#scenario/quantity.ts';
 import { withShown, type SweepSpec } from '#scenario/sweep.ts';
 import { sweepCsv, measuresWith } from '../sweep/csv.ts';
@@ -83,7 +82,7 @@ export class Sweeps {
     return { settings, spec, until: withDurations(timeText(until)), commands };
   }
 
-  async start({ spec, until: length }: WindowOutput<'sweep:start'>): Promise<string | null> {
+  async start({ spec, until: length }: ExperimentOutput<'sweep:start'>): Promise<string | null> {
     const until = timeUs(length) ?? timeUs(`${length} s`) ?? 0;
     if (until < 1 || until > TIME_MAX_US) return 'the run length must be a time such as 30 s, up to 24 h';
     const base = await this.#base();
@@ -128,7 +127,7 @@ export class Sweeps {
     return null;
   }
 
-  state(measure: string, beside?: string): WindowResults['sweep:state'] {
+  state(measure: string, beside?: string): ExperimentResults['sweep:state'] {
     const [column, second] = [measure, beside].map((name) => sweepColumns.find(({ id }) => id === name));
     if (column === undefined) throw new CommandError(`there is no measure “${measure}”`);
     const report = this.#current && forWindow(this.#current.results.report(column, second));
@@ -138,14 +137,14 @@ export class Sweeps {
     };
   }
 
-  open({ point, seed }: WindowOutput<'sweep:open'>): Promise<WindowResults['sweep:open']> {
+  open({ point, seed }: ExperimentOutput<'sweep:open'>): Promise<ExperimentResults['sweep:open']> {
     const { sweep } = this.#started.results;
     if (point >= sweep.cells.length) throw new CommandError('the sweep has no such point');
     return this.#job.open(recordPiece(sweep, point, seed));
   }
 
   save(
-    { as, ...shown }: WindowOutput<'sweep:save'>,
+    { as, ...shown }: ExperimentOutput<'sweep:save'>,
     files: Pick<Files, 'saveTable' | 'saveScenarioText'>,
   ): Promise<string | null> {
     const { results, spec, base } = this.#started;

@@ -8,7 +8,8 @@ import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { protocols } from '#protocols/kits.ts';
 import { TEST_SECONDS } from '../test/stages.ts';
 import type { TestRequest } from '../test/test.ts';
-import { placeSchema } from '#features/search/window/contract.ts';
+import { placeSchema } from '#session/contract/schemas.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
 
 export type LabKind = 'test' | 'fuzz' | 'explore';
 
@@ -68,6 +69,20 @@ export const labRequests = {
   'lab:save-scenario': z.strictObject({ finding: z.int().min(1) }),
 } as const;
 
+export interface LabResults {
+  /** The new job's initial status. */
+  'lab:fuzz': LabUpdate;
+  'lab:test': LabUpdate;
+  'lab:fuzz-program': LabUpdate;
+  'lab:explore': LabUpdate;
+  'lab:cancel': null;
+  'lab:state': readonly LabUpdate[];
+  'lab:open': SessionInfo;
+  /** The file name; `null` if the user cancelled. */
+  'lab:save': string | null;
+  'lab:save-scenario': string | null;
+}
+
 export type LabRequest = TestRequest | FuzzRequest | (Omit<ExploreRequest, 'from'> & { readonly here: boolean });
 
 export interface LabFinding {
@@ -110,7 +125,7 @@ export interface LabUpdate {
 }
 
 const count = z.int().min(0);
-export const labUpdateShape = z.object({
+const labUpdateShape = z.object({
   job: z.int().min(1),
   kind: z.enum(['test', 'fuzz', 'explore']),
   request: z.object({ type: z.string() }),
@@ -129,5 +144,6 @@ export const labUpdateShape = z.object({
   findings: z.array(z.object({ id: z.int().min(1), violation: z.object({ check: z.string(), text: z.string() }) })),
 });
 
-/** Matches the title of a finding's run, and captures the name of its check. */
-export const FINDING_TITLE = /^(\w+) violated[,:].* seed \d+$/;
+export const labMessages = {
+  lab: z.custom<LabUpdate>((given) => labUpdateShape.safeParse(given).success, 'a job update was expected'),
+} as const;

@@ -1,4 +1,4 @@
-import { FINDING_TITLE } from '#features/fuzz/window/contract.ts';
+import { FINDING_TITLE } from '#view/text/finding-title.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';

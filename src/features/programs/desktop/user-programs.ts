@@ -3,8 +3,8 @@ import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
-import type { MainProblem, WindowOutput } from '#session/contract/contract.ts';
-import type { ProgramResults } from '../window/contract.ts';
+import type { MainProblem } from '#session/contract/contract.ts';
+import type { ProgramResults, ProgramOutput } from '../window/contract.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { anchorPaths } from '../processes/shell-command.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
@@ -106,7 +106,7 @@ export class UserPrograms {
 
   async start(
     launch: AllowedLaunch,
-    { network, clients, paused, oneDecision, ...choices }: Omit<WindowOutput<'program:start'>, 'id'>,
+    { network, clients, paused, oneDecision, ...choices }: Omit<ProgramOutput<'program:start'>, 'id'>,
   ): Promise<SessionInfo> {
     const traits = await this.#probe(launch, choices);
     const pace = paceOf(traits, { clients, paused, oneDecision });

@@ -47,6 +47,8 @@ export const programRequests = {
   'program:again': z.undefined(),
 } as const satisfies Record<string, z.ZodType>;
 
+export type ProgramOutput<C extends keyof ProgramResults> = z.output<(typeof programRequests)[C]>;
+
 export interface ProgramResults {
   'program:list': readonly KnownProgram[];
   /** `opened`: the file was a scenario or a run, and is now open. `null` if the user cancelled. */

@@ -1,11 +1,11 @@
 import * as z from 'zod';
 import { TEXT_LENGTH_MAX } from '#protocols/kit/protocol.ts';
-import { clusterSchema } from '#features/experiments/window/compare-contract.ts';
+import { clusterSchema, placeSchema } from '#session/contract/schemas.ts';
+import type { SessionInfo } from '#cluster/events/frames.ts';
+import type { FutureAnswer } from '../futures/answer.ts';
 
-const count = z.int().min(0);
 /** Targets a cluster of the comparison instead of the current run. */
 const cluster = clusterSchema.optional();
-export const placeSchema = z.strictObject({ at: count, seq: count });
 
 /** The `id` of an outcome, or what another search found. */
 const foundFuture = z.union([
@@ -32,6 +32,15 @@ export const futureRequests = {
   /** Opens a continuation found by a search as the current run. */
   'future:open': z.strictObject({ cluster, value: foundFuture }),
 } as const;
+
+export interface FutureResults {
+  'future:ask': FutureAnswer;
+  'future:decision': DecisionPoint;
+  'future:disaster': DisagreementForecast;
+  'future:adversary': AdversaryDelay;
+  'future:cancel': null;
+  'future:open': SessionInfo;
+}
 
 export type FutureQuestion = z.output<(typeof futureRequests)['future:ask']>;
 

@@ -4,6 +4,7 @@ import { RUN_FILE_BYTES_MAX } from '#cluster/run-file/size.ts';
 import type { StepView } from '../lesson/view.ts';
 import type { Diagnosis } from '../practice/diagnosis.ts';
 import { progressSchema, type SavedProgress } from './progress.ts';
+import type { ChallengeStatus } from '../challenge/verdict.ts';
 
 export interface LearnEntry {
   readonly name: string;
@@ -38,6 +39,8 @@ export const learnRequests = {
   'progress:load': z.undefined(),
   /** Merges a change into the saved progress. */
   'progress:save': progressSchema,
+  /** The judge's verdict on the current branch so far. */
+  'challenge:status': z.strictObject({ run: z.int().min(0) }),
   /** Asks for a file, and saves in it the solution that the progress holds for the open challenge. */
   'challenge:save': z.strictObject({ text: z.string().max(RUN_FILE_BYTES_MAX) }),
   'learn:list': z.undefined(),
@@ -59,9 +62,13 @@ export const learnRequests = {
   ]),
 } as const;
 
+export type LearnOutput<C extends keyof LearnResults> = z.output<(typeof learnRequests)[C]>;
+
 export interface LearnResults {
   'progress:load': SavedProgress;
   'progress:save': null;
+  /** `null`: the run is not a challenge. */
+  'challenge:status': ChallengeStatus | null;
   /** The file's name; `null` if the user cancelled. */
   'challenge:save': string | null;
   'learn:list': readonly LearnEntry[];

@@ -1,6 +1,5 @@
 /** Plays the open lesson on the window's run, without importing Electron. */
-import type { WindowOutput } from '#session/contract/contract.ts';
-import type { LessonView } from './contract.ts';
+import type { LessonView, LearnOutput } from './contract.ts';
 import { LessonPlayer, type LessonHost } from '../lesson/player.ts';
 import { diagnose, type Diagnosis } from '../practice/diagnosis.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
@@ -52,7 +51,7 @@ export class Lessons {
     });
   }
 
-  act(action: WindowOutput<'lesson:act'>): Promise<LessonView | null> {
+  act(action: LearnOutput<'lesson:act'>): Promise<LessonView | null> {
     return this.#enqueue(async () => {
       if (this.#open === null) return null;
       const { player, steps: _steps, source: _source, ...lesson } = this.#open;

@@ -1,5 +1,4 @@
 import { turn } from '#util/system/turn.ts';
-import type { WindowOutput } from '#session/contract/contract.ts';
 import { CommandError } from '#cluster/commands/commands.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { preparePractice, type PreparedPractice } from '../practice/prepare.ts';
@@ -7,9 +6,10 @@ import { QUESTIONS_DEFAULT } from '../practice/set.ts';
 import { sheetOf } from '../practice/sheet.ts';
 import type { LessonStart } from '#session/run/run-start.ts';
 import type { TaskControl } from '#session/tasks.ts';
+import type { LearnOutput } from './contract.ts';
 
-type SetOrder = WindowOutput<'practice:open'>;
-type SheetOrder = WindowOutput<'practice:save'>;
+type SetOrder = LearnOutput<'practice:open'>;
+type SheetOrder = LearnOutput<'practice:save'>;
 
 export async function practiceLesson(order: SetOrder, task: TaskControl): Promise<LessonStart> {
   const { set, steps, text } = await prepare(order, task);

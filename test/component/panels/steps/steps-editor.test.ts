@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { WindowArgument } from '#session/contract/contract.ts';
+import type { WindowArgument } from '#entry/window/contract.ts';
 import { readStep } from '#scenario/trace/read-step.ts';
 import SidePanel from '#renderer/panels/side/SidePanel.vue';
 import { useByHand } from '#renderer/stores/by-hand.ts';

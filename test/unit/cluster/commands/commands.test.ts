@@ -3,7 +3,7 @@ import { clientDefaults, clientSchema } from '#cluster/client/client-settings.ts
 import { commandSchema } from '#cluster/commands/commands.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
-import { speedSchema } from '#features/experiments/window/compare-contract.ts';
+import { speedSchema } from '#session/contract/schemas.ts';
 import { defaultNetwork } from '#cluster/network/settings.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';

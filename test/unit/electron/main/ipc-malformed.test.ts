@@ -2,7 +2,8 @@
 /** A compromised page can send anything. None of 10,000 malformed messages may reach a handler. */
 import { expect, test } from 'vitest';
 import { registerRequestHandlers, type RequestEvent } from '#electron/main/ipc.ts';
-import { windowRequests, type IpcResult, type WindowChannel } from '#session/contract/contract.ts';
+import { windowRequests, type WindowChannel } from '#entry/window/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import type { RequestHandlers } from '#entry/window/handle-request.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { IpcResult, WindowChannel } from '#session/contract/contract.ts';
-import { windowRequests } from '#session/contract/contract.ts';
+import type { IpcResult } from '#session/contract/contract.ts';
+import { windowRequests, type WindowChannel } from '#entry/window/contract.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { registerRequestHandlers, type RequestEvent } from '#electron/main/ipc.ts';
 import type { Dialogs } from '#session/files/file-access.ts';

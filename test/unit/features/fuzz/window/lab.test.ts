@@ -7,7 +7,7 @@ import { Files } from '#session/files/files.ts';
 import { FINDINGS_MAX } from '#features/fuzz/window/lab-job.ts';
 import { Lab, LAB_UPDATE_INTERVAL_MS, type StartJob } from '#features/fuzz/window/lab.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
-import { mainMessages } from '#session/contract/contract.ts';
+import { mainMessages } from '#entry/window/contract.ts';
 import { labRequests, type LabUpdate } from '#features/fuzz/window/contract.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
