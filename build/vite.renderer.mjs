@@ -7,6 +7,7 @@ import { outDir, root } from './setup/paths.mjs';
 /** Modules that must run before all others. Each needs a file of its own: a shared file runs before the entry that imports it. */
 const FIRST = ['initial-session', 'no-eval'];
 const ENTRY = ['index.html', 'main.ts'];
+const DEFERRED = /renderer[\\/](?:deferred-components|features[\\/]\w+[\\/]parts)\.ts$/;
 
 /** @param {string} path @param {string} folder */
 const isInside = (path, folder) => normalize(path).startsWith(folder + sep);
@@ -55,7 +56,7 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
               // All that the stage needs is one file: each is a question to the main process, which is busy then.
               { name: 'stage', tags: ['$initial'], test: (path) => !ENTRY.includes(basename(path)) },
               // The same for the components around the stage, with all their imports.
-              { name: 'deferred', test: (path) => basename(path) === 'deferred-components.ts' },
+              { name: 'deferred', test: (path) => DEFERRED.test(path) },
             ],
           },
         },

@@ -18,7 +18,6 @@ import { useChecks } from './stores/checks.ts';
 import { useColumn } from './stores/column.ts';
 import { useFiles } from './stores/files.ts';
 import { useLecture } from './stores/lecture.ts';
-import { useProgress } from '#renderer/features/teaching/progress.ts';
 import { useNotes } from './stores/notes.ts';
 import { useRun } from './stores/run.ts';
 import { useStage } from './stores/stage.ts';
@@ -27,6 +26,7 @@ import { useWhatIf } from './stores/what-if.ts';
 import { monoLoaded } from './lib/tokens.ts';
 import { useSize } from './lib/use-size.ts';
 import { isTouch } from './lib/pointer.ts';
+import { beginFeatures, featureParts, loadFeatureParts, useFeatureStores } from './lib/installed-features.ts';
 
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
 const LectureBar = onDemand(() => import('./panels/timeline/LectureBar.vue'));
@@ -46,7 +46,7 @@ const files = useFiles();
 const checks = useChecks();
 const notes = useNotes();
 const column = useColumn();
-const progress = useProgress();
+const featureStores = useFeatureStores();
 const lecture = useLecture();
 const whatIf = useWhatIf();
 const actions = useActions();
@@ -104,9 +104,9 @@ const rows = computed(() => {
 const deferred = shallowRef<typeof import('./deferred-components.ts') | null>(null);
 onMounted(async () => {
   await props.begun;
-  void progress.load();
+  beginFeatures(featureStores);
   await painted();
-  [deferred.value] = await Promise.all([import('./deferred-components.ts'), monoLoaded()]);
+  [deferred.value] = await Promise.all([import('./deferred-components.ts'), loadFeatureParts(), monoLoaded()]);
   await nextTick();
   emit('built');
   void files.loadRecent();
@@ -231,7 +231,7 @@ onUnmounted(() => {
     <component :is="deferred.OpenDialog" v-if="deferred !== null && ui.dialog !== null" />
     <PresentLayer v-if="ui.presenting" />
     <template v-if="deferred !== null">
-      <component :is="deferred.ComparisonLayer" />
+      <component :is="part" v-for="(part, i) in featureParts('layer')" :key="i" />
       <component :is="deferred.ExplainTip" />
     </template>
   </TooltipProvider>

@@ -1,5 +1,4 @@
 /** The components around the stage, bundled to load after the stage's first paint. */
-export { default as ComparisonLayer } from '#renderer/features/experiments/ComparisonLayer.vue';
 export { default as ExplainTip } from './components/ExplainTip.vue';
 export { default as ToastList } from './components/ToastList.vue';
 export { default as OpenDialog } from './dialogs/OpenDialog.vue';

@@ -3,12 +3,15 @@ import './lib/no-eval.ts';
 import { createPinia } from 'pinia';
 import { createApp } from 'vue';
 import App from './App.vue';
+import { features } from './features.ts';
+import { installFeatures } from './lib/installed-features.ts';
 import { useBranches } from './stores/branches.ts';
 import { useFiles } from './stores/files.ts';
 import { useTimeline } from './stores/timeline.ts';
 import { useRun } from './stores/run.ts';
 import './design/index.css';
 
+installFeatures(features);
 const pinia = createPinia();
 const begun = initialSession.then((answer) => {
   // While a file is still opening, the session arrives later as a message.

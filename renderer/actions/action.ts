@@ -3,15 +3,16 @@ import type { MoveNeed } from '#cluster/commands/moves.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Feature } from '#protocols/program/availability.ts';
 import type { Chord } from './keys.ts';
+import type { FeatureStores } from '../stores/feature-stores.ts';
+import type { useBridge } from '../run/bridge.ts';
 import type { useBranches } from '../stores/branches.ts';
 import type { useColumn } from '../stores/column.ts';
 import type { useDatabase } from '../stores/database.ts';
 import type { useFiles } from '../stores/files.ts';
 import type { useTimeline } from '../stores/timeline.ts';
 import type { useByHand } from '../stores/by-hand.ts';
-import type { useLab } from '#renderer/features/fuzz/lab.ts';
 import type { useLecture } from '../stores/lecture.ts';
-import type { useLesson } from '#renderer/features/teaching/lesson.ts';
+import type { useShownLesson } from '../stores/shown-lesson.ts';
 import type { useMembers } from '../stores/members.ts';
 import type { useNotes } from '../stores/notes.ts';
 import type { useQuorums } from '../stores/quorums.ts';
@@ -26,14 +27,15 @@ import type { useWhy } from '../stores/why.ts';
 export const actionGroups = ['Playback', 'Time', 'Node', 'Network', 'Run', 'Window'] as const;
 export type ActionGroup = (typeof actionGroups)[number];
 
-export interface ActionContext {
+export interface ActionContext extends FeatureStores {
+  readonly bridge: ReturnType<typeof useBridge>;
   readonly run: ReturnType<typeof useRun>;
   readonly selection: ReturnType<typeof useSelection>;
   readonly ui: ReturnType<typeof useUi>;
   readonly column: ReturnType<typeof useColumn>;
   readonly byHand: ReturnType<typeof useByHand>;
   readonly lecture: ReturnType<typeof useLecture>;
-  readonly lesson: ReturnType<typeof useLesson>;
+  readonly lesson: ReturnType<typeof useShownLesson>;
   readonly whatIf: ReturnType<typeof useWhatIf>;
   readonly members: ReturnType<typeof useMembers>;
   readonly quorums: ReturnType<typeof useQuorums>;
@@ -43,7 +45,6 @@ export interface ActionContext {
   readonly branches: ReturnType<typeof useBranches>;
   readonly files: ReturnType<typeof useFiles>;
   readonly database: ReturnType<typeof useDatabase>;
-  readonly lab: ReturnType<typeof useLab>;
   readonly why: ReturnType<typeof useWhy>;
   readonly notes: ReturnType<typeof useNotes>;
   /** The node whose menu is open, or else the selected node. */

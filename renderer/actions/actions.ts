@@ -1,10 +1,10 @@
 /** The registry of user actions, from which tooltips, menus, the `?` dialog and key bindings derive. */
+import { computed } from 'vue';
 import { whyUnmet } from '#cluster/commands/moves.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import type { Action, ActionContext } from './action.ts';
 import { databaseActions } from './database-actions.ts';
-import { labActions } from '#renderer/features/fuzz/actions.ts';
 import { leaderActions } from './leader-actions.ts';
 import { lectureActions } from './lecture-actions.ts';
 import { linkActions } from './link-actions.ts';
@@ -12,7 +12,6 @@ import { memberActions } from './member-actions.ts';
 import { staleWriteAction } from './stale-write.ts';
 import { nodeActions } from './node-actions.ts';
 import { packetActions } from './packet-actions.ts';
-import { programActions } from '#renderer/features/programs/actions.ts';
 import { runActions } from './run-actions.ts';
 import { stageActions } from './stage-actions.ts';
 import { statusActions } from './status-actions.ts';
@@ -25,9 +24,8 @@ import { useDatabase } from '../stores/database.ts';
 import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useByHand } from '../stores/by-hand.ts';
-import { useLab } from '#renderer/features/fuzz/lab.ts';
 import { useLecture } from '../stores/lecture.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../stores/shown-lesson.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useQuorums } from '../stores/quorums.ts';
@@ -39,28 +37,38 @@ import { useUi } from '../stores/ui.ts';
 import { useWhatIf } from '../stores/what-if.ts';
 import { useWhy } from '../stores/why.ts';
 import { regionActions } from './region-actions.ts';
+import { featureActions, useFeatureStores } from '../lib/installed-features.ts';
+import { useBridge } from '../run/bridge.ts';
 
 export { actionGroups, type Action, type ActionGroup } from './action.ts';
 
-export const actions: readonly Action[] = [
-  ...playbackActions,
-  ...timeActions,
-  ...lectureActions,
-  staleWriteAction,
-  ...nodeActions,
-  ...leaderActions,
-  ...memberActions,
-  ...regionActions,
-  ...stageActions,
-  ...linkActions,
-  ...packetActions,
-  ...runActions,
-  ...statusActions,
-  ...programActions,
-  ...labActions,
-  ...databaseActions,
-  ...windowActions,
-];
+const registry = computed(() => {
+  const added = featureActions();
+  const all = [
+    ...playbackActions,
+    ...timeActions,
+    ...lectureActions,
+    staleWriteAction,
+    ...nodeActions,
+    ...leaderActions,
+    ...memberActions,
+    ...regionActions,
+    ...stageActions,
+    ...linkActions,
+    ...packetActions,
+    ...runActions,
+    ...statusActions,
+    ...added.filter(({ after }) => after === undefined),
+    ...databaseActions,
+    ...windowActions,
+  ];
+  for (const action of added)
+    if (action.after !== undefined) all.splice(all.indexOf(actionNamed(action.after, all)) + 1, 0, action);
+  return all;
+});
+
+/** The core's actions and the features', in the order in which they are listed. */
+export const allActions = (): readonly Action[] => registry.value;
 
 interface BoundAction {
   readonly action: Action;
@@ -87,15 +95,18 @@ export function useActions() {
   const branches = useBranches();
   const files = useFiles();
   const database = useDatabase();
-  const lab = useLab();
+  const featureStores = useFeatureStores();
+  const bridge = useBridge();
   const why = useWhy();
   const notes = useNotes();
   const lecture = useLecture();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const whatIf = useWhatIf();
 
   function context(node: NodeId | null | undefined, key: string | null = null): ActionContext {
     return {
+      ...featureStores,
+      bridge,
       run,
       selection,
       ui,
@@ -112,7 +123,6 @@ export function useActions() {
       branches,
       files,
       database,
-      lab,
       why,
       notes,
       node: node === undefined ? selection.node : node,
@@ -134,7 +144,7 @@ export function useActions() {
     return detail !== null;
   }
 
-  const allowedActions = (): Action[] => actions.filter((action) => whyForbidden(action) === null);
+  const allowedActions = (): Action[] => allActions().filter((action) => whyForbidden(action) === null);
 
   /** Returns why the run forbids the action (it lacks a feature, or is locked), or `null`. */
   function lockReason(action: Action): string | null {
@@ -186,7 +196,7 @@ export function useActions() {
   };
 }
 
-function actionNamed(id: string): Action {
+function actionNamed(id: string, actions = allActions()): Action {
   const found = actions.find((action) => action.id === id);
   if (found === undefined) throw new Error(`there is no action called ${id}`);
   return found;

@@ -3,7 +3,7 @@
  * A control that was reached with Tab gets its keys first.
  */
 import { onMounted, onUnmounted, shallowRef, type Ref } from 'vue';
-import { actions, useActions, type Action } from './actions.ts';
+import { allActions, useActions, type Action } from './actions.ts';
 import { belongsToFocus, isTakingKeys, matches, scrollsFocus } from './keys.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
@@ -52,7 +52,7 @@ export function useKeyboard(): { readonly tabbed: Readonly<Ref<boolean>> } {
   }
 
   function actionOf(event: KeyboardEvent): Action | undefined {
-    const action = actions.find(({ chords }) => chords?.some((chord) => matches(chord, event)));
+    const action = allActions().find(({ chords }) => chords?.some((chord) => matches(chord, event)));
     if (action?.sharesKeys && bind(action.id).blocked !== null) return undefined;
     return action !== undefined && (!ui.covered || ui.cover?.takesKeysOf(action.id) === true) ? action : undefined;
   }

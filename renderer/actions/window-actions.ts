@@ -16,7 +16,6 @@ import {
   ShieldCheck,
   SlidersHorizontal,
   SunMoon,
-  Telescope,
   ZoomIn,
   ZoomOut,
 } from '@lucide/vue';
@@ -55,22 +54,6 @@ export const windowActions: readonly Action[] = [
             : null,
     perform: ({ run, selection, why }) =>
       why.explain(slotInFocus(run.world!, selection.slot) || latestSlot(run.world!), selection.slot !== null),
-  },
-  {
-    id: 'future',
-    group: 'Run',
-    title: 'Can it still change?',
-    meaning: 'Says whether the outcome is final, or finds futures in which it differs.',
-    icon: Telescope,
-    needs: 'futures',
-    chords: ['Shift+Y'],
-    blocked: ({ run, why }) =>
-      run.world === null || latestSlot(run.world) === 0 ? 'Nothing has been requested yet.' : why.futureBlocked,
-    perform: ({ run, selection, why }) =>
-      why.searchOutcomes(
-        slotInFocus(run.world!, selection.slot ?? (why.question?.type === 'slot' ? why.question.slot : null)) ||
-          latestSlot(run.world!),
-      ),
   },
   {
     id: 'heal',

@@ -9,7 +9,7 @@ import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 import { usePlaces } from '../stores/places.ts';
 import { hostHas } from '../lib/host.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../stores/shown-lesson.ts';
 
 const emit = defineEmits<{ close: []; scenario: [] }>();
 
@@ -83,7 +83,7 @@ const rangeError = computed(() => {
   return first >= last ? 'The end must be after the start.' : '';
 });
 
-const lesson = useLesson();
+const lesson = useShownLesson();
 const hasRange = computed(
   () => (hasTimes && (Boolean(timeRange.value.from) || until.value !== '')) || stepEnd.value !== null,
 );

@@ -6,19 +6,20 @@ import { useActions } from '../actions/actions.ts';
 import SearchField from '../components/SearchField.vue';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
-import { useCatalogue } from '#renderer/features/teaching/use-catalogue.ts';
 import { isTouch } from '../lib/pointer.ts';
 import { useFiles } from '../stores/files.ts';
 import { useTimeline } from '../stores/timeline.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../stores/shown-lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { usePeriods } from '../stores/periods.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 import { momentEntries, sentenceEntries, timeEntries } from './find-moments.ts';
-import { paletteEntries, searchPalette, type PaletteEntry } from './find.ts';
+import { paletteEntries, searchPalette } from './find.ts';
 import { scrollToShow } from '../lib/embedded.ts';
+import { featureParts } from '../lib/installed-features.ts';
+import type { PaletteEntry } from './palette-entry.ts';
 
 const SHOWN_MAX = 60;
 const SENTENCE_QUERY_LENGTH_MIN = 3;
@@ -30,14 +31,14 @@ const files = useFiles();
 const kinds = usePacketKinds();
 const timeline = useTimeline();
 const periods = usePeriods();
-const lesson = useLesson();
+const lesson = useShownLesson();
 const selection = useSelection();
 const actions = useActions();
 const query = ref('');
 const at = ref(0);
 const field = ref<{ focus(): void } | null>(null);
 const list = ref<HTMLElement | null>(null);
-const catalogue = useCatalogue();
+const added = featureParts('useFindEntries').map((use) => use());
 
 const all = computed(() =>
   paletteEntries({
@@ -45,7 +46,7 @@ const all = computed(() =>
     actions,
     run,
     ui,
-    catalogue: catalogue.value ?? [],
+    added: added.flatMap((entries) => entries.value),
     files,
     select(node) {
       selection.selectNode(node);

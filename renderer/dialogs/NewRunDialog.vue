@@ -26,13 +26,13 @@ import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 import CountField from './CountField.vue';
 import DeploymentFields from './deployment/DeploymentFields.vue';
-import ProgramFields from '#renderer/features/programs/ProgramFields.vue';
 import RoleFields from './RoleFields.vue';
 import { randomSeedText, parseSeedText } from './seed.ts';
 import SeedField from './SeedField.vue';
 import { DEFAULT_DEPLOYMENT, planDeployment } from './deployment/deployment.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
 import { hostHas } from '../lib/host.ts';
+import { featureParts } from '../lib/installed-features.ts';
 
 const props = defineProps<{
   /** The preselected protocol. Defaults to that of the current run. */
@@ -234,7 +234,15 @@ function startProtocol(): Promise<boolean> {
         </ToggleGroupItem>
       </ToggleGroupRoot>
       <p class="meaning">{{ offered.find((each) => each.name === (cluster.like ?? name))?.meaning }}</p>
-      <ProgramFields v-if="isProgram" v-model="programId" @opened="finish" />
+      <template v-if="isProgram">
+        <component
+          :is="part"
+          v-for="(part, i) in featureParts('programFields')"
+          :key="i"
+          v-model="programId"
+          @opened="finish"
+        />
+      </template>
       <RoleFields
         v-if="roles !== undefined"
         v-model:separate="wantsSeparate"

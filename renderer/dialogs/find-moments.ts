@@ -11,7 +11,7 @@ import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';
 import type { useRun } from '../stores/run.ts';
-import type { PaletteEntry } from './find.ts';
+import type { PaletteEntry } from './palette-entry.ts';
 
 type RunStore = ReturnType<typeof useRun>;
 type TimelineStore = ReturnType<typeof useTimeline>;

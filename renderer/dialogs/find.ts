@@ -5,7 +5,6 @@ import { presets } from '#cluster/network/settings.ts';
 import { gossipIn, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { kits, protocols } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import type { CatalogueEntry } from '#renderer/features/teaching/use-catalogue.ts';
 import type { useActions } from '../actions/actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -19,32 +18,20 @@ import type { useFiles } from '../stores/files.ts';
 import type { usePacketKinds } from '../stores/packet-kinds.ts';
 import type { useRun } from '../stores/run.ts';
 import type { useUi } from '../stores/ui.ts';
-
-export interface PaletteEntry {
-  readonly id: string;
-  readonly title: string;
-  readonly kind: string;
-  /** Extra search keywords. Matches here rank below matches in the title. */
-  readonly about?: string;
-  /** A query that equals this name ranks the entry first. */
-  readonly name?: string;
-  readonly chord?: string | undefined;
-  /** The reason why the entry is disabled. */
-  readonly blocked?: string | null;
-  perform(): unknown;
-}
+import type { PaletteEntry } from './palette-entry.ts';
 
 interface PaletteSources {
   readonly actions: ReturnType<typeof useActions>;
   readonly run: ReturnType<typeof useRun>;
   readonly ui: ReturnType<typeof useUi>;
-  readonly catalogue: readonly CatalogueEntry[];
+  /** The features' entries. */
+  readonly added: readonly PaletteEntry[];
   readonly files: ReturnType<typeof useFiles>;
   readonly kinds: ReturnType<typeof usePacketKinds>;
   select(node: number): unknown;
 }
 
-export function paletteEntries({ actions, run, ui, catalogue, files, kinds, select }: PaletteSources): PaletteEntry[] {
+export function paletteEntries({ actions, run, ui, added, files, kinds, select }: PaletteSources): PaletteEntry[] {
   const general = actions
     .offered()
     .filter(({ perNode, id }) => perNode !== true && id !== 'find')
@@ -119,15 +106,7 @@ export function paletteEntries({ actions, run, ui, catalogue, files, kinds, sele
     ...packetKindEntries(run, kinds),
     ...findableEntries().map((offer): PaletteEntry => ({ ...offer, id: offer.title, kind: 'Action' })),
     ...fileEntries(files),
-    ...catalogue.map(({ name, kind, group, title, about, open }): PaletteEntry => ({
-      id: `${kind} ${name}`,
-      title,
-      // “Story” is also a panel, which a search for that word should find.
-      kind: kind === 'story' ? 'Scenario' : capital(kind),
-      ...((kind === 'lesson' || kind === 'challenge') && { name: name.replaceAll('-', ' ') }),
-      about: `${group} ${name} ${about}`,
-      perform: open,
-    })),
+    ...added,
   ];
 }
 

@@ -1,12 +1,13 @@
 /** The operations that a compared cluster's stores delegate to the comparison. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
-import type { FoundFuture } from '#features/search/window/contract.ts';
+import type { FeatureStores } from '../stores/feature-stores.ts';
 
 export interface ComparisonHost {
+  readonly cluster: number;
+  /** Those of the window's own run, in which a single run opens. */
+  readonly windowStores: FeatureStores;
   /** Seeks all clusters to the time at which this one had `seq` events. */
   seek(seq: number): void;
-  /** Opens the run in which this cluster chooses `value`, and plays it from event `from`. */
-  play(value: FoundFuture, from: number): Promise<void>;
   showTab(tab: string): void;
 }
 

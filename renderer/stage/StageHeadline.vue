@@ -9,7 +9,6 @@ import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
-import { onDemand } from '../lib/on-demand.ts';
 import { forPointer } from '../lib/pointer.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
@@ -21,6 +20,7 @@ import { useWhy } from '../stores/why.ts';
 import { useSize } from '../lib/use-size.ts';
 import { useRecovery } from './use-recovery.ts';
 import { useSituation } from './use-situation.ts';
+import { featureParts } from '../lib/installed-features.ts';
 
 /** A generous mean width of a character in the second line, px. */
 const LETTER_PX = 6.9;
@@ -29,8 +29,6 @@ const ONE_LINE_WIDTH = 576;
 const WRAPPED_LINE = 18;
 /** A sentence that must be shown takes two smaller lines if need be. They hold this many times as much. */
 const SMALL_LINES = 2.2;
-
-const ProgramVerdict = onDemand(() => import('#renderer/features/programs/ProgramVerdict.vue'));
 
 const props = defineProps<{
   slotNumber: number;
@@ -143,7 +141,9 @@ const asks = computed(
 
 <template>
   <div v-if="asks" class="questions" @pointerdown.stop>
-    <ProgramVerdict v-if="run.hidesVotes" />
+    <template v-if="run.hidesVotes">
+      <component :is="part" v-for="(part, i) in featureParts('verdict')" :key="i" />
+    </template>
     <button v-else type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)">Why?</button>
   </div>
   <div ref="box" class="headline" :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.hidesVotes }">

@@ -5,7 +5,7 @@ import { FINDING_TITLE } from '#view/text/finding-title.ts';
 import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from './shown-lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
@@ -16,7 +16,7 @@ import { withoutTable } from '#protocols/program/label-account.ts';
 export const useColumn = defineStore('column', () => {
   const run = useRun();
   const ui = useUi();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const checks = useChecks();
   const timeline = useTimeline();
   const why = useWhy();

@@ -80,16 +80,6 @@ export const useFiles = defineStore('files', () => {
     ui.problem({ ...NOT_BEST, resolved: true });
   }
 
-  /** Opens a copy of the run as a comparison of one cluster. */
-  async function experiment(): Promise<void> {
-    // A comparison shows only events before its time, so add 1 µs to include the current event.
-    const shown = run.past === null ? null : Math.floor(run.past.at) + 1;
-    await run.withErrorToast(
-      'Experiment with this run',
-      bridge.request('compare:from-run', { shown, speed: run.speed === 'max' ? 1 : run.speed }),
-    );
-  }
-
   async function saveScenario(written: WindowArgument<'run:save-scenario'>): Promise<boolean> {
     const answer = await run.withErrorToast('Save as a scenario', bridge.request('run:save-scenario', written));
     if (!answer.ok || answer.value === null) return false;
@@ -205,7 +195,6 @@ export const useFiles = defineStore('files', () => {
     openOriginal: () => run.switchRun('Reopen the original', bridge.request('run:original', undefined)),
     save,
     saveSolution,
-    experiment,
     saveScenario,
     exportRun,
     copyCommand,

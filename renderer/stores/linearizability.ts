@@ -14,7 +14,7 @@ import type { IpcResult } from '#session/contract/contract.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from './shown-lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 
@@ -40,7 +40,7 @@ export interface VerdictAtMoment extends HistoryEvidence {
 export const useLinearizability = defineStore('linearizability', () => {
   const run = useRun();
   const timeline = useTimeline();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const ui = useUi();
   const bridge = useBridge();
   const picture = shallowRef<HistoryPicture | null>(null);

@@ -14,12 +14,12 @@ import {
 } from '#view/model/proposal-slot.ts';
 import { slotWord } from '#view/model/words.ts';
 import { pickProposalSender } from './proposal.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from './shown-lesson.ts';
 import { useRun } from './run.ts';
 
 export const useOwnValue = defineStore('own-value', () => {
   const run = useRun();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   /** The slot that the user asked for, until a value is proposed in it. */
   const askedSlot = shallowRef<number | null>(null);
   watch([() => run.session?.run, () => run.world?.client.enabled], () => (askedSlot.value = null));

@@ -380,12 +380,6 @@ export const useRun = defineStore('run', () => {
     return begun;
   }
 
-  /** Reruns the program. Dismisses old toasts first, since they would seem to be about the new run. */
-  function rerunProgram(): Promise<boolean> {
-    ui.dismissAll();
-    return switchRun('Rerun the program', bridge.request('program:again', undefined));
-  }
-
   async function forkAt(what: string, seq: number): Promise<boolean> {
     if (session.value === null) return false;
     const fork = { run: session.value.run, seq, ...(keepsBranch.value && { isDetour: true }) };
@@ -494,8 +488,6 @@ export const useRun = defineStore('run', () => {
     switchRun,
     newRun: (choices: WindowArgument<'session:new'>) =>
       switchRun('Start a new run', bridge.request('session:new', choices)),
-    rerunProgram,
-    stopProgram: () => switchRun('Stop the program', bridge.request('program:stop', undefined)),
     inspect,
     painted,
     paintedVersion,

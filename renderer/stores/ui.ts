@@ -12,18 +12,21 @@ import { hostHas } from '../lib/host.ts';
 import { presentScaled } from '../lib/scale.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
-export type CatalogueKind = 'lesson' | 'challenge' | 'practice' | 'story' | 'comparison';
 type ChecksPart = 'Replay' | 'Expectations';
-type Dialog =
-  | { readonly name: 'history-file'; readonly file: CheckedFile }
-  | { readonly name: 'lab' | 'find' | 'note' | 'protocols' }
-  | { readonly name: 'learn'; readonly kind?: CatalogueKind }
-  | { readonly name: 'export'; readonly asScenario?: true }
-  | { readonly name: 'new-run'; readonly protocol?: string; readonly separatesRoles?: true }
-  | { readonly name: 'manual'; readonly page?: string }
-  | { readonly name: 'given'; readonly protocol?: string }
-  | { readonly name: 'propose'; readonly node: NodeId }
-  | { readonly name: 'compare'; readonly a: number; readonly b: number };
+
+/** What each dialog is opened with. A feature declares its own here. */
+export interface Dialogs {
+  'history-file': { readonly file: CheckedFile };
+  find: object;
+  note: object;
+  export: { readonly asScenario?: true };
+  'new-run': { readonly protocol?: string; readonly separatesRoles?: true };
+  manual: { readonly page?: string };
+  given: { readonly protocol?: string };
+  propose: { readonly node: NodeId };
+  compare: { readonly a: number; readonly b: number };
+}
+type Dialog = { [Name in keyof Dialogs]: { readonly name: Name } & Dialogs[Name] }[keyof Dialogs];
 
 export interface Toast {
   readonly id: number;

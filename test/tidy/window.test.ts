@@ -5,9 +5,9 @@ import { read, repositoryFiles } from './files.ts';
 
 const STATIC_IMPORT = /^(?:import|export) (?!type )[^;]*?'((?:\.|#renderer)[^']+\.(?:ts|vue))';/gm;
 
-/** Returns the components that load whenever `entry` does. */
-function componentsOf(entry: string): string[] {
-  const loaded = new Set([entry]);
+/** Returns the components that load whenever the entries do. */
+function componentsOf(...entries: string[]): string[] {
+  const loaded = new Set(entries);
   for (const file of loaded)
     for (const [, name] of read(file).matchAll(STATIC_IMPORT)) loaded.add(importedPath(file, name!));
   return [...loaded].filter((file) => file.endsWith('.vue'));
@@ -24,7 +24,8 @@ it('only the stage loads before the first paint', () => {
 });
 
 it('the other panels and dialogs load only when they are shown', () => {
-  const names = componentsOf('renderer/deferred-components.ts').flatMap(
+  const parts = repositoryFiles(/^renderer\/features\/\w+\/parts\.ts$/);
+  const names = componentsOf('renderer/deferred-components.ts', ...parts).flatMap(
     (file) => /\w+(?:Panel|Dialog)(?=\.vue)/.exec(file) ?? [],
   );
   expect(names.sort()).toEqual([

@@ -13,7 +13,6 @@ import { withoutGoal } from '#view/model/withheld.ts';
 import { slotWord } from '#view/model/words.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { useUi } from '#renderer/stores/ui.ts';
-import { useWhy } from '#renderer/stores/why.ts';
 import { throttled } from '#renderer/lib/throttle.ts';
 import { latestVotes, type LatestVotes } from './latest-votes.ts';
 import { clusterBridge, NEEDS_SINGLE_RUN } from './cluster-bridge.ts';
@@ -22,6 +21,7 @@ import { absentVoters, leaderIn } from './pane-header.ts';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 import { scrollToShow } from '#renderer/lib/embedded.ts';
+import { useFeatureStores } from '#renderer/lib/installed-features.ts';
 
 /** Minimum interval between updates of the leader and vote text, wall ms. */
 const TEXT_THROTTLE_MS = 150;
@@ -32,7 +32,6 @@ const props = defineProps<{ info: ComparisonInfo; cluster: number; side: HTMLEle
 const comparison = useComparison();
 const notes = useComparisonNotes();
 const ui = useUi();
-const why = useWhy();
 const stage = useTemplateRef<HTMLElement>('stage');
 const scope = createClusterApp(
   clusterBridge(useBridge(), props.cluster, {
@@ -42,8 +41,9 @@ const scope = createClusterApp(
     acknowledge: comparison.acknowledge,
   }),
   {
+    cluster: props.cluster,
+    windowStores: useFeatureStores(),
     seek: (seq) => void comparison.seekEvent(props.cluster, seq),
-    play: (value, from) => why.play(value, from, props.cluster),
     showTab,
   },
 );

@@ -12,13 +12,14 @@ import CountField from '#renderer/dialogs/CountField.vue';
 import DeploymentFields from '#renderer/dialogs/deployment/DeploymentFields.vue';
 import { randomSeedText, parseSeedText } from '#renderer/dialogs/seed.ts';
 import SeedField from '#renderer/dialogs/SeedField.vue';
-import { clusterRequestOf, defaultClusterChoice } from '#renderer/dialogs/cluster-choice.ts';
+import { defaultClusterChoice } from '#renderer/dialogs/cluster-choice.ts';
 import ClusterFields from './ClusterFields.vue';
 import { useComparisonForm } from './form.ts';
 import { useComparison } from './store.ts';
 import { planDeployment } from '#renderer/dialogs/deployment/deployment.ts';
 import { useDialogDraft } from '#renderer/stores/drafts.ts';
 import { useUi } from '#renderer/stores/ui.ts';
+import { clusterRequestOf } from './cluster-request.ts';
 
 const QUESTIONS = {
   source: 'What do you want to compare?',
@@ -83,7 +84,7 @@ function finish(): void {
 }
 
 function nextStep(): void {
-  if (source.value === 'ready') ui.open({ name: 'learn', kind: 'comparison' });
+  if (source.value === 'ready') ui.open({ name: 'learn', first: 'comparison' });
   else if (form.value!.reportValidity()) index.value++;
 }
 

@@ -1,9 +1,22 @@
-import { FlaskConical, Radar } from '@lucide/vue';
-import type { Action } from '#renderer/actions/action.ts';
+import { FlaskConical, ListChecks, Radar } from '@lucide/vue';
+import type { FeatureAction } from '#renderer/lib/feature.ts';
+import { hostHas } from '#renderer/lib/host.ts';
+import { needsProgram } from '../programs/actions.ts';
 
 const pastText = 'This is the past. Fork here first, or go live.';
 
-export const labActions: readonly Action[] = [
+export const labActions: readonly FeatureAction[] = [
+  {
+    id: 'test-program',
+    after: 'rerun-program',
+    group: 'Run',
+    title: 'Test the program…',
+    meaning: 'Tries your program with partitions, loss and crashes, and explains the first failure.',
+    icon: ListChecks,
+    offered: (run) => hostHas('programs') && run.program !== null,
+    blocked: needsProgram,
+    perform: ({ lab }) => lab.show('test'),
+  },
   {
     id: 'lab',
     group: 'Run',

@@ -1,9 +1,9 @@
-import { ListChecks, RefreshCw, Square, SquareTerminal } from '@lucide/vue';
+import { RefreshCw, Square, SquareTerminal } from '@lucide/vue';
 import { PROGRAM } from '#protocols/program/config.ts';
 import type { Action } from '#renderer/actions/action.ts';
 import { hostHas } from '#renderer/lib/host.ts';
 
-const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>
+export const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>
   run.program === null ? 'This run has no program of yours. Choose one in “New run…”.' : null;
 
 export const programActions: readonly Action[] = [
@@ -25,17 +25,11 @@ export const programActions: readonly Action[] = [
     chords: ['F6'],
     offered: (run) => hostHas('programs') && run.program !== null,
     blocked: needsProgram,
-    perform: ({ run }) => run.rerunProgram(),
-  },
-  {
-    id: 'test-program',
-    group: 'Run',
-    title: 'Test the program…',
-    meaning: 'Tries your program with partitions, loss and crashes, and explains the first failure.',
-    icon: ListChecks,
-    offered: (run) => hostHas('programs') && run.program !== null,
-    blocked: needsProgram,
-    perform: ({ lab }) => lab.show('test'),
+    perform({ run, ui, bridge }) {
+      // Old toasts would seem to be about the new run.
+      ui.dismissAll();
+      return run.switchRun('Rerun the program', bridge.request('program:again', undefined));
+    },
   },
   {
     id: 'stop-program',
@@ -45,6 +39,6 @@ export const programActions: readonly Action[] = [
     icon: Square,
     offered: (run) => hostHas('programs') && run.isWallClock,
     blocked: ({ run }) => (run.isRecording ? null : 'No program is being recorded.'),
-    perform: ({ run }) => run.stopProgram(),
+    perform: ({ run, bridge }) => run.switchRun('Stop the program', bridge.request('program:stop', undefined)),
   },
 ];

@@ -8,7 +8,7 @@ import { useDecisions } from './decisions.ts';
 import { useTimeline } from '#renderer/stores/timeline.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { readable } from '#view/model/words.ts';
-import { useWhy } from '#renderer/stores/why.ts';
+import { useOutlook } from './outlook.ts';
 import { usePlaces } from '#renderer/stores/places.ts';
 
 const props = defineProps<{ chosen: ChosenWorld }>();
@@ -16,7 +16,7 @@ const props = defineProps<{ chosen: ChosenWorld }>();
 const run = useRun();
 const places = usePlaces();
 const timeline = useTimeline();
-const why = useWhy();
+const outlook = useOutlook();
 const decisions = useDecisions();
 const decision = computed(() => decisions.of(props.chosen.slot));
 const text = computed(() => {
@@ -48,7 +48,7 @@ const text = computed(() => {
         v-if="decision.otherwise !== ''"
         type="button"
         class="button ghost"
-        @click="why.play({ type: 'otherwise', slot: decision.slot }, decision.seq)"
+        @click="outlook.play({ type: 'otherwise', slot: decision.slot }, decision.seq)"
       >
         <Play aria-hidden="true" />Play it the other way
       </button>

@@ -11,6 +11,7 @@ import { useComparisonHost } from '#renderer/run/comparison-host.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useWhy } from '#renderer/stores/why.ts';
+import { useOutlook } from './outlook.ts';
 
 /** The delay before a search starts, wall ms. */
 const SEARCH_DELAY_MS = 400;
@@ -20,6 +21,7 @@ const FIRST = 2;
 export const useDecisions = defineStore('decisions', () => {
   const run = useRun();
   const why = useWhy();
+  const outlook = useOutlook();
   const bridge = useBridge();
   const isCompared = useComparisonHost() !== null;
   /** Decisions by slot; `null` if none was found. */
@@ -32,7 +34,7 @@ export const useDecisions = defineStore('decisions', () => {
     if (world === null || session === null || session.header.mutant !== undefined || !session.proven.foreseeable)
       return null;
     // A search that the user requested takes priority.
-    if (why.future !== null && why.future.answer === null && why.future.failure === '') return null;
+    if (outlook.future !== null && outlook.future.answer === null && outlook.future.failure === '') return null;
     if (run.playing && run.liveChosen > FIRST) return null;
     const asked = why.question?.type === 'slot' ? why.question.slot : null;
     // A replicated log keeps deciding new slots, so search only the slot that the user asks about.

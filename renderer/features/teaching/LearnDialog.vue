@@ -12,9 +12,9 @@ import { scrollToShow } from '#renderer/lib/embedded.ts';
 import { useFiles } from '#renderer/stores/files.ts';
 import { useLesson } from './lesson.ts';
 import { useProgress } from './progress.ts';
-import { useUi, type CatalogueKind } from '#renderer/stores/ui.ts';
+import { useUi } from '#renderer/stores/ui.ts';
 import PracticeForm from './PracticeForm.vue';
-import { useCatalogue } from './use-catalogue.ts';
+import { useCatalogue, type CatalogueKind } from './use-catalogue.ts';
 
 const KINDS = [
   { value: 'all', label: 'All' },

@@ -10,6 +10,7 @@ import { useBridge } from '#renderer/run/bridge.ts';
 import { useFuture } from '#renderer/stores/future.ts';
 import { useProgress } from './progress.ts';
 import { useRun } from '#renderer/stores/run.ts';
+import { useShownLesson } from '#renderer/stores/shown-lesson.ts';
 
 /** The delay from a change of the run to the re-evaluation, wall ms, when paused and when playing. */
 const LOOK_MS = 30;
@@ -24,7 +25,9 @@ export const useLesson = defineStore('lesson', () => {
   const bridge = useBridge();
   const progress = useProgress();
   const view = shallowRef<LessonView | null>(null);
-  const shown = computed(() => view.value !== null && view.value.phase !== 'away');
+  const shownLesson = useShownLesson();
+  shownLesson.follow(() => view.value);
+  const shown = computed(() => shownLesson.shown);
   const isPredicting = computed(() => view.value?.kind === 'predict' && view.value.phase === 'task');
   /** A question's run is on the stage before its card is. */
   const isNearingQuestion = shallowRef(false);

@@ -7,7 +7,8 @@ import { useBridge } from '#renderer/run/bridge.ts';
 import { useFiles } from '#renderer/stores/files.ts';
 import { newPracticeSeed, useLesson } from './lesson.ts';
 import { useRun } from '#renderer/stores/run.ts';
-import type { CatalogueKind } from '#renderer/stores/ui.ts';
+
+export type CatalogueKind = 'lesson' | 'challenge' | 'practice' | 'story' | 'comparison';
 
 export interface CatalogueEntry {
   readonly name: string;

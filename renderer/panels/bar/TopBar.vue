@@ -5,21 +5,20 @@ import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import MenuButton from '../../components/MenuButton.vue';
 import { useFindable } from '../../actions/findable.ts';
-import LearnButtons from '#renderer/features/teaching/LearnButtons.vue';
 import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi, type Theme } from '../../stores/ui.ts';
-import LabChip from '#renderer/features/fuzz/LabChip.vue';
-import BackToComparison from '#renderer/features/experiments/BackToComparison.vue';
 import MutantChip from './MutantChip.vue';
 import RealityChip from '../../components/RealityChip.vue';
 import RunAlerts from './RunAlerts.vue';
 import RunMenu from './RunMenu.vue';
 import WordMark from './WordMark.vue';
+import { featureParts } from '../../lib/installed-features.ts';
 
 const run = useRun();
 const column = useColumn();
 const ui = useUi();
+const addedActions = featureParts('barAction');
 
 const themes: readonly { value: Theme; label: string; icon: typeof Sun }[] = [
   { value: 'system', label: 'System theme', icon: Monitor },
@@ -33,18 +32,20 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
   <header class="bar flex-wrap">
     <div class="run flex-row">
       <WordMark v-if="!ui.compact" />
-      <BackToComparison />
+      <component :is="part" v-for="(part, i) in featureParts('beforeRunMenu')" :key="i" />
       <RunMenu />
       <RealityChip :run="run" names-system />
       <ActionButton v-if="!ui.compact" name="new-run" look="ghost" word />
-      <ActionButton v-if="run.program !== null" name="rerun-program" look="ghost" square />
+      <component :is="part" v-for="(part, i) in featureParts('afterRunMenu')" :key="i" />
     </div>
 
-    <div class="chips flex-row flex-wrap"><MutantChip /><RunAlerts /><LabChip /><LearnButtons /></div>
+    <div class="chips flex-row flex-wrap">
+      <MutantChip /><RunAlerts /><component :is="part" v-for="(part, i) in featureParts('chip')" :key="i" />
+    </div>
     <div class="tools flex-row">
       <ActionButton v-if="run.whyNot('undo') === null" name="undo" look="ghost" word>Undo</ActionButton>
       <template v-if="!ui.compact">
-        <ActionButton name="learn" look="ghost" word />
+        <ActionButton v-for="name in addedActions" :key="name" :name="name" look="ghost" word />
         <ActionButton v-if="!column.hasSide" name="toggle-side" look="ghost" word>{{ column.home }}</ActionButton>
         <ActionButton name="present" look="ghost" word />
         <ActionButton name="toggle-settings" look="ghost" word :pressed="ui.settingsOpen" />
@@ -52,7 +53,7 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
       </template>
       <MenuButton label="Window and help" :icon="Ellipsis">
         <template v-if="ui.compact">
-          <ActionItem v-for="name in ['redo', 'learn', 'present', 'find']" :key="name" :name="name" />
+          <ActionItem v-for="name in ['redo', ...addedActions, 'present', 'find']" :key="name" :name="name" />
           <DropdownMenuSeparator class="menu-line" />
         </template>
         <ActionItem v-for="name in ['manual', 'tutorial', 'show-shortcuts', 'about']" :key="name" :name="name" />

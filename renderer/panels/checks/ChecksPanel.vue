@@ -14,10 +14,10 @@ import { useChecks, type CheckState } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useUi } from '../../stores/ui.ts';
-import ProgramVerdict from '#renderer/features/programs/ProgramVerdict.vue';
 import CheckRow from './CheckRow.vue';
 import ExpectationList from './ExpectationList.vue';
 import ReplaySection from './ReplaySection.vue';
+import { featureParts } from '../../lib/installed-features.ts';
 
 const labels: Readonly<Record<CheckGroup, { readonly title: string; readonly meaning: string }>> = {
   invariant: {
@@ -85,7 +85,9 @@ watchPostEffect(() => {
 
 <template>
   <section ref="panel" class="panel inset-focus" aria-label="Checks" tabindex="0">
-    <div v-if="!run.withholds && run.program !== null && run.clients.length > 0" class="figure"><ProgramVerdict /></div>
+    <div v-if="!run.withholds && run.program !== null && run.clients.length > 0" class="figure">
+      <component :is="part" v-for="(part, i) in featureParts('verdict')" :key="i" />
+    </div>
     <WithheldNote v-if="run.withholds" />
     <UiEmpty
       v-else-if="unchecked !== null && !run.hidesVotes"

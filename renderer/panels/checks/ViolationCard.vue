@@ -5,7 +5,6 @@
  */
 import { ChevronRight, Play } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { DisagreementForecast } from '#features/search/window/contract.ts';
 import { earlierMistake } from '#cluster/world/by-hand/mistake.ts';
 import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import UiTip from '../../components/UiTip.vue';
@@ -15,11 +14,12 @@ import { useColumn } from '../../stores/column.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
-import { useWhy } from '../../stores/why.ts';
 import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import FindingCard from './FindingCard.vue';
 import { useViolationLocationText } from './violation-text.ts';
+import { featureParts } from '../../lib/installed-features.ts';
+import type { Harm } from '../../lib/feature.ts';
 
 const props = defineProps<{ isBesideSteps?: boolean }>();
 
@@ -27,7 +27,7 @@ const run = useRun();
 const ui = useUi();
 const checks = useChecks();
 const column = useColumn();
-const why = useWhy();
+const harmSearch = featureParts('useHarmSearch')[0]?.();
 const places = usePlaces();
 const placeText = useViolationLocationText();
 
@@ -52,7 +52,7 @@ const toldIn = computed(() => {
 const hasMore = computed(() => checks.undismissed.length > together.value.length);
 const isOpen = ref(false);
 /** The result of searching for harm that the violation can cause; `null` until known. */
-const disaster = shallowRef<DisagreementForecast | null>(null);
+const disaster = shallowRef<Harm | null>(null);
 /** The effect on the cluster's users; empty if no harm is known. */
 const consequence = computed(() => {
   if (violation.value === null || run.session === null || disaster.value?.impossible === true) return '';
@@ -71,8 +71,8 @@ watch(
     isOpen.value = false;
     disaster.value = null;
     if (next === null || run.session === null || isHarm(run.session.proven, next.check)) return;
-    if (run.whyNot('futures') !== null) return;
-    const found = await why.lookForDisaster(next);
+    if (harmSearch === undefined || run.whyNot('futures') !== null) return;
+    const found = await harmSearch.find(next);
     if (next === violation.value) disaster.value = found;
   },
   { immediate: true },
@@ -114,7 +114,7 @@ function resume(): void {
         Open Checks
       </button>
       <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which this happens."
-        ><button type="button" class="button" @click="why.play({ type: 'disaster' })">Show how</button></UiTip
+        ><button type="button" class="button" @click="harmSearch?.show()">Show how</button></UiTip
       >
     </template>
     <template #more>

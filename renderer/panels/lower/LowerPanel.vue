@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, provide, reactive, ref, watch, type Component } from 'vue';
+import { computed, provide, reactive, ref, watch } from 'vue';
 import WithheldNote from '../../components/WithheldNote.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import type { LowerTab } from '../../stores/panes.ts';
@@ -9,20 +9,14 @@ import ServerRows from '../rows/ServerRows.vue';
 import LowerTabs from './LowerTabs.vue';
 import { lowerToolbarKey } from './toolbar-key.ts';
 import { useColumn } from '../../stores/column.ts';
+import { featureParts } from '../../lib/installed-features.ts';
+import type { LowerView } from './views.ts';
 
 const DatabasePanel = onDemand(() => import('../database/DatabasePanel.vue'));
 const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
 const HistoryPanel = onDemand(() => import('../history/HistoryPanel.vue'));
 const LogPanel = onDemand(() => import('../log/LogPanel.vue'));
 const ResultsPanel = onDemand(() => import('../results/ResultsPanel.vue'));
-const StderrPanel = onDemand(() => import('#renderer/features/programs/StderrPanel.vue'));
-
-interface LowerView {
-  readonly value: LowerTab;
-  readonly panel: Component;
-  /** Whether the panel stays mounted while hidden, to preserve its state. */
-  readonly kept: boolean;
-}
 
 const run = useRun();
 const ui = useUi();
@@ -36,7 +30,7 @@ const views: readonly LowerView[] = [
   { value: 'database', panel: DatabasePanel, kept: false },
   { value: 'history', panel: HistoryPanel, kept: false },
   { value: 'results', panel: ResultsPanel, kept: false },
-  { value: 'stderr', panel: StderrPanel, kept: false },
+  ...featureParts('lowerView'),
 ];
 /** Views that judge the run, or count what is chosen. */
 const verdicts: readonly LowerTab[] = ['history', 'results'];

@@ -2,7 +2,7 @@
 /** The value field and the two sliders, if `place` is where they are now. */
 import { computed } from 'vue';
 import { useColumn } from '../../stores/column.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import NetworkSliders from './NetworkSliders.vue';
@@ -13,7 +13,7 @@ const { place } = defineProps<{ place: 'side' | 'bar' | 'task' }>();
 const run = useRun();
 const ui = useUi();
 const column = useColumn();
-const lesson = useLesson();
+const lesson = useShownLesson();
 
 /** A sheet has room for the field below the story, and for what a lesson points at below its step. */
 function hasRoomFor(control: string): boolean {

@@ -6,7 +6,7 @@ import { PLAIN_WRITES, type LoadConfig } from '#protocols/log-service/client/con
 import TextMenu from '../../components/TextMenu.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
 import { useFindable } from '../../actions/findable.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { canvasOf } from '../../lib/tokens.ts';
@@ -26,7 +26,7 @@ const emit = defineEmits<{ legend: [] }>();
 
 const run = useRun();
 const selection = useSelection();
-const lesson = useLesson();
+const lesson = useShownLesson();
 const load = computed(() => (run.world?.config as { readonly load?: LoadConfig } | undefined)?.load);
 const pictures = usePictureOffers({
   get name() {

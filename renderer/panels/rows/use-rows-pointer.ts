@@ -7,7 +7,7 @@ import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { useActing } from '../../stores/acting.ts';
 import { useByHand } from '../../stores/by-hand.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -27,7 +27,7 @@ export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
   const selection = useSelection();
   const run = useRun();
   const byHand = useByHand();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const acting = useActing();
   /** The open menu of a cell, By hand. */
   const menu = shallowRef<{ readonly place: RowsPosition; readonly offers: readonly CellOffer[] } | null>(null);

@@ -9,7 +9,7 @@ import { useByHand } from '../../stores/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useLecture } from '../../stores/lecture.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
@@ -28,7 +28,7 @@ export type RowsView = ReturnType<typeof useRowsView>;
 export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   const run = useRun();
   const selection = useSelection();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const checks = useChecks();
   const column = useColumn();
   const lecture = useLecture();

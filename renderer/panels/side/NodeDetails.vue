@@ -6,13 +6,12 @@ import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { shownText } from '#view/model/withheld.ts';
 import { stableObject } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
-import { stderrOf } from '#renderer/features/programs/stderr.ts';
-import StderrLines from '#renderer/features/programs/StderrLines.vue';
 import NodeFaults from '../settings/NodeFaults.vue';
 import ClientFacts from './ClientFacts.vue';
 import ReplicaFacts from './ReplicaFacts.vue';
 import StateTree from './StateTree.vue';
 import { useInspection } from './use-inspection.ts';
+import { featureParts } from '../../lib/installed-features.ts';
 
 /** `isOpaque`: a process on the wall clock, of which Synod sees neither the timers nor the disk. */
 const { node, isOpaque } = defineProps<{ node: NodeId; isOpaque: boolean }>();
@@ -20,7 +19,6 @@ const { node, isOpaque } = defineProps<{ node: NodeId; isOpaque: boolean }>();
 const run = useRun();
 const { inspection, changed } = useInspection(() => node);
 const isProcess = computed(() => run.program !== null && !isClient(node));
-const stderr = computed(() => stderrOf(node, inspection.value));
 const facts = stableObject(() => {
   const world = run.world?.nodes.get(node);
   if (world === undefined) return null;
@@ -50,10 +48,15 @@ const facts = stableObject(() => {
     </p>
     <ReplicaFacts v-if="!isClient(node)" :node="node" />
     <NodeFaults :node="node" />
-    <section v-if="isProcess" class="stderr">
-      <h3>Standard error</h3>
-      <StderrLines :lines="stderr" :label="`Standard error of ${nameOf(node)}`" none="No output up to this moment." />
-    </section>
+    <template v-if="isProcess">
+      <component
+        :is="part"
+        v-for="(part, i) in featureParts('processDetails')"
+        :key="i"
+        :node="node"
+        :inspection="inspection"
+      />
+    </template>
   </div>
 </template>
 
@@ -79,22 +82,6 @@ const facts = stableObject(() => {
 
 .unsafe {
   color: var(--danger);
-}
-
-/* The details scroll as a whole. */
-.stderr > .lines {
-  height: auto;
-  overflow: visible;
-}
-
-.stderr {
-  border-top: 1px solid var(--line);
-}
-
-h3 {
-  padding: var(--space-2) var(--space-4) 0;
-  font-size: var(--size-s);
-  font-weight: 600;
 }
 
 .key {

@@ -6,7 +6,6 @@ import { capital } from '#util/format.ts';
 import IconButton from '../../components/IconButton.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import ToastList from '../../components/ToastList.vue';
-import LessonOffer from '#renderer/features/teaching/LessonOffer.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import LegendCard from '../../stage/packets/LegendCard.vue';
 import { useByHand } from '../../stores/by-hand.ts';
@@ -19,6 +18,7 @@ import QuickControls from '../quick/QuickControls.vue';
 import StoryPanel from '../story/StoryPanel.vue';
 import ScenarioCard from '../story/ScenarioCard.vue';
 import PanelItems from './PanelItems.vue';
+import { featureParts } from '../../lib/installed-features.ts';
 
 const StepsPanel = onDemand(() => import('../steps/StepsPanel.vue'));
 const panels = {
@@ -64,9 +64,9 @@ const BackButton = () =>
       </template>
     </div>
     <template v-else>
-      <LessonOffer
-        v-if="run.session?.title === '' && run.program === null && !column.showsSteps && column.card === null"
-      />
+      <template v-if="run.session?.title === '' && run.program === null && !column.showsSteps && column.card === null">
+        <component :is="part" v-for="(part, i) in featureParts('offer')" :key="i" />
+      </template>
       <div v-if="!ui.compact" class="heading flex-row">
         <h2 class="grow">{{ column.home }}</h2>
         <button

@@ -3,26 +3,22 @@
 import ToastList from '../../components/ToastList.vue';
 import { onDemand } from '../../lib/on-demand.ts';
 import { useColumn } from '../../stores/column.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
-import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import QuickControls from '../quick/QuickControls.vue';
+import { featureParts } from '../../lib/installed-features.ts';
 
-const ChallengeCard = onDemand(() => import('#renderer/features/teaching/ChallengeCard.vue'));
 const FindingCard = onDemand(() => import('../checks/FindingCard.vue'));
-const LessonPanel = onDemand(() => import('#renderer/features/teaching/LessonPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 
-const run = useRun();
 const ui = useUi();
 const column = useColumn();
-const lesson = useLesson();
 </script>
 
 <template>
   <div v-if="column.card !== null" class="task-panel">
-    <LessonPanel v-if="column.card === 'lesson'" :view="lesson.view!" />
-    <ChallengeCard v-else-if="column.card === 'challenge'" :challenge="run.session!.header.challenge!" />
+    <template v-if="column.card === 'lesson' || column.card === 'challenge'">
+      <component :is="part" v-for="(part, i) in featureParts('task')" :key="i" />
+    </template>
     <ViolationCard
       v-else-if="column.card === 'violation'"
       :is-beside-steps="column.hasSide && column.showsSteps && column.panel === null"

@@ -2,7 +2,7 @@
 import { shallowRef } from 'vue';
 import { useBridge } from '../../run/bridge.ts';
 import { pastOf } from '../../run/past.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
 import type { StoryEntry } from './entries.ts';
@@ -19,7 +19,7 @@ const PAGE_EVENTS = 10 * BATCH;
 export function useUnfolded() {
   const run = useRun();
   const bridge = useBridge();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const periods = usePeriods();
   const entries = shallowRef<readonly StoryEntry[]>([]);
   /** The first event that `entries` does not cover. */

@@ -6,14 +6,12 @@ import { countText } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
-import { useDecisions } from '#renderer/features/search/decisions.ts';
 import { useLecture } from '../../stores/lecture.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
-import DecisionMarks from '#renderer/features/search/DecisionMarks.vue';
 import RunClock from './RunClock.vue';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
@@ -21,6 +19,7 @@ import PlaybackControls from './PlaybackControls.vue';
 import { usePlaces } from '../../stores/places.ts';
 import QuickControls from '../quick/QuickControls.vue';
 import { useUi } from '../../stores/ui.ts';
+import { featureParts } from '../../lib/installed-features.ts';
 
 /** The timeline's update interval while the run plays, wall ms. */
 const FOLLOW_EVERY_MS = 600;
@@ -32,7 +31,7 @@ const timeline = useTimeline();
 const branches = useBranches();
 const column = useColumn();
 const checks = useChecks();
-const decisions = useDecisions();
+const addedMarks = featureParts('useMarkedEvents').map((use) => use());
 const lecture = useLecture();
 const periods = usePeriods();
 const notes = useNotes();
@@ -54,7 +53,7 @@ const forks = computed(() =>
   ),
 );
 const marked = computed(() => checks.marked.filter((seq) => seq < run.horizon));
-const decided = computed(() => [...decisions.known.values()].flatMap((one) => (one?.exact === true ? [one.seq] : [])));
+const decided = computed(() => addedMarks.flatMap((events) => events.value));
 
 function update(): void {
   const { total, position } = timeline;
@@ -101,7 +100,13 @@ watch(
         v-bind="{ timeline, notes, text, forks, marked, decided, ...shown }"
         :veiled="run.horizon < shown.total"
       >
-        <DecisionMarks :total="shown.total" :width="width" />
+        <component
+          :is="part"
+          v-for="(part, i) in featureParts('timelineMarks')"
+          :key="i"
+          :total="shown.total"
+          :width="width"
+        />
       </TimelineTrack>
     </div>
     <div v-if="past || !ui.compact" class="moment">

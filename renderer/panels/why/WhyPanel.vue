@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Explains an outcome as numbered reasons. Each jumps to its moment and is highlighted in the diagram. */
-import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
+import { ArrowLeft, Copy } from '@lucide/vue';
 import { computed } from 'vue';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { useActions } from '../../actions/actions.ts';
@@ -8,18 +8,16 @@ import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import IconButton from '../../components/IconButton.vue';
 import { slotInFocus } from '#view/model/slots.ts';
-import { slotWord } from '#view/model/words.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTrace } from '../../stores/trace.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
-import DecisionCard from '#renderer/features/search/DecisionCard.vue';
-import FutureCard from '#renderer/features/search/FutureCard.vue';
 import ElectionList from './ElectionList.vue';
 import type { Reason } from '#view/model/why/reason.ts';
 import { usePlaces } from '../../stores/places.ts';
+import { featureParts } from '../../lib/installed-features.ts';
 
 const run = useRun();
 const places = usePlaces();
@@ -36,7 +34,6 @@ const slot = computed(() => {
   if (why.question?.type === 'waits' || why.campaign !== undefined) return 0;
   return run.world === null ? 0 : slotInFocus(run.world, null);
 });
-const subjectName = computed(() => (why.question?.type === 'slot' ? 'it' : `${slotWord(run.protocol)} ${why.subject}`));
 const chosen = computed(() => run.world?.chosen.get(slot.value));
 const isMissing = computed(
   () => explanation.value !== null && explanation.value.reasons.length === 0 && chosen.value !== undefined,
@@ -78,19 +75,7 @@ async function copy(): Promise<void> {
     <div v-if="explanation !== null" class="body">
       <h2>{{ explanation.title }}</h2>
       <p class="summary muted-text"><NodeText :text="explanation.summary.text" /></p>
-      <div v-if="why.subject > 0 && run.whyNot('futures') === null" class="outlook">
-        <h3 v-if="why.future?.slot === why.subject">Can it still change?</h3>
-        <FutureCard
-          v-if="why.future !== null && why.future.slot === why.subject"
-          :future="why.future"
-          @play="why.play($event)"
-          @keep="why.playAdversary(why.subject)"
-        />
-        <p v-else-if="why.futureBlocked !== null">{{ why.futureBlocked }}</p>
-        <button v-else type="button" class="button" @click="why.searchOutcomes(why.subject)">
-          <Telescope aria-hidden="true" />Can {{ subjectName }} still change?
-        </button>
-      </div>
+      <component :is="part" v-for="(part, i) in featureParts('aboveReasons')" :key="i" />
       <ol v-if="explanation.reasons.length > 0" class="reasons">
         <li v-for="(reason, i) in explanation.reasons" :key="i">
           <button
@@ -121,7 +106,9 @@ async function copy(): Promise<void> {
           <template v-if="node !== null" #default>{{ actions.bind(action, node).title }} {{ nameOf(node) }}</template>
         </ActionButton>
       </div>
-      <DecisionCard v-if="chosen?.conflict === null" :chosen="chosen" />
+      <template v-if="chosen?.conflict === null">
+        <component :is="part" v-for="(part, i) in featureParts('belowChoice')" :key="i" :chosen="chosen" />
+      </template>
       <ElectionList />
     </div>
   </section>
@@ -159,13 +146,7 @@ h2 {
   overflow-wrap: anywhere;
 }
 
-h3 {
-  font-size: inherit;
-  font-weight: 650;
-}
-
-.summary,
-.outlook {
+.summary {
   margin: 4px 0 var(--space-3);
 }
 

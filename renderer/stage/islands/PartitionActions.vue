@@ -11,12 +11,12 @@ import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useActing } from '../../stores/acting.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 
 const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; heal: Point | null }>();
 
 const acting = useActing();
-const lesson = useLesson();
+const lesson = useShownLesson();
 const { leader, send } = useStaleWrite();
 const hasWords = computed(() =>
   props.cards.some((card) => card.node === leader.value && figureOf(card, props.layout.look).lines.length > 0),

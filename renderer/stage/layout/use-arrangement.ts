@@ -4,7 +4,7 @@ import type { CommandPlace } from '#session/contract/contract.ts';
 import { groupsBehind, shownIslands } from '#cluster/network/bridges.ts';
 import { sameGroups, type Groups } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { useLesson } from '#renderer/features/teaching/lesson.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -35,7 +35,7 @@ interface PendingDrop {
 /** @param room the area available to islands, px */
 export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide: () => boolean) {
   const run = useRun();
-  const lesson = useLesson();
+  const lesson = useShownLesson();
   const stage = useStage();
   const ui = useUi();
   const layout = shallowRef<StageLayout | null>(null);

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { defineComponent, h, nextTick } from 'vue';
-import { actions, useActions } from '#renderer/actions/actions.ts';
+import { allActions, useActions } from '#renderer/actions/actions.ts';
 import ToastList from '#renderer/components/ToastList.vue';
 import { useKeyboard } from '#renderer/actions/keyboard.ts';
 import { keyNames, matches } from '#renderer/actions/keys.ts';
@@ -31,18 +31,18 @@ afterEach(clear);
 
 describe('the action registry', () => {
   it('the action registry contains every action of the application menu', () => {
-    for (const id of menuActions) expect(actions.map((action) => action.id)).toContain(id);
+    for (const id of menuActions) expect(allActions().map((action) => action.id)).toContain(id);
   });
 
   it('no two actions share an ID or a shortcut', () => {
-    const ids = actions.map(({ id }) => id);
+    const ids = allActions().map(({ id }) => id);
     expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
-    const chords = actions.flatMap((action) => action.chords ?? []);
+    const chords = allActions().flatMap((action) => action.chords ?? []);
     expect(chords.filter((chord, index) => chords.indexOf(chord) !== index)).toEqual([]);
   });
 
   it('every action has a one-sentence description', () => {
-    for (const { meaning } of actions) expect(meaning).toMatch(/^[A-Z].*\.$/);
+    for (const { meaning } of allActions()) expect(meaning).toMatch(/^[A-Z].*\.$/);
   });
 
   it("a node's action list gives a reason for each blocked action", async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { actionGroups, actions, type Action } from '#renderer/actions/actions.ts';
+import { actionGroups, allActions, type Action } from '#renderer/actions/actions.ts';
 import { keyNames } from '#renderer/actions/keys.ts';
 import { listedTitle } from '#renderer/actions/listed-title.ts';
 
@@ -14,7 +14,9 @@ function rowOf(action: Action): string {
 
 it("the manual's last section lists the window's keys", async () => {
   const tables = actionGroups.map((group) => {
-    const rows = actions.filter((action) => action.group === group && action.chords !== undefined).map(rowOf);
+    const rows = allActions()
+      .filter((action) => action.group === group && action.chords !== undefined)
+      .map(rowOf);
     return rows.length === 0
       ? ''
       : `\n### ${group}\n\n| Key | Action | What it does |\n| --- | --- | --- |\n${rows.join('')}`;

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { actions } from '#renderer/actions/actions.ts';
+import { allActions } from '#renderer/actions/actions.ts';
 import HelpDialog from '#renderer/dialogs/manual/HelpDialog.vue';
 import NewRunDialog from '#renderer/dialogs/NewRunDialog.vue';
 import ProposeDialog from '#renderer/dialogs/ProposeDialog.vue';
@@ -133,7 +133,7 @@ describe('the help’s page of shortcuts', () => {
     const keys = [...document.querySelectorAll('[role="dialog"] dd')].map((each) =>
       each.textContent.replace(/\s/g, ''),
     );
-    const inEveryRun = actions.filter(({ chords, offered }) => chords !== undefined && offered === undefined);
+    const inEveryRun = allActions().filter(({ chords, offered }) => chords !== undefined && offered === undefined);
     expect(keys.length).toBeGreaterThanOrEqual(inEveryRun.length);
     expect(keys).toContain('CtrlShiftL');
     expect(keys).toContain('1–9');

@@ -21,6 +21,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from '../support/mounting.ts';
 import { type } from '../support/typing.ts';
 import { SLOW } from '#test/support/tiers.ts';
+import { useOutlook } from '#renderer/features/search/outlook.ts';
 
 const SECOND = 1_000_000;
 let on: TestScene;
@@ -41,9 +42,9 @@ describe('the Why panel', () => {
   it('the Why panel does not search possible outcomes while a question is open', async () => {
     show(WhyPanel);
     useFuture().hideWhile(() => true);
-    await useWhy().searchOutcomes(1);
+    await useOutlook().searchOutcomes(1);
     await settled();
-    expect(useWhy().future).toBeNull();
+    expect(useOutlook().future).toBeNull();
     expect(text('.why')).toContain('Answer the question first');
   });
 
@@ -70,7 +71,7 @@ describe('the Why panel', () => {
 
   it('the Why panel says whether the outcome can still change, and clears that after a new command', async () => {
     show(WhyPanel);
-    void useWhy().searchOutcomes(1);
+    void useOutlook().searchOutcomes(1);
     await settled();
     on.bridge.futures.runSteps();
     await settled();

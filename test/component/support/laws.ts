@@ -18,14 +18,15 @@ import { recoveryOf } from '#view/model/recovery.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { fullHeadline } from './headline.ts';
 import { flushThrottled, settled, show, type TestScene } from './mounting.ts';
+import { useOutlook } from '#renderer/features/search/outlook.ts';
 
 export async function outlook({ bridge }: TestScene, slot: number) {
-  const why = useWhy();
-  const asking = why.searchOutcomes(slot);
+  const search = useOutlook();
+  const asking = search.searchOutcomes(slot);
   await settled();
   bridge.futures.runSteps();
   await asking;
-  return why.future!;
+  return search.future!;
 }
 
 export async function exported({ bridge, run, files }: TestScene, format: ExportFormat): Promise<string> {

@@ -1,9 +1,13 @@
 /** Component test files share a process and the window's modules, so each must leave both as it found them. */
 import { afterAll, beforeEach, vi } from 'vitest';
+import { features } from '#renderer/features.ts';
+import { installFeatures, loadFeatureParts } from '#renderer/lib/installed-features.ts';
 import { useBridges } from './harness.ts';
 import { clear } from './mounting.ts';
 
 useBridges();
+installFeatures(features);
+await loadFeatureParts();
 
 // Vue's production build only logs an error in a component.
 beforeEach(() => {

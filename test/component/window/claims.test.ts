@@ -14,6 +14,7 @@ import { replayed, traced } from '#test/support/traced.ts';
 import { clear, one, play, settled, show } from '../support/mounting.ts';
 import { opened } from '../support/headline.ts';
 import { SLOW } from '#test/support/tiers.ts';
+import { useOutlook } from '#renderer/features/search/outlook.ts';
 
 const SECOND = 1_000_000;
 
@@ -43,7 +44,7 @@ describe('figure 8', () => {
       expect(tallyAt(on.run.world!, on.run.world!.nodes.get(1)!, 2)).toBeNull();
       useActions().perform('future');
       await settled();
-      expect(useWhy().future!.slot).toBe(2);
+      expect(useOutlook().future!.slot).toBe(2);
     },
   );
 

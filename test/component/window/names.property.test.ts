@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, it } from 'vitest';
 import { plainSentence } from '#view/text/log.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
-import { actions, useActions } from '#renderer/actions/actions.ts';
+import { allActions, useActions } from '#renderer/actions/actions.ts';
 import App from '#renderer/App.vue';
 import NodeText from '#renderer/components/NodeText.vue';
 import { followNames } from '#util/names.ts';
@@ -68,7 +68,7 @@ async function shown(header: RunHeader, until: number) {
     await look();
   }
   ui.resetLayout();
-  texts.push(...actions.map(({ id }) => useActions().bind(id, run.nodes[1]).title));
+  texts.push(...allActions().map(({ id }) => useActions().bind(id, run.nodes[1]).title));
   for (let at = run.rows.start; at < run.rows.end; at++) texts.push(plainSentence(run.protocol, run.rows.at(at)!));
   timeline.seek(Math.floor(0.7 * run.liveSeq));
   await look();

@@ -2,7 +2,7 @@
 /** The window uses each protocol's own vocabulary everywhere, including tooltips and accessible names. */
 import type { VueWrapper } from '@vue/test-utils';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { actions, useActions } from '#renderer/actions/actions.ts';
+import { allActions, useActions } from '#renderer/actions/actions.ts';
 import App from '#renderer/App.vue';
 import { leaderOf } from '#view/model/leader.ts';
 import { useWhy } from '#renderer/stores/why.ts';
@@ -86,7 +86,7 @@ describe.each(breadth(['raft', 'zab'], Object.keys(foreign)))('a run of %s', (pr
     useWhy().ask({ type: 'slot', slot: 3 });
     await look('why');
     useWhy().close();
-    for (const { action, title } of actions.map(({ id }) => useActions().bind(id, 1))) {
+    for (const { action, title } of allActions().map(({ id }) => useActions().bind(id, 1))) {
       if (action.offered?.(on.run) === false) continue;
       for (const text of [title, action.meaning]) if (foreign[protocol]!.test(text)) found.set(text, 'the actions');
     }

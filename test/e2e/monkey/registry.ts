@@ -18,10 +18,13 @@ interface Registry {
 const root = resolve(import.meta.dirname, '../../..');
 const SCRIPT = `
   await import('./test/support/native/register.mjs');
-  const { actions } = await import('./renderer/actions/actions.ts');
+  const { features } = await import('./renderer/features.ts');
+  const { installFeatures } = await import('./renderer/lib/installed-features.ts');
+  const { allActions } = await import('./renderer/actions/actions.ts');
   const { menuActions } = await import('./src/session/contract/contract.ts');
   const { protocols } = await import('./src/protocols/kits.ts');
-  console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));
+  installFeatures(features);
+  console.log(JSON.stringify({ actions: allActions(), menuActions, protocols: protocols.map(({ name }) => name) }));
 `;
 let known: Registry | undefined;
 

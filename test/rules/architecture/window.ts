@@ -95,12 +95,12 @@ export const window: RuleTable = {
       test: ['tidy/window.test.ts', 'only the stage loads before the first paint'],
     },
   ],
-  'renderer/dialogs/OpenDialog.vue': [
+  'renderer/features/fuzz/parts.ts': [
     {
       rule: 'a dialog loads when it is shown',
       edit: [
-        "const LabDialog = onDemand(() => import('#renderer/features/fuzz/LabDialog.vue'));",
-        "import LabDialog from '#renderer/features/fuzz/LabDialog.vue';",
+        "const LabDialog = onDemand(() => import('./LabDialog.vue'));",
+        "import LabDialog from './LabDialog.vue';",
       ],
       test: ['tidy/window.test.ts', 'the other panels and dialogs load only when they are shown'],
     },
