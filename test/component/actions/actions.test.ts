@@ -34,6 +34,12 @@ describe('the action registry', () => {
     for (const id of menuActions) expect(allActions().map((action) => action.id)).toContain(id);
   });
 
+  it("a feature's action is listed after the one that it names", () => {
+    const ids = allActions().map(({ id }) => id);
+    expect(ids.join(' ')).toContain('run-again compare-protocols learn experiment library open');
+    expect(ids.join(' ')).toContain('rerun-program test-program stop-program lab');
+  });
+
   it('no two actions share an ID or a shortcut', () => {
     const ids = allActions().map(({ id }) => id);
     expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
