@@ -10,8 +10,6 @@ import {
 import { isUnattended } from './failures.ts';
 import type { DocumentKind } from '#session/files/document.ts';
 import type { Dialogs } from '#session/files/file-access.ts';
-import { consentText } from '#features/programs/desktop/consent-text.ts';
-import type { ProgramDialogs } from '#features/programs/desktop/user-programs.ts';
 import { LastFolder } from './files/last-folder.ts';
 
 let last: LastFolder | undefined;
@@ -42,21 +40,7 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
   };
 }
 
-/** The dialogs in which the user chooses and allows a program. The page can neither draw nor answer them. */
-export function programDialogs(window: () => BrowserWindow | null): ProgramDialogs {
-  return {
-    file: () => pickPath(window(), { title: 'Choose Your Program', properties: ['openFile'] }),
-    folder: (title = 'Choose the Folder of the Program') =>
-      pickPath(window(), { title, properties: ['openDirectory'] }),
-    async consent(launch, offersFolder) {
-      const buttons = offersFolder ? ['Run', 'Choose another folder…'] : ['Run'];
-      const response = await showQuestion(window(), 'Run this program?', consentText(launch), buttons);
-      return response === 1 ? 'run' : response === 2 ? 'folder' : 'cancel';
-    },
-  };
-}
-
-async function pickPath(parent: BrowserWindow | null, wanted: OpenDialogOptions): Promise<string | null> {
+export async function pickPath(parent: BrowserWindow | null, wanted: OpenDialogOptions): Promise<string | null> {
   const options = { ...wanted, defaultPath: startFolder() };
   const { filePaths } = await (parent === null
     ? dialog.showOpenDialog(options)
@@ -79,7 +63,7 @@ async function confirm(parent: BrowserWindow | null, message: string, detail: st
 }
 
 /** @returns the number of the chosen button, from 1; 0 for Cancel, which is the default */
-async function showQuestion(
+export async function showQuestion(
   parent: BrowserWindow | null,
   message: string,
   detail: string,

@@ -1,26 +1,15 @@
-import { mkdtemp } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { removeFolder } from '#util/system/busy-files.ts';
-import { planOf } from '#features/fuzz/plan.ts';
 import { ReplayerClient } from '#cluster/replayer/replayer-client.ts';
 import { runJob } from '#session/jobs/run-job.ts';
-import { probeProgram } from '#features/programs/processes/probe.ts';
 import { SessionJournal } from '#session/files/session-journal.ts';
 import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
-import { makeWorkFolder } from '#util/system/work-folder.ts';
-import { connectComparison } from '#features/experiments/window/comparison-thread.ts';
-import type { AppHost } from '#entry/window/app.ts';
-import type { StartJob } from '#features/fuzz/window/lab.ts';
-import { adoptLoginPath } from '#features/programs/desktop/login-path.ts';
-import type { Probe } from '#features/programs/desktop/user-programs.ts';
 import type { Engine } from '#session/run/handles.ts';
-import { TestPlan } from '#features/fuzz/test/plan.ts';
-import { realClock } from '#session/jobs/real-clock.ts';
 import { describeEvent } from '#session/run/describe.ts';
 import { spareThreads, spawnReplayer } from '#cluster/threads/spawn.ts';
-import { startWatchedWorker } from '#cluster/threads/start-worker.ts';
 import { checkRoom } from '#cluster/threads/storage/check-room.ts';
+import { workerPath } from '#util/system/worker-path.ts';
+import type { RunList } from '#session/jobs/run-list.ts';
 
 interface RealEngineOptions extends Pick<Engine, 'version' | 'settled' | 'report'> {
   readonly journals: string;
@@ -55,49 +44,8 @@ export function realEngine(folder: string, { journals, seen, ...parts }: RealEng
   };
 }
 
-export function jobStarter(folder: string): StartJob {
+export function listRunner(folder: string): RunList {
   const worker = workerPath(folder, 'job');
-  return async (request, { launch, ...options }) => {
-    const run = (job: typeof request, checkDisk?: () => Promise<void>) =>
-      job.type === 'test'
-        ? runJob(new TestPlan(job, realClock.now), { ...options, worker, checkDisk })
-        : runJob(planOf(job), { ...options, worker, checkDisk });
-    if (!('program' in request) || launch === undefined) return run(request);
-    const where = { cwd: launch.cwd, folder: await makeWorkFolder(), worker: workerPath(folder, 'program') };
-    try {
-      return await run({ ...request, launch: where }, () => checkRoom(where.folder));
-    } finally {
-      await removeFolder(where.folder);
-    }
-  };
-}
-
-export function comparisonEngine(folder: string): Pick<AppHost<unknown>, 'startComparison' | 'runList'> {
-  const worker = workerPath(folder, 'job');
-  return {
-    startComparison: (data, listener) =>
-      connectComparison(startWatchedWorker(workerPath(folder, 'compare'), { workerData: data }), listener),
-    runList: (plan, onNews, signal, halt) =>
-      runJob(plan, { worker, threads: availableParallelism(), onNews, signal, halt }),
-  };
-}
-
-/** Probes a user's program in a temporary folder. @param scratch the prefix of that folder's path */
-export function programProber(folder: string, scratch: string, warn: (warning: string) => void): Probe {
-  let loginPath: Promise<void> | undefined;
-  return async (options) => {
-    // Load the login shell's PATH here rather than at startup: every program is probed before it runs.
-    await (loginPath ??= adoptLoginPath());
-    const nodeFolders = await mkdtemp(scratch);
-    try {
-      return await probeProgram({ ...options, folder: nodeFolders, worker: workerPath(folder, 'program'), warn });
-    } finally {
-      await removeFolder(nodeFolders);
-    }
-  };
-}
-
-/** Returns the path of a worker's script. A packaged app keeps these scripts unpacked, beside its asar archive. */
-export function workerPath(folder: string, name: string): string {
-  return join(folder.replace(/app\.asar(?=[\\/])/, 'app.asar.unpacked'), `${name}-worker.cjs`);
+  return (plan, onNews, signal, halt) =>
+    runJob(plan, { worker, threads: availableParallelism(), onNews, signal, halt });
 }

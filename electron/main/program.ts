@@ -3,15 +3,14 @@ import { availableParallelism } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { app, ipcMain, Menu, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
 import { copyToClipboard } from './clipboard.ts';
-import type { AppInfo } from '#session/contract/contract.ts';
+import type { AppInfo, MainProblem } from '#session/contract/contract.ts';
 import { localPathOf } from '#session/files/file-address.ts';
 import { Refusal } from '#util/refusal.ts';
 import { spareThreads } from '#cluster/threads/spawn.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { launchName, recordLockOwner, removeLeftoverRuns } from './launch/data-folder.ts';
-import { confirmDiscard, programDialogs, systemDialogs } from './dialogs.ts';
-import { comparisonEngine, jobStarter, programProber, realEngine, workerPath } from './engine.ts';
-import { SweepCache } from '#features/experiments/desktop/sweep-cache.ts';
+import { confirmDiscard, systemDialogs } from './dialogs.ts';
+import { realEngine, listRunner } from './engine.ts';
 import { exitWithError, errorLogPath, EXIT_FAILED, EXIT_USAGE, failureText, logError } from './failures.ts';
 import type { Files } from '#session/files/files.ts';
 import { registerRequestHandlers } from './ipc.ts';
@@ -21,19 +20,18 @@ import { OptionsError, readOptions, USAGE, type WindowLaunchOptions } from './la
 import { createPresentationToggle } from './present.ts';
 import { zoom } from './zoom.ts';
 import { startFirstRun, openLaunchRequest, type OpenerDeps } from './launch/first-run.ts';
-import { Consents } from '#features/programs/desktop/consents.ts';
-import { UserPrograms, ProgramStartError } from '#features/programs/desktop/user-programs.ts';
+import { ProgramStartError } from '#session/run/program-start-error.ts';
 import { parseSecondInstance, type LaunchRequest } from './launch/second-instance.ts';
 import { StartUp } from '#entry/window/start-up.ts';
 import { TaskCancelledError } from '#session/tasks.ts';
 import { showDocument } from './window.ts';
 import { fileOrStory } from '#session/launch/file-or-story.ts';
 import { setUpShutdown } from './shutdown.ts';
-import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import { createApp, type App } from '#entry/window/app.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { diskAccess } from './files/disk-access.ts';
 import { journalsIn } from './files/journal-folder.ts';
+import { desktopFeatures } from './features.ts';
 
 const CLEANUP_DELAY_MS = 2000;
 
@@ -72,21 +70,15 @@ export function begin(start: MainStartOptions): MainHandlers {
   const options = readOptions(start.args);
   const startUp = new StartUp();
   let draft = '';
-  const progress: ProgressFile = new ProgressFile({
-    folder: dataFolder,
-    profile: app.getPath('userData'),
-    showProblem: (problem) => service.showProblem(problem),
-    report: logError,
-  });
+  const showProblem = (problem: MainProblem): void => service.showProblem(problem);
   const parts = createApp({
     ...threadsAndDisks(startUp),
+    ...desktopFeatures({ bundles: __dirname, dataFolder, window: () => window, showProblem }),
     info: appInfo(),
     access: diskAccess(
       systemDialogs(() => window),
       errorLogPath(),
     ),
-    progress,
-    programs: userPrograms,
     send: (channel, message) => opened.isDestroyed() || opened.webContents.send(channel, message),
     onDocument: (state) => opened.isDestroyed() || showDocument(opened, state),
     onRecent: (runs): void => showMenu(parts, runs),
@@ -97,7 +89,7 @@ export function begin(start: MainStartOptions): MainHandlers {
     zoom: (how) => zoom(opened.webContents, how),
     copy: copyToClipboard,
   });
-  const { service, files, comparisons, recent } = parts;
+  const { service, files, recent } = parts;
   // A reloaded or crashed page never reports that its dialog closed.
   opened.webContents.on('did-start-loading', () => {
     service.dialogHold.set(false);
@@ -110,14 +102,8 @@ export function begin(start: MainStartOptions): MainHandlers {
     exitOnStartFailure,
   );
   setUpShutdown(opened, {
-    losses: () =>
-      [
-        draft !== '' && `You have not saved what you typed: “${draft}”`,
-        service.atRisk && 'Your latest changes to the run could not be saved automatically.',
-        comparisons.atRisk && 'Your latest changes to the comparison could not be saved automatically.',
-        progress.atRisk && 'Your latest progress could not be saved.',
-      ].filter((loss) => loss !== false),
-    close: () => Promise.all([progress.flush(), parts.close(), spareThreads.release()]),
+    losses: () => [...(draft === '' ? [] : [`You have not saved what you typed: “${draft}”`]), ...parts.losses()],
+    close: () => Promise.all([parts.close(), spareThreads.release()]),
   });
   void startUp.settled.then(() => recordLockOwner(app.getPath('userData')));
   void startUp.settled.then(() => recent.refresh());
@@ -165,25 +151,12 @@ function threadsAndDisks({ drawn, settled }: StartUp) {
   setTimeout(() => void removeLeftoverRuns(runs, logError), CLEANUP_DELAY_MS);
   return {
     engine: realEngine(__dirname, { journals, version: app.getVersion(), seen: drawn, settled, report: logError }),
-    ...comparisonEngine(__dirname),
-    startLabJob: jobStarter(__dirname),
-    startSearch: jobStarter(__dirname),
+    runList: listRunner(__dirname),
     cores: availableParallelism(),
     directory: runs,
     launch: launchName(),
     journals: journalsIn(journals),
-    sweepCache: new SweepCache(join(dataFolder, 'sweeps'), workerPath(__dirname, 'job'), logError),
   };
-}
-
-function userPrograms(service: ClusterService, files: Files): UserPrograms {
-  return new UserPrograms({
-    service,
-    files,
-    consents: new Consents(join(dataFolder, 'programs.json'), logError),
-    dialogs: programDialogs(() => window),
-    probe: programProber(__dirname, join(dataFolder, 'runs', `${launchName()}-probe`), logError),
-  });
 }
 
 function appInfo(): AppInfo {

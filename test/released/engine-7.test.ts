@@ -17,6 +17,7 @@ import { typeErrors } from '../support/library-types.ts';
 import { inProcess } from './in-process.ts';
 import { ENGINE_7, filesEnding, jsonLines, synod } from './released.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
+import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_7, name), 'utf8');
 const runs = filesEnding('.synod', ENGINE_7);
@@ -54,7 +55,13 @@ it('the data folder keeps its practice answers', async () => {
   expect(claimDataFolder(folder, '2.0.0')).toBeNull();
   const problems: unknown[] = [];
   const note = (problem: unknown) => void problems.push(problem);
-  const { entries } = await new ProgressFile({ folder, profile: folder, showProblem: note, report: note }).load();
+  const { entries } = await new ProgressFile({
+    folder,
+    profile: folder,
+    origin: APP_ORIGIN,
+    showProblem: note,
+    report: note,
+  }).load();
   expect({ entries, problems }).toMatchObject({
     entries: [{ id: 'practice raft 7', step: 2, picks: [0, 0], checksum: '96a3aa45' }],
     problems: [],

@@ -6,7 +6,7 @@ import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Halt } from '#session/run/halt.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
-import { jobStarter } from '#electron/main/engine.ts';
+import { jobStarter } from '#features/fuzz/desktop/job-starter.ts';
 import type { JobUpdate } from '#features/search/job.ts';
 import type { JobRequest } from '#features/fuzz/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';

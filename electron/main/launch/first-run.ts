@@ -3,15 +3,16 @@ import type { SessionInfo } from '#cluster/events/frames.ts';
 import { SCENARIO_NODES_DEFAULT } from '#scenario/schema.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import type { Files } from '#session/files/files.ts';
-import { ProgramStartError, type UserPrograms } from '#features/programs/desktop/user-programs.ts';
+import { ProgramStartError } from '#session/run/program-start-error.ts';
 import { drawSeed, defaultRunStart } from '#session/run/runs.ts';
 import type { LaunchRequest } from './second-instance.ts';
 import { TaskCancelledError } from '#session/tasks.ts';
+import type { ProgramStarter } from '../features.ts';
 
 export interface OpenerDeps {
   readonly service: ClusterService;
   readonly files: Files;
-  readonly programs: UserPrograms;
+  readonly programs: ProgramStarter;
 }
 
 /**

@@ -22,11 +22,11 @@ export const bookmarkSchema = z.object({
 });
 export type Bookmark = z.output<typeof bookmarkSchema>;
 
-export function bookmarkOf({ service, files, comparisons }: App, { latest }: PageJournals): Bookmark {
-  const lesson = files.lessons.current;
+export function bookmarkOf({ service, experiments, teaching }: App, { latest }: PageJournals): Bookmark {
+  const lesson = teaching.lessons.current;
   return {
     run: latest.run,
-    comparison: comparisons.shownState === null ? undefined : latest.comparison,
+    comparison: experiments.comparisons.shownState === null ? undefined : latest.comparison,
     about: service.document.info.about,
     speed: service.document.session.playback.speed,
     pastSeq: service.document.session.pastSeq,
@@ -42,7 +42,7 @@ export function holdsWork({ run, comparison, lesson }: Bookmark, journals: PageJ
 
 /** @returns false if the run is no longer stored. @throws Refusal if it cannot be opened */
 export async function openBookmark(
-  { service, files, recent }: App,
+  { service, files, recent, teaching }: App,
   journals: PageJournals,
   bookmark: Bookmark,
 ): Promise<boolean> {
@@ -50,7 +50,7 @@ export async function openBookmark(
   const stored = journals.find(run);
   if (lesson !== undefined) await files.openSource(lesson);
   else if (stored === undefined) return false;
-  if (attempt !== undefined) await files.lessons.act({ type: 'go', step: attempt });
+  if (attempt !== undefined) await teaching.lessons.act({ type: 'go', step: attempt });
   if (stored !== undefined && (lesson === undefined || attempt !== undefined)) {
     await recent.open(run!, { about, edited: edited && stored.touched, recent: stored.touched });
     service.document.session.pastSeq = pastSeq;
@@ -61,7 +61,8 @@ export async function openBookmark(
 }
 
 /** Opens the best solution in place of an unsolved attempt at a challenge. @returns whether it did */
-export async function preferSolution({ service, files, challenges, solutions }: App): Promise<boolean> {
+export async function preferSolution({ service, files, teaching }: App): Promise<boolean> {
+  const { challenges, solutions } = teaching;
   const { run, header } = service.document.info;
   const status = header.challenge === undefined ? null : await challenges.status(run);
   const solution = status === null || status.grade.outcome === 'solved' ? undefined : await solutions.of(status.id);

@@ -1,14 +1,10 @@
 /** The part of the page's host that runs clusters and jobs. All nodes of a cluster share its router's worker. */
 import type { AppHost } from '../window/app.ts';
-import { connectComparison } from '#features/experiments/window/comparison-thread.ts';
-import type { StartJob } from '#features/fuzz/window/lab.ts';
 import { describeEvent } from '#session/run/describe.ts';
-import { SweepResults } from '#features/experiments/sweep/results.ts';
 import { runOnPool } from '#session/jobs/job-pool.ts';
 import { ReplayerClient } from '#cluster/replayer/replayer-client.ts';
 import { RouterClient } from '#cluster/threads/router-client.ts';
 import { version } from '#package.json' with { type: 'json' };
-import { needsDesktop } from './browser-files.ts';
 import type { PageJournals } from './journals.ts';
 import type { Workers } from './workers.ts';
 
@@ -19,10 +15,6 @@ const CORES_MAX = 8;
 export function workerEngine(workers: Workers, journals: PageJournals, settled: Promise<void>) {
   const cores = Math.min(navigator.hardwareConcurrency || 2, CORES_MAX);
   const spawn = () => workers.spawn({ role: 'job' });
-  const startJob: StartJob = async (request, options) => {
-    if (request.type === 'test') return needsDesktop();
-    return runOnPool((await import('#features/fuzz/plan.ts')).planOf(request), { ...options, spawn });
-  };
   return {
     engine: {
       version,
@@ -46,11 +38,6 @@ export function workerEngine(workers: Workers, journals: PageJournals, settled: 
     directory: '',
     launch: '',
     cores,
-    startLabJob: startJob,
-    startSearch: startJob,
-    startComparison: (data, listener) => connectComparison(workers.spawn({ role: 'comparison', data }), listener),
     runList: (plan, onNews, signal, halt) => runOnPool(plan, { spawn, threads: cores, onNews, signal, halt }),
-    // Results can be computed again, so they take none of the little room that a page has.
-    sweepCache: { load: async (sweep) => new SweepResults(sweep), store: async () => {} },
   } satisfies Partial<AppHost<never>>;
 }

@@ -1,13 +1,10 @@
 /** What the main process is to the desktop app. */
 import { createApp } from '../window/app.ts';
 import { unpackFile } from '#session/files/live-page.ts';
-import type { ProgramHandlers } from '../window/requests.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
 import { StartUp } from '../window/start-up.ts';
 import { TaskCancelledError } from '#session/tasks.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
-import { programRequests } from '#features/programs/window/contract.ts';
-import { mergeProgress, NO_PROGRESS, progressSchema, type ProgressStore } from '#features/teaching/window/progress.ts';
 import { hashText } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
 import { openBackup } from './backup.ts';
@@ -19,6 +16,7 @@ import { submitFormsByScript } from './forms.ts';
 import { PageJournals } from './journals.ts';
 import { PageStore } from './store.ts';
 import { Workers } from './workers.ts';
+import { pageFeatures } from './features.ts';
 
 const resumed = (menu: string): MainProblem => ({
   title: 'You are back where you left off',
@@ -57,32 +55,12 @@ const workers = new Workers(() => new Worker(script), showProblem, startUp.settl
 const running = workerEngine(workers, journals, startUp.settled);
 let draft = '';
 
-const storedProgress = () => progressSchema.safeParse(store.get('progress')).data ?? NO_PROGRESS;
-const progress: ProgressStore = {
-  load: () => restored.then(storedProgress),
-  async save(change) {
-    await restored;
-    const merged = mergeProgress(storedProgress(), change);
-    store.set(
-      'progress',
-      merged,
-      merged.entries.some(({ step, finished, picks }) => step > 0 || finished || picks?.length),
-    );
-  },
-};
-
 const app = createApp({
   ...running,
+  ...pageFeatures(workers, store, restored),
   info: { version: running.engine.version, platform: navigator.userAgent, licences: embedded('licences') },
   access: browserFiles,
   journals,
-  progress,
-  programs(service, files) {
-    const refuse = () => Promise.reject(new Refusal('a page cannot run a program; open the file in the desktop app'));
-    service.askConsent = files.onProgram = refuse;
-    const channels = Object.keys(programRequests).map((channel) => [channel, refuse]);
-    return { handlers: Object.fromEntries(channels) as ProgramHandlers };
-  },
   send: sendToWindow,
   onDocument: ({ title }) => (document.title = `${title && `${title} – `}Synod`),
   // What the browser does not store stays under Recent runs, in memory.
@@ -106,7 +84,7 @@ export function startHost(): void {
         new Promise<null>((resolve) => setTimeout(resolve, 0, null)),
       ]),
     ...startUp.watching(handlers, begun),
-    'lesson:act': (action) => files.lessons.act(action).finally(journals.onWrite),
+    'lesson:act': (action) => app.teaching.lessons.act(action).finally(journals.onWrite),
     'run:original': openOriginal,
   });
   onDrop(([file, ...more]) =>

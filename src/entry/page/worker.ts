@@ -7,11 +7,11 @@ import type { Port } from '#cluster/threads/port.ts';
 import { serveRouter } from '#cluster/threads/router-server.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { replayerHooks } from '../workers/replayer-hooks.ts';
-import type { LiveData } from '#features/experiments/window/serve-comparison.ts';
+import type { FeatureAssignment } from './features.ts';
 
 export type Assignment =
   | { readonly role: 'router'; readonly data: RouterWorkerData }
-  | { readonly role: 'comparison'; readonly data: LiveData }
+  | FeatureAssignment
   | { readonly role: 'replayer' | 'job' };
 
 export function serveWorker(): void {
@@ -37,9 +37,9 @@ async function serve(port: Port, given: Assignment): Promise<void> {
       return serveRouter(port, given.data, protocolOf(given.data.header), InlineNodes);
     case 'replayer':
       return serveReplayer(port, replayerHooks);
-    case 'comparison':
-      return (await import('#features/experiments/window/serve-comparison.ts')).serveComparison(port, given.data);
     case 'job':
       return serveJobs(port, (await import('../workers/features.ts')).runBuiltInPiece);
+    default:
+      return (await import('./features.ts')).serveFeature(port, given);
   }
 }

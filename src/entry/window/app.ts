@@ -1,34 +1,30 @@
 /** Wires the parts behind the window. Electron, the live page and the tests differ only in their `AppHost`. */
 import type { RecentRun } from '#cluster/replay/timeline.ts';
-import { Comparisons, type ComparisonDeps } from '#features/experiments/window/comparisons.ts';
 import type { DocumentKind, DocumentState } from '#session/files/document.ts';
 import type { FileAccess } from '#session/files/file-access.ts';
 import { Files } from '#session/files/files.ts';
 import { HistoryFile } from '#session/files/history-file.ts';
 import { RecentRunList } from '#session/files/recent.ts';
-import { Futures } from '#features/search/window/futures.ts';
-import { Lab, type StartJob } from '#features/fuzz/window/lab.ts';
-import { requestHandlers, type RequestDeps } from './requests.ts';
+import { coreHandlers, type RequestDeps } from './requests.ts';
 import { ClusterService, type ServiceOptions } from '#session/run/cluster-service.ts';
 import { Halt } from '#session/run/halt.ts';
-import { BestSolutions } from '#features/teaching/window/best-solutions.ts';
-import { Challenges } from '#features/teaching/window/challenges.ts';
 import type { Send } from '#session/contract/channels.ts';
 import type { mainMessages } from './contract.ts';
+import type { JournalStore } from '#session/files/journal-store.ts';
+import type { RunList } from '#session/jobs/run-list.ts';
+import type { WindowFeature } from '#session/window-feature.ts';
+import { windowFeatures, type FeaturesHost, type HostPrograms } from './features.ts';
+import type { RequestHandlers } from './handle-request.ts';
 
 export interface AppHost<Programs>
   extends
     ServiceOptions,
-    Pick<ComparisonDeps, 'journals' | 'runList' | 'sweepCache'>,
-    Pick<RequestDeps, 'info' | 'progress' | 'drop' | 'present' | 'setDraft' | 'zoom' | 'copy'> {
+    Omit<FeaturesHost<Programs>, 'send'>,
+    Pick<RequestDeps, 'info' | 'drop' | 'present' | 'setDraft' | 'zoom' | 'copy'> {
   readonly send: Send<typeof mainMessages>;
   readonly access: FileAccess;
-  readonly startComparison: ComparisonDeps['start'];
-  readonly startLabJob: StartJob;
-  /** Starts a search of the run's futures. */
-  readonly startSearch: StartJob;
-  readonly cores: number;
-  programs(service: ClusterService, files: Files): Programs;
+  readonly journals: JournalStore;
+  readonly runList: RunList;
   /** Asks whether a document whose autosave fails may be closed. */
   mayDiscard(kind: DocumentKind): Promise<boolean>;
   onRecent?(runs: readonly RecentRun[]): void;
@@ -36,11 +32,11 @@ export interface AppHost<Programs>
 
 export type App = ReturnType<typeof createApp>;
 
-export function createApp<Programs extends RequestDeps['programs']>(host: AppHost<Programs>) {
-  const { send, journals, runList, cores } = host;
+export function createApp<Programs extends HostPrograms>(host: AppHost<Programs>) {
+  const { send, journals, runList } = host;
   const { report, version } = host.engine;
   let runState: DocumentState = { title: '', path: null, edited: false };
-  const showTitle = (): void => host.onDocument(comparisons.shownState ?? runState);
+  const showTitle = (): void => host.onDocument(features.flatMap((one) => one.shownState?.() ?? [])[0] ?? runState);
   const service = new ClusterService({
     ...host,
     onDocument(state) {
@@ -49,46 +45,44 @@ export function createApp<Programs extends RequestDeps['programs']>(host: AppHos
     },
   });
   const files = new Files(service, host.access, host.info);
-  const programs = host.programs(service, files);
-  const comparisons: Comparisons = new Comparisons({
-    ...host,
-    service,
-    version,
-    report,
-    start: host.startComparison,
-    mayDiscard: () => host.mayDiscard('comparison'),
-  });
   const historyFile = new HistoryFile({
     tasks: service.tasks,
     runList: (plan, onNews, signal) => runList(plan, onNews, signal, new Halt('the check of the history', service)),
     onChange: () => send('history-file', null),
   });
-  const lab = new Lab({ service, files, startJob: host.startLabJob, cores, send: (news) => send('lab', news), report });
-  const futures = new Futures({
-    service,
-    startJob: host.startSearch,
-    compared: (cluster) => comparisons.thread.ask('shown', { cluster }),
-  });
   const onList = (runs: readonly RecentRun[]): void => {
     send('recent', runs);
     host.onRecent?.(runs);
   };
-  const recent = new RecentRunList({ service, comparisons, journals, report, onList });
-  const solutions = new BestSolutions(host.progress, journals, version);
-  const challenges = new Challenges(service, solutions);
+  const recent = new RecentRunList({ service, readers: files.readers, journals, report, onList });
+  const own = coreHandlers({ ...host, service, files, historyFile, recent });
+  const added = windowFeatures<Programs>(
+    { service, files, recent, journals, handlers: own, version, report, showTitle },
+    host,
+  );
+  const features: readonly WindowFeature[] = Object.values(added.features);
+  const handlers: RequestHandlers = { ...own, ...added.handlers };
 
-  files.onComparison = (start) => comparisons.begin(start);
+  files.readers.push(...features.flatMap(({ reader }) => reader ?? []));
   files.onHistory = (name, text) => service.dialogHold.released().then(() => historyFile.open(name, text));
-  comparisons.onShownState = showTitle;
-  comparisons.onEnd = service.onLost = () => void recent.refresh();
+  service.onLost = () => void recent.refresh();
   service.mayDiscard = () => host.mayDiscard('run');
   service.onRun = () => {
-    void lab.end('It ended because another run was started.');
-    futures.cancel();
+    for (const feature of features) feature.onRun?.();
     void recent.refresh();
   };
 
-  const parts = { service, files, programs, comparisons, historyFile, lab, futures, recent, solutions, challenges };
-  const close = () => Promise.all([lab.end('Synod is closing.'), comparisons.close(), service.close()]);
-  return { ...parts, handlers: requestHandlers({ ...host, ...parts }), close };
+  return {
+    ...added.features,
+    service,
+    files,
+    recent,
+    handlers,
+    /** Says what closing now would lose. */
+    losses: (): string[] => [
+      ...(service.atRisk ? ['Your latest changes to the run could not be saved automatically.'] : []),
+      ...features.flatMap((feature) => feature.loss?.() ?? []),
+    ],
+    close: () => Promise.all([...features.map((feature) => feature.close?.()), service.close()]),
+  };
 }

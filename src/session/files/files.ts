@@ -10,7 +10,6 @@ import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import type { DigestMark } from '#cluster/events/digest.ts';
-import type { ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { sameJson } from '#util/json.ts';
 import { defaultRun } from '#scenario/default-run.ts';
@@ -20,14 +19,14 @@ import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
-import { Lessons } from '#features/teaching/window/lessons.ts';
 import type { RunSoFar } from '../run/handles.ts';
-import type { Document, DocumentFile } from './document.ts';
+import type { Document } from './document.ts';
 import type { ProgramScenario, RunStart, SourceFile } from '../run/run-start.ts';
 import { parseSource, readRunOrScenario, type OpenedFile } from '../run/runs.ts';
 import { askForPath, RUN_FILTER, type FileAccess, type FileFilter } from './file-access.ts';
 import { turn } from '#util/system/turn.ts';
 import { livePage, spoilerWarnings } from './live-page.ts';
+import type { DocumentReader } from './document-readers.ts';
 
 /** Formats that share an extension need different default names. */
 const NAME_SUFFIXES: { readonly [format: string]: string } = {
@@ -66,20 +65,18 @@ export class Files {
   readonly #service: ClusterService;
   readonly #access: FileAccess;
   readonly #info: AppInfo;
-  readonly lessons: Lessons;
+  /** The kinds of document that the features add. */
+  readonly readers: DocumentReader[] = [];
   onHistory: (name: string, text: string) => Promise<null> = () => Promise.resolve(null);
   /** Asks the user to allow a scenario's program, unless a launch is `given`, and probes the program. */
   onProgram: (scenario: ProgramScenario, given?: AllowedLaunch) => Promise<RunStart> = () =>
     Promise.reject(new CommandError('this scenario needs a program that you have not allowed'));
   isUnbuilt: (launch: AllowedLaunch) => boolean = () => false;
-  onComparison: (start: ComparisonStart & { readonly file?: DocumentFile }) => Promise<unknown> = () =>
-    Promise.resolve();
 
   constructor(service: ClusterService, access: FileAccess, info: AppInfo) {
     this.#service = service;
     this.#access = access;
     this.#info = info;
-    this.lessons = new Lessons(service);
   }
 
   /** Asks for a file and opens it. @returns `null` if the user cancelled or the file is not a run */
@@ -96,11 +93,11 @@ export class Files {
    * @throws Error if the file cannot be opened; the current run is unchanged.
    */
   async openPath(path: string, seed: number | null, launch?: AllowedLaunch): Promise<SessionInfo | null> {
-    return this.#show(await readRunOrScenario(this.#access, path, seed, launch?.command), path, launch);
+    return this.#show(await readRunOrScenario(this.readers, this.#access, path, seed, launch?.command), path, launch);
   }
 
   async openSource(source: SourceFile): Promise<SessionInfo | null> {
-    return this.#show(parseSource(source), source.name);
+    return this.#show(parseSource(this.readers, source), source.name);
   }
 
   async #show(opened: OpenedFile, path: string, launch?: AllowedLaunch): Promise<SessionInfo | null> {
@@ -112,15 +109,10 @@ export class Files {
     if (launch !== undefined && opened.type !== 'program' && launch.command !== saved?.command)
       throw new CommandError(`${basename(path)} does not run this program: omit --program`);
     if (opened.type === 'history') return this.onHistory(basename(path), opened.text);
-    if (opened.type === 'comparison') {
-      await this.onComparison(opened.start);
+    if (opened.type === 'feature') {
+      const session = await opened.open();
       for (const detail of opened.start.remarks) this.#service.showProblem({ title: 'Warning', detail, warning: true });
-      return null;
-    }
-    if (opened.type === 'lesson') {
-      await this.lessons.begin(opened.start);
-      for (const detail of opened.start.remarks) this.#service.showProblem({ title: 'Warning', detail, warning: true });
-      return this.#service.info();
+      return session;
     }
     if (opened.type === 'scenario' || opened.type === 'program') {
       const start = opened.type === 'scenario' ? opened.start : await this.onProgram(opened.scenario, launch);
@@ -214,13 +206,16 @@ export class Files {
     return { name: basename(path), warnings };
   }
 
-  /** Exports the open lesson, challenge, scenario or run as a live page. @returns `null` if the user cancelled */
-  async exportPage(): Promise<ExportResult | null> {
+  /**
+   * Exports the open challenge, scenario or run as a live page.
+   * @param whole a document that the run is a part of, such as a lesson, to export in its place
+   * @returns `null` if the user cancelled
+   */
+  async exportPage(whole?: SourceFile): Promise<ExportResult | null> {
     const { document, tasks } = this.#service;
     const { title, session } = document;
     document.assertSavable();
-    const source =
-      this.lessons.current?.source ?? (document.source && { ...document.source, seed: session.header.seed });
+    const source = whole ?? (document.source && { ...document.source, seed: session.header.seed });
     const file = source ?? { name: `${fileName(title)}.synod`, text: await document.serialize(true), seed: null };
     const name = await this.#saveAs('Export', `${title || 'synod'} live`, PAGES, async () => {
       const template = await tasks.run('Preparing the page', ({ signal }) => this.#access.pageTemplate(signal));

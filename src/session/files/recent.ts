@@ -1,18 +1,15 @@
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
-import { startOfSaved } from '#features/experiments/compare/run/start.ts';
-import { isComparisonId } from './comparison-journal.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
-import type { Comparisons } from '#features/experiments/window/comparisons.ts';
 import { recentRun } from '../run/runs.ts';
 import type { JournalStore } from './journal-store.ts';
 import type { RunToLoad } from '../run/run-start.ts';
+import { firstRead, type DocumentReader } from './document-readers.ts';
 
 interface RecentRunsDeps {
   readonly service: ClusterService;
-  readonly comparisons: Comparisons;
+  readonly readers: readonly DocumentReader[];
   readonly journals: JournalStore;
   /** Called whenever the list may have changed. */
   onList(runs: readonly RecentRun[]): void;
@@ -40,10 +37,15 @@ export class RecentRunList {
     await this.list().catch(this.#parts.report);
   }
 
-  /** Opens a run with all its branches, or a comparison. @throws Error on failure; the journal is kept. */
+  /** Opens a run with all its branches, or a feature's document. @throws Error on failure; the journal is kept. */
   async open(id: string, known?: Pick<RunToLoad, 'about' | 'edited' | 'recent'>): Promise<SessionInfo | null> {
-    if (isComparisonId(id)) return this.#openComparison(id);
-    const { service, journals, report } = this.#parts;
+    const { service, readers, journals, report } = this.#parts;
+    const opening = firstRead(readers, (one) => one.fromJournal?.(id));
+    if (opening !== null) {
+      await opening;
+      await this.refresh();
+      return null;
+    }
     const recovered = await journals.recover(id);
     const session = await service.open('Opening the run', { ...recentRun(recovered), ...known });
     // A journal can be older than the nodes' start. Without this, they would be "starting" until the run is played.
@@ -58,18 +60,6 @@ export class RecentRunList {
     if (await service.isJournaled(session.run)) await journals.supersede(id, recovered).catch(report);
     await this.refresh();
     return session;
-  }
-
-  async #openComparison(id: string): Promise<null> {
-    const { comparisons, journals, report } = this.#parts;
-    const { file, process } = await journals.recoverComparison(id);
-    const { comparison } = await comparisons.begin({
-      ...startOfSaved(parseComparisonFile(file, id), id),
-      isOriginal: true,
-    });
-    if (comparisons.isJournaled(comparison)) await journals.supersede(id, { lost: '', process }).catch(report);
-    await this.refresh();
-    return null;
   }
 
   async discard(id: string): Promise<null> {

@@ -4,7 +4,6 @@ import type { LineComment } from '#cluster/run-file/written.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
-import type { RehearsedStep } from '#features/teaching/lesson/rehearsal.ts';
 import type { Expected } from '#scenario/expect.ts';
 import type { StartedProgram } from '#scenario/program.ts';
 import type { DocumentFile } from '../files/document.ts';
@@ -50,15 +49,6 @@ export interface ProgramScenario {
   readonly nodes: number;
   readonly firstName: 0 | 1;
   start(program: StartedProgram): RunStart;
-}
-
-export interface LessonStart {
-  readonly source: SourceFile;
-  /** The key under which progress is stored. */
-  readonly id: string;
-  readonly title: string;
-  readonly steps: readonly RehearsedStep[];
-  readonly remarks: readonly string[];
 }
 
 export type RunExtras = Pick<RunFile, 'stage' | 'notes'>;

@@ -3,42 +3,34 @@ import { CommandError } from '#cluster/commands/commands.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
-import { comparisonStartOf, startOfSaved, type ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { RecoveredSession } from '../files/recent-runs.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isInLibrary, libraryFile, libraryText } from '#scenario/library.ts';
-import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
-import { rehearse } from '#features/teaching/lesson/rehearsal.ts';
 import { warningsBeforeRun } from '#scenario/expectations.ts';
-import { ignoresExpect } from '#scenario/judge/run-judge.ts';
-import { addsMoves, challengeWarnings } from '#features/teaching/challenge/slips.ts';
-import { exerciseTexts } from '#scenario/exercises.ts';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
 import { firstNameOf, type StartedProgram } from '#scenario/program.ts';
 import { expectedOfSession, openRunFile, type OpenedRun } from '#scenario/run-file.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { PLAIN_WRITES } from '#protocols/log-service/client/config.ts';
-import { experimentIn } from '#features/experiments/sweep/read.ts';
 import type { DocumentFile } from '../files/document.ts';
 import { RUN_EXTENSION, type FileAccess } from '../files/file-access.ts';
 import { Branches } from './branches.ts';
-import type { RunToLoad, LessonStart, ProgramScenario, RunStart, SourceFile } from './run-start.ts';
+import type { RunToLoad, ProgramScenario, RunStart, SourceFile } from './run-start.ts';
 import type { ReplayVerdict } from './session.ts';
 import { allStoryNames, storyText } from '../launch/stories.ts';
 import { deploymentOf } from '#cluster/setup/deployment.ts';
 import { defaultRun, type LaunchChoices } from '#scenario/default-run.ts';
 import { basename } from '#util/system/file-name.ts';
+import { firstRead, type DocumentReader, type ReadDocument } from '../files/document-readers.ts';
 
 export type OpenedFile =
   | { readonly type: 'scenario'; readonly start: RunStart }
-  | { readonly type: 'comparison'; readonly start: ComparisonStart & { readonly file?: DocumentFile } }
   | { readonly type: 'history'; readonly text: string }
   | { readonly type: 'program'; readonly scenario: ProgramScenario }
-  | { readonly type: 'lesson'; readonly start: LessonStart }
+  | ({ readonly type: 'feature' } & ReadDocument)
   | { readonly type: 'run'; readonly earlier: RunToLoad };
 
 export function drawSeed(): number {
@@ -89,12 +81,6 @@ export function pastedRun(text: string): RunStart {
   return { ...scenarioStart(scenario, null), source: { name: 'the text', text, seed: null }, paused: true };
 }
 
-/** Ensures that the page names a lesson or challenge, and never a file. */
-export function exerciseName(name = Object.keys(exerciseTexts)[0]!): string {
-  if (!Object.hasOwn(exerciseTexts, name)) throw new CommandError(`there is no lesson or challenge “${name}”`);
-  return name;
-}
-
 /**
  * Reads a file of any supported kind.
  * @param path an absolute path, or the name of a story
@@ -103,58 +89,48 @@ export function exerciseName(name = Object.keys(exerciseTexts)[0]!): string {
  * @throws ScenarioError or RunFileError, fit to show, if the file is unreadable or invalid.
  */
 export async function readRunOrScenario(
+  readers: readonly DocumentReader[],
   { read, disk }: FileAccess,
   path: string,
   seed: number | null,
   command?: string,
 ): Promise<OpenedFile> {
   const name = basename(path);
-  if (allStoryNames.includes(path)) return parseSource({ name, text: storyText(path), seed, lessonId: path }, command);
+  if (allStoryNames.includes(path))
+    return parseSource(readers, { name, text: storyText(path), seed, lessonId: path }, command);
   const text = await read(path);
-  return parseSource({ name, text, seed }, command, disk && { path, checksum: disk.checksumOf(text) });
+  return parseSource(readers, { name, text, seed }, command, disk && { path, checksum: disk.checksumOf(text) });
 }
 
 /** The part of `readRunOrScenario` that follows reading. */
-export function parseSource(source: SourceFile, command?: string, file?: DocumentFile): OpenedFile {
+export function parseSource(
+  readers: readonly DocumentReader[],
+  source: SourceFile,
+  command?: string,
+  file?: DocumentFile,
+): OpenedFile {
   const { name, text, seed } = source;
   const kind = kindOf(text);
-  // For a built-in story, whose expectations are not the user's, the note above the table is enough.
-  const comparison = (start: ComparisonStart & { readonly file?: DocumentFile }): OpenedFile => {
-    const expects = !allStoryNames.includes(name) && start.starts.some(({ expected }) => expected);
-    const remarks = [...start.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
-    return { type: 'comparison', start: { ...start, remarks } };
-  };
-  if (kind === 'comparison') {
-    if (seed !== null) throw new CommandError(`${name} is a saved comparison with its own seed: omit --seed`);
-    const start = startOfSaved(parseComparisonFile(text, name), name);
-    return comparison({ ...start, file });
-  }
+  const saved = kind === 'comparison' && firstRead(readers, (one) => one.fromText?.(source, kind, file));
+  if (saved) return { type: 'feature', ...saved };
   if (kind === 'journal')
     throw new CommandError(`${name} is the journal of a session. Choose the run under Recent runs`);
   if (kind === 'history') return { type: 'history', text };
   if (!isRunName(name) && !isRunFile(text)) {
-    const experiment = experimentIn(text, name, seed);
-    if (experiment !== null) return comparison(experiment);
-    if (isComparisonText(text, name))
-      return comparison(comparisonStartOf(parseComparison(text, name), seed, drawSeed()));
+    const ofText = firstRead(readers, (one) => one.fromText?.(source, 'scenario'));
+    if (ofText) return { type: 'feature', ...ofText };
     const scenario = parseScenario(text, name, command);
-    const { title, lesson, remarks, program, nodes } = scenario;
+    const { remarks, program, nodes } = scenario;
     if (program !== undefined) {
       const wanted = { command: program, path: file?.path ?? name };
       const start = (started: StartedProgram): RunStart => scenarioStart(scenario, seed, started);
       return { type: 'program', scenario: { ...wanted, nodes, firstName: firstNameOf(scenario), start } };
     }
-    if (lesson === undefined) {
-      const warnings = challengeWarnings(scenario, text, name, addsMoves(scenario));
-      const start = scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed);
-      return { type: 'scenario', start: { ...start, source } };
-    }
-    const id = source.lessonId ?? `${name}: ${title}`;
-    const steps = [...rehearse(lesson, name, seed)];
-    return {
-      type: 'lesson',
-      start: { source, id, title, steps, remarks: [...remarks, ...steps.flatMap((step) => step.warnings)] },
-    };
+    const ofScenario = firstRead(readers, (one) => one.fromScenario?.(scenario, source));
+    if (ofScenario) return { type: 'feature', ...ofScenario };
+    const warnings = readers.flatMap((one) => one.warnings?.(scenario, source) ?? []);
+    const start = scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed);
+    return { type: 'scenario', start: { ...start, source } };
   }
   const opened = openRunFile(text, name);
   if (seed !== null) throw new CommandError(`${name} is a saved run with its own seed: omit --seed`);

@@ -27,6 +27,7 @@ import { journalsIn } from '#electron/main/files/journal-folder.ts';
 import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import type { AppHost } from '#entry/window/app.ts';
 import type { Dialogs } from '#session/files/file-access.ts';
+import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 /** Maps each port to its test replayer. The ports carry no messages here, and serve only as keys. */
 const replayers = new WeakMap<MessagePort, TestReplayer>();
@@ -389,7 +390,7 @@ export function testHost(folder: string, dialogs: Dialogs, engine: Partial<Engin
     info: appInfo,
     access: diskAccess(dialogs, `${folder}/errors.log`),
     journals: journalsIn(folder),
-    progress: new ProgressFile({ folder, profile: folder, showProblem: report, report }),
+    progress: new ProgressFile({ folder, profile: folder, origin: APP_ORIGIN, showProblem: report, report }),
     programs: noPrograms,
     cores: 1,
     sweepCache: { load: needsApp, store: needsApp },

@@ -20,24 +20,18 @@ import type { ClusterService } from '#session/run/cluster-service.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { Files } from '#session/files/files.ts';
 import { LabJob } from './lab-job.ts';
-import type { JobHalt } from '#session/jobs/job-pool.ts';
 import { Halt } from '#session/run/halt.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 import { wallClockFaults } from '../test/stages.ts';
 import type { TestRequest } from '../test/test.ts';
 import { runUpTo } from '#cluster/world/place.ts';
+import type { JobStartOptions } from '#features/search/window/futures.ts';
 
 export const LAB_UPDATE_INTERVAL_MS = 100;
 
 export type StartJob = (
   request: JobRequest | TestRequest,
-  options: {
-    readonly threads: number;
-    readonly onNews: (news: JobUpdate) => void;
-    readonly signal: AbortSignal;
-    readonly halt?: JobHalt | undefined;
-    readonly launch?: AllowedLaunch | undefined;
-  },
+  options: JobStartOptions & { readonly launch?: AllowedLaunch | undefined },
 ) => Promise<JobResult>;
 
 interface LabDeps {

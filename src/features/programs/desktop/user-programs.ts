@@ -3,8 +3,7 @@ import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
-import type { MainProblem } from '#session/contract/contract.ts';
-import type { ProgramResults, ProgramOutput } from '../window/contract.ts';
+import type { ProgramResults, ProgramOutput, ProgramHandlers } from '../window/contract.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { anchorPaths } from '../processes/shell-command.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
@@ -20,12 +19,12 @@ import { commandFor } from './command-for.ts';
 import type { Consents } from './consents.ts';
 import { paceOf } from './pace.ts';
 import { rerunHeader, rerunTitle } from './rerun.ts';
-import type { ProgramHandlers } from '#entry/window/requests.ts';
 import { isUnbuilt } from '../go-lab/executable.ts';
 import { endsByHand } from '#scenario/trace/lines.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { splitInstants } from '#scenario/rerun-script.ts';
 import { momentText } from '#util/format.ts';
+import { ProgramStartError } from '#session/run/program-start-error.ts';
 
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
 
@@ -52,12 +51,6 @@ interface UserProgramsDeps {
   readonly consents: Consents;
   readonly dialogs: ProgramDialogs;
   readonly probe: Probe;
-}
-
-export class ProgramStartError extends Refusal {
-  get problem(): MainProblem {
-    return { title: 'The program did not start', detail: this.message };
-  }
 }
 
 export class UserPrograms {

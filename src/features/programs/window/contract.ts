@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { transports } from '#cluster/setup/deployment.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
+import type { Handlers } from '#session/contract/channels.ts';
 
 /** A command that the user has allowed in a folder. */
 export interface KnownProgram {
@@ -59,3 +60,5 @@ export interface ProgramResults {
   'program:stop': SessionInfo;
   'program:again': SessionInfo;
 }
+
+export type ProgramHandlers = Handlers<typeof programRequests, ProgramResults>;

@@ -6,11 +6,10 @@ import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureQuestio
 import type { FutureAnswer } from '../futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '../futures/can-change.ts';
 import { stepsOf } from '../futures/future-finding.ts';
-import type { RunPrefix, ExploreRequest, Finding, SearchRequest, JobResult } from '../job.ts';
+import type { RunPrefix, ExploreRequest, Finding, SearchRequest, JobResult, JobUpdate } from '../job.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { disasterOf, explorableHere } from '#protocols/proofs.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
-import type { StartJob } from '#features/fuzz/window/lab.ts';
 import type { RunSoFar } from '#session/run/handles.ts';
 import { assertSupported } from '#session/run/recording.ts';
 import { Halt } from '#session/run/halt.ts';
@@ -19,6 +18,7 @@ import { isHiddenFlaw, assertSearchable } from '#protocols/kit/mutants/hidden-fl
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { runUpTo } from '#cluster/world/place.ts';
 import { withNames } from '#util/names.ts';
+import type { JobHalt } from '#session/jobs/job-pool.ts';
 
 /** State limits for the background searches: for a slot's decision point, and for two chosen values. */
 const DECISION_STATES_MAX = 200_000;
@@ -26,9 +26,18 @@ const DISASTER_STATES_MAX = 150_000;
 /** The length of the adversary's schedule: about as many steps as a user will watch. */
 const ADVERSARY_STEPS = 30;
 
+export interface JobStartOptions {
+  readonly threads: number;
+  readonly onNews: (news: JobUpdate) => void;
+  readonly signal: AbortSignal;
+  readonly halt?: JobHalt | undefined;
+}
+
+export type StartSearch = (request: SearchRequest, options: JobStartOptions) => Promise<JobResult>;
+
 interface FuturesDeps {
   readonly service: ClusterService;
-  readonly startJob: StartJob;
+  readonly startJob: StartSearch;
   compared(cluster: number): Promise<RunSoFar>;
 }
 
@@ -229,7 +238,7 @@ export class Futures {
     onProgress: (done: number) => void = () => {},
   ): Promise<{ readonly result: JobResult; readonly findings: readonly Finding[] }> {
     const findings: Finding[] = [];
-    const onNews: Parameters<StartJob>[1]['onNews'] = (news) => {
+    const onNews: JobStartOptions['onNews'] = (news) => {
       if (news.type === 'finding') findings.push(news.finding);
       else if (news.type === 'progress' && news.progress.done !== null) onProgress(news.progress.done);
     };

@@ -10,7 +10,6 @@ import { withFolderLock } from '#util/system/folder-lock.ts';
 import { systemCode, systemFault } from '#util/system/system-errors.ts';
 import { saveText, WriteError } from '#util/system/write-file.ts';
 import { sameJson } from '#util/json.ts';
-import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 const NOT_SAVED = 'Your progress is not being saved';
 const RETRY_MS = 3000;
@@ -26,6 +25,8 @@ interface ProgressFileOptions {
   readonly folder: string;
   /** The Chromium profile in use. The window imports its localStorage. */
   readonly profile: string;
+  /** The origin of the window, under which a profile keeps its localStorage. */
+  readonly origin: string;
   showProblem(problem: MainProblem): void;
   report(error: unknown): void;
 }
@@ -130,7 +131,7 @@ export class ProgressFile {
     for (const database of databases) {
       try {
         const { readLocalStorage } = await import('#cluster/threads/storage/local-storage.ts');
-        const items = await readLocalStorage(database, APP_ORIGIN);
+        const items = await readLocalStorage(database, this.#options.origin);
         found.push(legacyProgress((key) => items.get(key)));
       } catch (error) {
         report(error);

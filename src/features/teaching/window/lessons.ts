@@ -6,11 +6,21 @@ import { lessonTexts } from '#protocols/lessons.ts';
 import { sameJson } from '#util/json.ts';
 import { hashText } from '#util/random.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
-import type { LessonStart, SourceFile } from '#session/run/run-start.ts';
+import type { SourceFile } from '#session/run/run-start.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 import type { StepView } from '../lesson/view.ts';
+import type { RehearsedStep } from '../lesson/rehearsal.ts';
 
 const course = Object.keys(lessonTexts);
+
+export interface LessonStart {
+  readonly source: SourceFile;
+  /** The key under which progress is stored. */
+  readonly id: string;
+  readonly title: string;
+  readonly steps: readonly RehearsedStep[];
+  readonly remarks: readonly string[];
+}
 
 interface OpenLesson extends Pick<LessonView, 'id' | 'title' | 'practice'>, Pick<LessonStart, 'steps' | 'source'> {
   readonly player: LessonPlayer;

@@ -4,7 +4,7 @@ import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { preparePractice, type PreparedPractice } from '../practice/prepare.ts';
 import { QUESTIONS_DEFAULT } from '../practice/set.ts';
 import { sheetOf } from '../practice/sheet.ts';
-import type { LessonStart } from '#session/run/run-start.ts';
+import type { LessonStart } from './lessons.ts';
 import type { TaskControl } from '#session/tasks.ts';
 import type { LearnOutput } from './contract.ts';
 

@@ -41,6 +41,9 @@ export type SavedProgress = z.output<typeof progressSchema>;
 export interface ProgressStore {
   load(): Promise<SavedProgress>;
   save(change: SavedProgress): Promise<void>;
+  /** For a store that writes later: whether its writes fail, and a last try before closing. */
+  readonly atRisk?: boolean;
+  flush?(): Promise<unknown>;
 }
 
 export const NO_PROGRESS: SavedProgress = { entries: [], declined: false };

@@ -11,6 +11,7 @@ import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import { appInfo, testService } from '../cluster.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
+import { comparisonReader } from '#features/experiments/window/reader.ts';
 
 const SECOND = 1_000_000;
 const HOMES = ['', 'home', ''].join('/');
@@ -197,16 +198,18 @@ test('a run file is recognised by its contents, and unreadable files are refused
   answers = [path('mine.synod')];
   await files.save(false);
   writeFileSync(path('mine.json'), readFileSync(path('mine.synod')));
-  expect((await readRunOrScenario(diskAccess({} as never), path('mine.json'), null)).type).toBe('run');
-  await expect(readRunOrScenario(diskAccess({} as never), path('mine.json'), 3)).rejects.toThrow('with its own seed');
+  expect((await readRunOrScenario([], diskAccess({} as never), path('mine.json'), null)).type).toBe('run');
+  await expect(readRunOrScenario([], diskAccess({} as never), path('mine.json'), 3)).rejects.toThrow(
+    'with its own seed',
+  );
   writeFileSync(path('scenario.synod'), 'synod: 1\ntitle: Bad\n');
-  await expect(readRunOrScenario(diskAccess({} as never), path('scenario.synod'), null)).rejects.toThrow(
+  await expect(readRunOrScenario([], diskAccess({} as never), path('scenario.synod'), null)).rejects.toThrow(
     'scenario.synod, line 1',
   );
-  await expect(readRunOrScenario(diskAccess({} as never), path('nowhere.synod'), null)).rejects.toThrow(
+  await expect(readRunOrScenario([], diskAccess({} as never), path('nowhere.synod'), null)).rejects.toThrow(
     'nowhere.synod: the file cannot be read',
   );
-  await expect(readRunOrScenario(diskAccess({} as never), folder, null)).rejects.toThrow('it is a folder');
+  await expect(readRunOrScenario([], diskAccess({} as never), folder, null)).rejects.toThrow('it is a folder');
 });
 
 test('a run whose replay differs from its file is read-only', async () => {
@@ -242,7 +245,7 @@ test('opening a comparison keeps the current run', async () => {
     'synod: 1\ntitle: Both\ncompare: [{ protocol: paxos }, { protocol: raft }]\nseed: 3\n',
   );
   const begun: unknown[] = [];
-  files.onComparison = async (start) => begun.push(start);
+  files.readers.push(comparisonReader({ begin: async (start) => begun.push(start) } as never, {} as never));
   const before = await service.attach();
   expect(await files.openPath(path('both.yaml'), null)).toBeNull();
   expect(begun).toMatchObject([

@@ -21,6 +21,7 @@ import { replay } from '#cluster/inline/replay.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
 import { journalsIn } from '#electron/main/files/journal-folder.ts';
+import { comparisonReader } from '#features/experiments/window/reader.ts';
 
 /** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
 function setUp() {
@@ -64,16 +65,18 @@ function setUp() {
   const comparisons = new Comparisons(parts);
   onTestFinished(() => comparisons.close().then(() => rmSync(root, { recursive: true, force: true })));
   const path = join(root, 'saved.synod');
+  const readers = [comparisonReader(comparisons, parts)];
   return {
+    readers,
     comparisons,
     parts,
     service: parts.service,
-    recent: new RecentRunList({ ...parts, comparisons, onList: () => {} } as never),
+    recent: new RecentRunList({ ...parts, readers, onList: () => {} } as never),
     folder,
     path,
     reopen: async () =>
       comparisons.begin(
-        ((await readRunOrScenario(diskAccess({} as never), path, null)) as { start: ComparisonStart }).start,
+        ((await readRunOrScenario(readers, diskAccess({} as never), path, null)) as { start: ComparisonStart }).start,
       ),
     problems,
     sent,
@@ -376,11 +379,11 @@ test("a comparison supplies the window's title only while it is shown", async ()
 });
 
 test('a story and its saved comparison say that their expectations are not judged', async () => {
-  const { comparisons, path } = setUp();
+  const { comparisons, readers, path } = setUp();
   await comparisons.beginStory('blocked');
   expect(comparisons.document.info.hasExpectations).toBe(true);
   await save(comparisons, path);
-  expect(parseSource({ name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
+  expect(parseSource(readers, { name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
     start: { remarks: [expect.stringContaining('ignores "expect"')] },
   });
 });

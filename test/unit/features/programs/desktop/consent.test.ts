@@ -3,8 +3,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ClusterService } from '#session/run/cluster-service.ts';
-import { Files } from '#session/files/files.ts';
 import { startFirstRun } from '#electron/main/launch/first-run.ts';
 import { handleRequest } from '#entry/window/handle-request.ts';
 import { readOptions } from '#electron/main/launch/options.ts';
@@ -12,13 +10,12 @@ import { commandFor } from '#features/programs/desktop/command-for.ts';
 import { consentText } from '#features/programs/desktop/consent-text.ts';
 import { Consents } from '#features/programs/desktop/consents.ts';
 import { UserPrograms, type Probe, type ProgramDialogs } from '#features/programs/desktop/user-programs.ts';
-import { requestHandlers } from '#entry/window/requests.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import { CANCELLED } from '#session/contract/contract.ts';
 import { Refusal } from '#util/refusal.ts';
-import { appInfo, testService } from '#test/unit/session/cluster.ts';
+import { testService, testHost } from '#test/unit/session/cluster.ts';
 import { POSIX } from '#test/support/system.ts';
-import { diskAccess } from '#electron/main/files/disk-access.ts';
+import { createApp } from '#entry/window/app.ts';
 
 const COMMAND = 'python3 node.py';
 let folder: string;
@@ -41,9 +38,7 @@ const scenario = (name: string, command = COMMAND) => write(name, `synod: 1\ntit
  */
 async function launch(...args: string[]) {
   const { options, sent, clusters } = testService();
-  const service = new ClusterService(options);
   const saved = async () => join(folder, 'run.synod');
-  const files = new Files(service, diskAccess({ open: saved, save: saved, replace: async () => true }), appInfo);
   const consent = vi.fn<ProgramDialogs['consent']>(async () => 'cancel');
   const probe = vi.fn<Probe>(async ({ command }) => {
     if (command === 'missing') throw new Refusal('n1: not found');
@@ -51,9 +46,14 @@ async function launch(...args: string[]) {
   });
   const dialogs = { consent, file: async () => write('node.py', ''), folder: async () => join(folder, 'chosen') };
   const consents = new Consents(join(folder, 'programs.json'), options.engine.report);
-  const programs = new UserPrograms({ service, files, consents, dialogs, probe });
+  const { service, files, programs, handlers } = createApp({
+    ...testHost(folder, { open: saved, save: saved, replace: async () => true }),
+    ...options,
+    programs: (itsService, itsFiles) =>
+      new UserPrograms({ service: itsService, files: itsFiles, consents, dialogs, probe }),
+  });
   const { header } = await startFirstRun({ service, files, programs }, { ...readOptions(args), folder });
-  return { service, files, programs, consents, consent, probe, header, sent, clusters };
+  return { service, files, programs, handlers, consents, consent, probe, header, sent, clusters };
 }
 
 test('a scenario starts its program only with consent to that command in that folder', async () => {
@@ -82,7 +82,7 @@ test('no request from the page can supply a command line', async () => {
   app.consent.mockResolvedValueOnce('run');
   await app.programs.choose();
   const { id } = app.consents.find({ command: COMMAND, cwd: folder })!;
-  const handlers = requestHandlers(app as never);
+  const { handlers } = app;
   const [run, config] = [{ nodes: 3, seed: 1 }, { command: 'other', mode: 'lock-step' } as const];
   const report = vi.fn<(error: unknown) => void>();
   for (const [channel, argument] of [

@@ -6,6 +6,7 @@ import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
 import { legacyProgress, mergeProgress, type ProgressEntry } from '#features/teaching/window/progress.ts';
 import { refuse, replace } from '#test/support/windows.ts';
+import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 let folder: string;
 let problems: MainProblem[];
@@ -18,7 +19,13 @@ beforeEach(() => {
 });
 
 const instance = (profile = folder) =>
-  new ProgressFile({ folder, profile, showProblem: (one) => problems.push(one), report: (one) => errors.push(one) });
+  new ProgressFile({
+    folder,
+    profile,
+    origin: APP_ORIGIN,
+    showProblem: (one) => problems.push(one),
+    report: (one) => errors.push(one),
+  });
 const change = (fields: Partial<ProgressEntry>) => ({
   entries: [{ id: 'a', changed: 1, step: 0, finished: false, ...fields }],
   declined: false,

@@ -1,0 +1,90 @@
+import type { Handlers } from '#session/contract/channels.ts';
+import type { WindowCore, WindowFeature } from '#session/window-feature.ts';
+import type { compareRequests, CompareResults } from './compare-contract.ts';
+import { Comparisons, type ComparisonDeps } from './comparisons.ts';
+import type { experimentRequests, ExperimentResults } from './contract.ts';
+import { comparisonReader } from './reader.ts';
+
+export interface ExperimentsHost extends Pick<ComparisonDeps, 'runList' | 'sweepCache' | 'send'> {
+  readonly startComparison: ComparisonDeps['start'];
+  mayDiscard(kind: 'comparison'): Promise<boolean>;
+}
+
+type OwnHandlers = Handlers<typeof compareRequests & typeof experimentRequests, CompareResults & ExperimentResults>;
+
+interface Experiments extends WindowFeature<OwnHandlers> {
+  readonly comparisons: Comparisons;
+}
+
+export function experimentsInWindow(core: WindowCore, host: ExperimentsHost): Experiments {
+  const comparisons = new Comparisons({
+    ...host,
+    ...core,
+    start: host.startComparison,
+    mayDiscard: () => host.mayDiscard('comparison'),
+  });
+  comparisons.onShownState = core.showTitle;
+  comparisons.onEnd = () => void core.recent.refresh();
+  return {
+    comparisons,
+    reader: comparisonReader(comparisons, core),
+    shownState: () => comparisons.shownState,
+    loss: () => (comparisons.atRisk ? 'Your latest changes to the comparison could not be saved automatically.' : null),
+    close: () => comparisons.close(),
+    handlers: handlersOf(comparisons, core),
+  };
+}
+
+function handlersOf(comparisons: Comparisons, { files, handlers }: WindowCore): Experiments['handlers'] {
+  return {
+    // Three requests of the core can name a cluster of the comparison.
+    'session:attach': (what) =>
+      what?.cluster === undefined ? handlers['session:attach'](what) : comparisons.attach(what.cluster),
+    'node:inspect': ({ cluster, node }) =>
+      cluster === undefined ? handlers['node:inspect']({ node }) : comparisons.thread.ask('inspect', { cluster, node }),
+    'stage:places': ({ cluster, run, places }) =>
+      cluster === undefined ? handlers['stage:places']({ run, places }) : comparisons.setPlaces(cluster, places),
+    'window:comparison': ({ shown }) => comparisons.setShown(shown),
+    'compare:new': (choices) => comparisons.beginFromChoices(choices),
+    'compare:stories': () => comparisons.stories,
+    'compare:story': ({ name }) => comparisons.beginStory(name),
+    'compare:state': () => comparisons.state,
+    'compare:command': (what) => comparisons.command(what),
+    'compare:playback': ({ playing, speed }) =>
+      comparisons.thread.ask('playback', {
+        ...(playing !== undefined && { playing }),
+        ...(speed !== undefined && { speed }),
+      }),
+    'compare:step': (what) => comparisons.thread.ask('step', what),
+    'compare:advance': (what) => comparisons.thread.ask('advance', what),
+    'compare:seek': (what) => comparisons.thread.ask('seek', what),
+    'compare:undo': (what) => comparisons.undo(what),
+    'compare:acknowledge': ({ frames }) => comparisons.acknowledge(frames),
+    'compare:alone': ({ cluster }) => comparisons.openAsRun(cluster),
+    'compare:repeat': () => comparisons.repeat(),
+    'compare:from-run': ({ shown, speed }) => comparisons.beginFromRun(shown, speed),
+    'compare:explain': (what) => comparisons.state && comparisons.thread.ask('explain', what),
+    'compare:worlds': () => comparisons.thread.ask('worlds', null),
+    'compare:periods': () => comparisons.thread.ask('periods', null),
+    'compare:series': () => comparisons.thread.ask('series', null),
+    'compare:time': (what) => comparisons.thread.ask('time', what),
+    'compare:notes': (what) => comparisons.setNotes(what),
+    'compare:save': ({ as }) => files.save(as, comparisons.document),
+    'compare:save-scenario': async () =>
+      files.saveScenarioText(comparisons.state?.title || 'comparison', await comparisons.scenario()),
+    'compare:export': ({ kind, text }) => files.saveTable(comparisons.state?.title || 'comparison', kind, text),
+    'compare:close': () => comparisons.closeWithConsent(),
+    'sweep:setup': () => comparisons.sweeps.setup(),
+    'sweep:start': (form) => comparisons.sweeps.start(form),
+    'sweep:state': ({ measure, beside }) => comparisons.sweeps.state(measure, beside),
+    'sweep:show': (shown) => comparisons.showSweep(shown),
+    'sweep:cancel': () => comparisons.sweeps.cancel(),
+    'sweep:resume': () => comparisons.sweeps.resume(),
+    'sweep:open': (run) => comparisons.sweeps.open(run),
+    'sweep:save': (what) => comparisons.sweeps.save(what, files),
+    'atlas:start': async (page) => (await comparisons.atlas()).start(page),
+    'atlas:state': async (page) => (await comparisons.atlas()).state(page),
+    'atlas:cancel': async () => (await comparisons.atlas()).job.cancel(),
+    'atlas:open': async (cell) => (await comparisons.atlas()).open(cell),
+  };
+}

@@ -1,0 +1,51 @@
+import { CommandError } from '#cluster/commands/command-error.ts';
+import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
+import { ignoresExpect } from '#scenario/judge/run-judge.ts';
+import { isComparisonId } from '#session/files/comparison-journal.ts';
+import type { DocumentReader } from '#session/files/document-readers.ts';
+import { allStoryNames } from '#session/launch/stories.ts';
+import type { SourceFile } from '#session/run/run-start.ts';
+import { parseComparisonFile } from '#scenario/comparison-file.ts';
+import { comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
+import { experimentIn } from '../sweep/read.ts';
+import type { ComparisonDeps, Comparisons } from './comparisons.ts';
+import { drawSeed } from '#session/run/runs.ts';
+
+/** Reads comparisons and sweeps. */
+export function comparisonReader(
+  comparisons: Comparisons,
+  { journals, report }: Pick<ComparisonDeps, 'journals' | 'report'>,
+): DocumentReader {
+  async function restore(id: string): Promise<void> {
+    const { file, process } = await journals.recoverComparison(id);
+    const { comparison } = await comparisons.begin({
+      ...startOfSaved(parseComparisonFile(file, id), id),
+      isOriginal: true,
+    });
+    if (comparisons.isJournaled(comparison)) await journals.supersede(id, { lost: '', process }).catch(report);
+  }
+
+  return {
+    fromText(source, kind, file) {
+      const read = kind === 'comparison' ? { ...savedStart(source), file } : writtenStart(source);
+      if (read === null) return null;
+      // For a built-in story, whose expectations are not the user's, the note above the table is enough.
+      const expects = !allStoryNames.includes(source.name) && read.starts.some(({ expected }) => expected);
+      const remarks = [...read.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
+      const start = { ...read, remarks };
+      return { start, open: () => comparisons.begin(start).then(() => null) };
+    },
+    fromJournal: (id) => (isComparisonId(id) ? restore(id) : null),
+  };
+}
+
+function savedStart({ name, text, seed }: SourceFile): ComparisonStart {
+  if (seed !== null) throw new CommandError(`${name} is a saved comparison with its own seed: omit --seed`);
+  return startOfSaved(parseComparisonFile(text, name), name);
+}
+
+function writtenStart({ name, text, seed }: SourceFile): ComparisonStart | null {
+  const experiment = experimentIn(text, name, seed);
+  if (experiment !== null || !isComparisonText(text, name)) return experiment;
+  return comparisonStartOf(parseComparison(text, name), seed, drawSeed());
+}

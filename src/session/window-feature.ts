@@ -1,0 +1,36 @@
+/** What a feature gets from the core behind the window, and what it adds. */
+import type { coreRequests, CoreResults } from './contract/contract.ts';
+import type { DocumentState } from './files/document.ts';
+import type { DocumentReader } from './files/document-readers.ts';
+import type { Files } from './files/files.ts';
+import type { JournalStore } from './files/journal-store.ts';
+import type { RecentRunList } from './files/recent.ts';
+import type { ClusterService } from './run/cluster-service.ts';
+import type { Handlers } from './contract/channels.ts';
+
+export type CoreHandlers = Handlers<typeof coreRequests, CoreResults>;
+
+export interface WindowCore {
+  readonly service: ClusterService;
+  readonly files: Files;
+  readonly recent: RecentRunList;
+  readonly journals: JournalStore;
+  readonly handlers: CoreHandlers;
+  readonly version: string;
+  report(error: unknown): void;
+  /** Updates the window's title, after a change of `shownState`. */
+  showTitle(): void;
+}
+
+export interface WindowFeature<OwnHandlers = object> {
+  /** A handler for a request of the core takes the place of the core's. */
+  readonly handlers: OwnHandlers & Partial<CoreHandlers>;
+  readonly reader?: DocumentReader;
+  /** The state of its document, while that covers the run. */
+  shownState?(): DocumentState | null;
+  /** Called when another run has been started. */
+  onRun?(): void;
+  /** Says what closing now would lose. */
+  loss?(): string | null;
+  close?(): Promise<unknown>;
+}
