@@ -1,7 +1,7 @@
 /** What a feature gets from the core behind the window, and what it adds. */
 import type { coreRequests, CoreResults } from './contract/contract.ts';
 import type { DocumentState } from './files/document.ts';
-import type { DocumentReader } from './files/document-readers.ts';
+import type { DocumentOpener } from './files/document-readers.ts';
 import type { Files } from './files/files.ts';
 import type { JournalStore } from './files/journal-store.ts';
 import type { RecentRunList } from './files/recent.ts';
@@ -25,7 +25,7 @@ export interface WindowCore {
 export interface WindowFeature<OwnHandlers = object> {
   /** A handler for a request of the core takes the place of the core's. */
   readonly handlers: OwnHandlers & Partial<CoreHandlers>;
-  readonly reader?: DocumentReader;
+  readonly opener?: DocumentOpener;
   /** The state of its document, while that covers the run. */
   shownState?(): DocumentState | null;
   /** Called when another run has been started. */

@@ -72,7 +72,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   which: ['src/features/programs/processes'],
   yauzl: ['src/features/teaching/cli'],
   electron: ['electron'],
-  'shell-path': ['electron/main'],
+  'shell-path': ['src/features/programs/desktop'],
   ...Object.fromEntries(['vue', 'pinia', 'marked', 'reka-ui', '@lucide'].map((name) => [name, ['renderer']])),
 };
 

@@ -54,7 +54,7 @@ export function createApp<Programs extends HostPrograms>(host: AppHost<Programs>
     send('recent', runs);
     host.onRecent?.(runs);
   };
-  const recent = new RecentRunList({ service, readers: files.readers, journals, report, onList });
+  const recent = new RecentRunList({ service, openers: files.openers, journals, report, onList });
   const own = coreHandlers({ ...host, service, files, historyFile, recent });
   const added = windowFeatures<Programs>(
     { service, files, recent, journals, handlers: own, version, report, showTitle },
@@ -63,7 +63,7 @@ export function createApp<Programs extends HostPrograms>(host: AppHost<Programs>
   const features: readonly WindowFeature[] = Object.values(added.features);
   const handlers: RequestHandlers = { ...own, ...added.handlers };
 
-  files.readers.push(...features.flatMap(({ reader }) => reader ?? []));
+  files.openers.push(...features.flatMap(({ opener }) => opener ?? []));
   files.onHistory = (name, text) => service.dialogHold.released().then(() => historyFile.open(name, text));
   service.onLost = () => void recent.refresh();
   service.mayDiscard = () => host.mayDiscard('run');

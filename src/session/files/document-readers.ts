@@ -4,32 +4,40 @@ import type { ReadScenario } from '#scenario/parse.ts';
 import type { SourceFile } from '../run/run-start.ts';
 import type { DocumentFile } from './document.ts';
 
-/** A feature's document that has been read, and is not open yet. */
-export interface ReadDocument {
-  readonly start: { readonly remarks: readonly string[] };
-  /** @returns `null` if it opens beside the current run */
-  open(): Promise<SessionInfo | null>;
+export interface DocumentStart {
+  readonly title: string;
+  readonly remarks: readonly string[];
 }
 
-/** The first three return `null` for what is not of their kind. */
-export interface DocumentReader {
+/** Returns `null` for a file that is not of its kind. */
+export interface DocumentReader<Start = DocumentStart> {
   /** Reads a file that is not a run, before it is parsed as a scenario. */
-  fromText?(source: SourceFile, kind: 'comparison' | 'scenario', file?: DocumentFile): ReadDocument | null;
-  fromScenario?(scenario: ReadScenario, source: SourceFile): ReadDocument | null;
-  /** Opens an entry of Recent runs. */
-  fromJournal?(id: string): Promise<void> | null;
+  fromText?(source: SourceFile, kind: 'comparison' | 'scenario', file?: DocumentFile): Start | null;
+  fromScenario?(scenario: ReadScenario, source: SourceFile): Start | null;
   /** Finds likely mistakes in a scenario that opens as a run. */
   warnings?(scenario: ReadScenario, source: SourceFile): readonly string[];
 }
 
-/** Returns the result of the first reader that knows the document. */
-export function firstRead<T>(
-  readers: readonly DocumentReader[],
-  read: (reader: DocumentReader) => T | null | undefined,
-): T | null {
+export interface DocumentOpener<Start = DocumentStart> extends DocumentReader<Start> {
+  /** Opens what it has read. @returns `null` if that opens beside the current run */
+  open(start: Start): Promise<SessionInfo | null>;
+  /** Its entries of Recent runs. */
+  readonly journals?: { has(id: string): boolean; restore(id: string): Promise<void> };
+}
+
+export interface ReadDocument<Reader> {
+  readonly type: 'feature';
+  readonly start: DocumentStart;
+  readonly reader: Reader;
+}
+
+export function firstRead<Reader>(
+  readers: readonly Reader[],
+  read: (reader: Reader) => DocumentStart | null | undefined,
+): ReadDocument<Reader> | null {
   for (const reader of readers) {
-    const result = read(reader);
-    if (result != null) return result;
+    const start = read(reader);
+    if (start) return { type: 'feature', start, reader };
   }
   return null;
 }

@@ -26,7 +26,7 @@ import { parseSource, readRunOrScenario, type OpenedFile } from '../run/runs.ts'
 import { askForPath, RUN_FILTER, type FileAccess, type FileFilter } from './file-access.ts';
 import { turn } from '#util/system/turn.ts';
 import { livePage, spoilerWarnings } from './live-page.ts';
-import type { DocumentReader } from './document-readers.ts';
+import type { DocumentOpener } from './document-readers.ts';
 
 /** Formats that share an extension need different default names. */
 const NAME_SUFFIXES: { readonly [format: string]: string } = {
@@ -66,7 +66,7 @@ export class Files {
   readonly #access: FileAccess;
   readonly #info: AppInfo;
   /** The kinds of document that the features add. */
-  readonly readers: DocumentReader[] = [];
+  readonly openers: DocumentOpener[] = [];
   onHistory: (name: string, text: string) => Promise<null> = () => Promise.resolve(null);
   /** Asks the user to allow a scenario's program, unless a launch is `given`, and probes the program. */
   onProgram: (scenario: ProgramScenario, given?: AllowedLaunch) => Promise<RunStart> = () =>
@@ -93,14 +93,14 @@ export class Files {
    * @throws Error if the file cannot be opened; the current run is unchanged.
    */
   async openPath(path: string, seed: number | null, launch?: AllowedLaunch): Promise<SessionInfo | null> {
-    return this.#show(await readRunOrScenario(this.readers, this.#access, path, seed, launch?.command), path, launch);
+    return this.#show(await readRunOrScenario(this.openers, this.#access, path, seed, launch?.command), path, launch);
   }
 
   async openSource(source: SourceFile): Promise<SessionInfo | null> {
-    return this.#show(parseSource(this.readers, source), source.name);
+    return this.#show(parseSource(this.openers, source), source.name);
   }
 
-  async #show(opened: OpenedFile, path: string, launch?: AllowedLaunch): Promise<SessionInfo | null> {
+  async #show(opened: OpenedFile<DocumentOpener>, path: string, launch?: AllowedLaunch): Promise<SessionInfo | null> {
     const saved = opened.type === 'run' ? programOf(opened.earlier.run.header) : null;
     // The early stages of a lab's test run without snapshots.
     const lab = launch && goLabOf(launch.command);
@@ -110,7 +110,7 @@ export class Files {
       throw new CommandError(`${basename(path)} does not run this program: omit --program`);
     if (opened.type === 'history') return this.onHistory(basename(path), opened.text);
     if (opened.type === 'feature') {
-      const session = await opened.open();
+      const session = await opened.reader.open(opened.start);
       for (const detail of opened.start.remarks) this.#service.showProblem({ title: 'Warning', detail, warning: true });
       return session;
     }

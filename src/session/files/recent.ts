@@ -5,11 +5,11 @@ import type { ClusterService } from '../run/cluster-service.ts';
 import { recentRun } from '../run/runs.ts';
 import type { JournalStore } from './journal-store.ts';
 import type { RunToLoad } from '../run/run-start.ts';
-import { firstRead, type DocumentReader } from './document-readers.ts';
+import type { DocumentOpener } from './document-readers.ts';
 
 interface RecentRunsDeps {
   readonly service: ClusterService;
-  readonly readers: readonly DocumentReader[];
+  readonly openers: readonly DocumentOpener[];
   readonly journals: JournalStore;
   /** Called whenever the list may have changed. */
   onList(runs: readonly RecentRun[]): void;
@@ -39,10 +39,10 @@ export class RecentRunList {
 
   /** Opens a run with all its branches, or a feature's document. @throws Error on failure; the journal is kept. */
   async open(id: string, known?: Pick<RunToLoad, 'about' | 'edited' | 'recent'>): Promise<SessionInfo | null> {
-    const { service, readers, journals, report } = this.#parts;
-    const opening = firstRead(readers, (one) => one.fromJournal?.(id));
-    if (opening !== null) {
-      await opening;
+    const { service, openers, journals, report } = this.#parts;
+    const owner = openers.map((one) => one.journals).find((one) => one?.has(id));
+    if (owner !== undefined) {
+      await owner.restore(id);
       await this.refresh();
       return null;
     }

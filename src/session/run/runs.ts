@@ -26,11 +26,11 @@ import { defaultRun, type LaunchChoices } from '#scenario/default-run.ts';
 import { basename } from '#util/system/file-name.ts';
 import { firstRead, type DocumentReader, type ReadDocument } from '../files/document-readers.ts';
 
-export type OpenedFile =
+export type OpenedFile<Reader> =
   | { readonly type: 'scenario'; readonly start: RunStart }
   | { readonly type: 'history'; readonly text: string }
   | { readonly type: 'program'; readonly scenario: ProgramScenario }
-  | ({ readonly type: 'feature' } & ReadDocument)
+  | ReadDocument<Reader>
   | { readonly type: 'run'; readonly earlier: RunToLoad };
 
 export function drawSeed(): number {
@@ -88,13 +88,13 @@ export function pastedRun(text: string): RunStart {
  * @param command from `--program`: replaces a scenario's program
  * @throws ScenarioError or RunFileError, fit to show, if the file is unreadable or invalid.
  */
-export async function readRunOrScenario(
-  readers: readonly DocumentReader[],
+export async function readRunOrScenario<Reader extends DocumentReader>(
+  readers: readonly Reader[],
   { read, disk }: FileAccess,
   path: string,
   seed: number | null,
   command?: string,
-): Promise<OpenedFile> {
+): Promise<OpenedFile<Reader>> {
   const name = basename(path);
   if (allStoryNames.includes(path))
     return parseSource(readers, { name, text: storyText(path), seed, lessonId: path }, command);
@@ -103,22 +103,22 @@ export async function readRunOrScenario(
 }
 
 /** The part of `readRunOrScenario` that follows reading. */
-export function parseSource(
-  readers: readonly DocumentReader[],
+export function parseSource<Reader extends DocumentReader>(
+  readers: readonly Reader[],
   source: SourceFile,
   command?: string,
   file?: DocumentFile,
-): OpenedFile {
+): OpenedFile<Reader> {
   const { name, text, seed } = source;
   const kind = kindOf(text);
   const saved = kind === 'comparison' && firstRead(readers, (one) => one.fromText?.(source, kind, file));
-  if (saved) return { type: 'feature', ...saved };
+  if (saved) return saved;
   if (kind === 'journal')
     throw new CommandError(`${name} is the journal of a session. Choose the run under Recent runs`);
   if (kind === 'history') return { type: 'history', text };
   if (!isRunName(name) && !isRunFile(text)) {
     const ofText = firstRead(readers, (one) => one.fromText?.(source, 'scenario'));
-    if (ofText) return { type: 'feature', ...ofText };
+    if (ofText) return ofText;
     const scenario = parseScenario(text, name, command);
     const { remarks, program, nodes } = scenario;
     if (program !== undefined) {
@@ -127,7 +127,7 @@ export function parseSource(
       return { type: 'program', scenario: { ...wanted, nodes, firstName: firstNameOf(scenario), start } };
     }
     const ofScenario = firstRead(readers, (one) => one.fromScenario?.(scenario, source));
-    if (ofScenario) return { type: 'feature', ...ofScenario };
+    if (ofScenario) return ofScenario;
     const warnings = readers.flatMap((one) => one.warnings?.(scenario, source) ?? []);
     const start = scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed);
     return { type: 'scenario', start: { ...start, source } };

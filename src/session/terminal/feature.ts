@@ -3,11 +3,14 @@ import type { LessonStep } from '#scenario/steps.ts';
 import type { ScenarioWarnings } from './run/plan.ts';
 import type { PlayOptions } from './run/play.ts';
 import type { Subcommand } from './subcommand.ts';
+import type { DocumentReader } from '../files/document-readers.ts';
 
 /** What a feature adds to the command line. */
 export interface CliFeature {
   readonly commands: readonly Subcommand[];
   readonly loadRunParts?: () => Promise<Partial<RunParts>>;
+  /** Reads its kind of file as a live page will. */
+  readonly loadReader?: () => Promise<DocumentReader>;
 }
 
 /** What `synod run` leaves to features. */

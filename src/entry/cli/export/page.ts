@@ -15,11 +15,13 @@ import type { PageOptions } from './options.ts';
 import { impossibleStepWarnings } from '#session/terminal/files/played-run.ts';
 import { isHandCommand } from '#cluster/commands/commands.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
+import type { DocumentStart } from '#session/files/document-readers.ts';
+import { features } from '../features.ts';
 
 /** @throws Refusal if the page could not open the file; WriteError */
 export async function exportPage({ file, cluster, out }: PageOptions): Promise<number> {
   const source = file === null ? null : await sourceOf(file, cluster);
-  const { title, remarks } = source === null ? { title: '', remarks: [] } : tryOut(source);
+  const { title, remarks } = source === null ? { title: '', remarks: [] } : await tryOut(source);
   if (out !== null) await checkTarget(out);
   printWarnings(remarks);
   const template = await readPageTemplate();
@@ -34,15 +36,16 @@ async function sourceOf(file: string, cluster: string | null): Promise<SourceFil
 }
 
 /** Opens the file as the page will, so that the teacher learns of a mistake before the class does. */
-function tryOut(source: SourceFile): { readonly title: string; readonly remarks: readonly string[] } {
+async function tryOut(source: SourceFile): Promise<DocumentStart> {
   const { name } = source;
-  const opened = parseSource(source);
+  const readers = await Promise.all(features.flatMap(({ loadReader }) => loadReader?.() ?? []));
+  const opened = parseSource(readers, source);
   if (opened.type === 'history') throw new UsageError(`${name} is a history; to check it: synod check ${name}`);
   if (opened.type === 'program')
     throw new UsageError(
       `${name} runs a program, which a page cannot; save its run first: synod run ${name} --out my.synod`,
     );
-  if (opened.type === 'lesson' || opened.type === 'comparison') return opened.start;
+  if (opened.type === 'feature') return opened.start;
   if (opened.type === 'scenario') {
     const { title, remarks = [], header } = opened.start;
     return { title, remarks: [...remarks, ...traceWarnings(header, name), ...spoilerWarnings(source, header, [])] };

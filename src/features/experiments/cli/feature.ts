@@ -23,4 +23,5 @@ export const experiments = {
       },
     }),
   ],
+  loadReader: async () => (await import('../window/reader.ts')).comparisonReader,
 } satisfies CliFeature;

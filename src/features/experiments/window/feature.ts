@@ -3,7 +3,7 @@ import type { WindowCore, WindowFeature } from '#session/window-feature.ts';
 import type { compareRequests, CompareResults } from './compare-contract.ts';
 import { Comparisons, type ComparisonDeps } from './comparisons.ts';
 import type { experimentRequests, ExperimentResults } from './contract.ts';
-import { comparisonReader } from './reader.ts';
+import { comparisonOpener } from './reader.ts';
 
 export interface ExperimentsHost extends Pick<ComparisonDeps, 'runList' | 'sweepCache' | 'send'> {
   readonly startComparison: ComparisonDeps['start'];
@@ -27,7 +27,7 @@ export function experimentsInWindow(core: WindowCore, host: ExperimentsHost): Ex
   comparisons.onEnd = () => void core.recent.refresh();
   return {
     comparisons,
-    reader: comparisonReader(comparisons, core),
+    opener: comparisonOpener(comparisons, core),
     shownState: () => comparisons.shownState,
     loss: () => (comparisons.atRisk ? 'Your latest changes to the comparison could not be saved automatically.' : null),
     close: () => comparisons.close(),

@@ -2,7 +2,7 @@ import { CommandError } from '#cluster/commands/command-error.ts';
 import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { isComparisonId } from '#session/files/comparison-journal.ts';
-import type { DocumentReader } from '#session/files/document-readers.ts';
+import type { DocumentReader, DocumentOpener } from '#session/files/document-readers.ts';
 import { allStoryNames } from '#session/launch/stories.ts';
 import type { SourceFile } from '#session/run/run-start.ts';
 import { parseComparisonFile } from '#scenario/comparison-file.ts';
@@ -12,10 +12,21 @@ import type { ComparisonDeps, Comparisons } from './comparisons.ts';
 import { drawSeed } from '#session/run/runs.ts';
 
 /** Reads comparisons and sweeps. */
-export function comparisonReader(
+export const comparisonReader: DocumentReader<ComparisonStart> = {
+  fromText(source, kind, file) {
+    const read = kind === 'comparison' ? { ...savedStart(source), file } : writtenStart(source);
+    if (read === null) return null;
+    // For a built-in story, whose expectations are not the user's, the note above the table is enough.
+    const expects = !allStoryNames.includes(source.name) && read.starts.some(({ expected }) => expected);
+    const remarks = [...read.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
+    return { ...read, remarks };
+  },
+};
+
+export function comparisonOpener(
   comparisons: Comparisons,
   { journals, report }: Pick<ComparisonDeps, 'journals' | 'report'>,
-): DocumentReader {
+): DocumentOpener<ComparisonStart> {
   async function restore(id: string): Promise<void> {
     const { file, process } = await journals.recoverComparison(id);
     const { comparison } = await comparisons.begin({
@@ -26,16 +37,9 @@ export function comparisonReader(
   }
 
   return {
-    fromText(source, kind, file) {
-      const read = kind === 'comparison' ? { ...savedStart(source), file } : writtenStart(source);
-      if (read === null) return null;
-      // For a built-in story, whose expectations are not the user's, the note above the table is enough.
-      const expects = !allStoryNames.includes(source.name) && read.starts.some(({ expected }) => expected);
-      const remarks = [...read.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
-      const start = { ...read, remarks };
-      return { start, open: () => comparisons.begin(start).then(() => null) };
-    },
-    fromJournal: (id) => (isComparisonId(id) ? restore(id) : null),
+    ...comparisonReader,
+    open: (start) => comparisons.begin(start).then(() => null),
+    journals: { has: isComparisonId, restore },
   };
 }
 

@@ -16,4 +16,5 @@ export const teaching = {
     }),
   ],
   loadRunParts: async () => (await import('./run-parts.ts')).runParts,
+  loadReader: async () => (await import('../window/reader.ts')).exerciseReader,
 } satisfies CliFeature;

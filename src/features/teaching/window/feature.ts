@@ -33,7 +33,7 @@ export function teachingInWindow(
     lessons,
     challenges,
     solutions,
-    reader: exerciseReader(begin),
+    opener: { ...exerciseReader, open: begin },
     loss: () => (progress.atRisk ? 'Your latest progress could not be saved.' : null),
     close: async () => progress.flush?.(),
     handlers: {

@@ -11,7 +11,7 @@ import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import { appInfo, testService } from '../cluster.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
-import { comparisonReader } from '#features/experiments/window/reader.ts';
+import { comparisonOpener } from '#features/experiments/window/reader.ts';
 
 const SECOND = 1_000_000;
 const HOMES = ['', 'home', ''].join('/');
@@ -245,7 +245,7 @@ test('opening a comparison keeps the current run', async () => {
     'synod: 1\ntitle: Both\ncompare: [{ protocol: paxos }, { protocol: raft }]\nseed: 3\n',
   );
   const begun: unknown[] = [];
-  files.readers.push(comparisonReader({ begin: async (start) => begun.push(start) } as never, {} as never));
+  files.openers.push(comparisonOpener({ begin: async (start) => begun.push(start) } as never, {} as never));
   const before = await service.attach();
   expect(await files.openPath(path('both.yaml'), null)).toBeNull();
   expect(begun).toMatchObject([

@@ -30,6 +30,6 @@ it.each([
   const step = vi.fn<() => void>();
   const service = { open: async () => ({ header, readOnly }), isJournaled: async () => false, step };
   const journals = { recover: async () => recovered, list: async () => [] };
-  await new RecentRunList({ service, readers: [], journals, onList: () => {} } as never).open('run');
+  await new RecentRunList({ service, openers: [], journals, onList: () => {} } as never).open('run');
   expect(step.mock.calls).toEqual(steps);
 });

@@ -10,7 +10,7 @@ import { testHost } from '../cluster.ts';
 const folder = mkdtempSync(join(tmpdir(), 'synod-warnings-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const { readers } = createApp(testHost(folder, {} as never)).files;
+const { openers } = createApp(testHost(folder, {} as never)).files;
 
 test.each([
   ['scenario', 'protocol: paxos'],
@@ -21,7 +21,7 @@ test.each([
 ])('the window gets one warning about a # in the title of a %s', async (kind, rest) => {
   const path = join(folder, `${kind}.yaml`);
   writeFileSync(path, `synod: 1\ntitle: Lab #3\n${rest}\n`);
-  expect(await readRunOrScenario(readers, diskAccess({} as never), path, 1)).toMatchObject({
+  expect(await readRunOrScenario(openers, diskAccess({} as never), path, 1)).toMatchObject({
     start: { remarks: [expect.stringContaining('line 2: "#3" was read as a comment')] },
   });
 });
@@ -29,7 +29,7 @@ test.each([
 test('the window says that it ignores the expectations of a comparison, unless it is a built-in one', async () => {
   const path = join(folder, 'expects.yaml');
   writeFileSync(path, 'synod: 1\ntitle: Lab\ncompare: [raft, zab]\nuntil: 9 s\nexpect: [chosen]\n');
-  const open = (file: string) => readRunOrScenario(readers, diskAccess({} as never), file, 1);
+  const open = (file: string) => readRunOrScenario(openers, diskAccess({} as never), file, 1);
   expect(await open(path)).toMatchObject({ start: { remarks: [expect.stringContaining('ignores "expect"')] } });
   expect(await open('same-partition')).toMatchObject({ start: { remarks: [] } });
 });

@@ -21,7 +21,7 @@ import { replay } from '#cluster/inline/replay.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { diskAccess } from '#electron/main/files/disk-access.ts';
 import { journalsIn } from '#electron/main/files/journal-folder.ts';
-import { comparisonReader } from '#features/experiments/window/reader.ts';
+import { comparisonOpener } from '#features/experiments/window/reader.ts';
 
 /** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
 function setUp() {
@@ -65,18 +65,18 @@ function setUp() {
   const comparisons = new Comparisons(parts);
   onTestFinished(() => comparisons.close().then(() => rmSync(root, { recursive: true, force: true })));
   const path = join(root, 'saved.synod');
-  const readers = [comparisonReader(comparisons, parts)];
+  const openers = [comparisonOpener(comparisons, parts)];
   return {
-    readers,
+    openers,
     comparisons,
     parts,
     service: parts.service,
-    recent: new RecentRunList({ ...parts, readers, onList: () => {} } as never),
+    recent: new RecentRunList({ ...parts, openers, onList: () => {} } as never),
     folder,
     path,
     reopen: async () =>
       comparisons.begin(
-        ((await readRunOrScenario(readers, diskAccess({} as never), path, null)) as { start: ComparisonStart }).start,
+        ((await readRunOrScenario(openers, diskAccess({} as never), path, null)) as { start: ComparisonStart }).start,
       ),
     problems,
     sent,
@@ -379,11 +379,11 @@ test("a comparison supplies the window's title only while it is shown", async ()
 });
 
 test('a story and its saved comparison say that their expectations are not judged', async () => {
-  const { comparisons, readers, path } = setUp();
+  const { comparisons, openers, path } = setUp();
   await comparisons.beginStory('blocked');
   expect(comparisons.document.info.hasExpectations).toBe(true);
   await save(comparisons, path);
-  expect(parseSource(readers, { name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
+  expect(parseSource(openers, { name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
     start: { remarks: [expect.stringContaining('ignores "expect"')] },
   });
 });
