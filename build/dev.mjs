@@ -1,5 +1,5 @@
-// npm run dev: the app on Vite's dev server. Vite updates the page in place; a change in src or electron rebuilds the
-// bundles and restarts the app. It takes the window's options of npm start, and the switches of both debuggers.
+// npm run dev: the app on Vite's dev server. Vite updates the page in place; a change that the main process needs
+// restarts the app, on the same run. It takes the window's options of npm start, and the switches of both debuggers.
 import { appOptions, prepareWindow } from './app.mjs';
 import { ensureDependencies } from './setup/npm.mjs';
 import { runCommand } from './setup/steps.mjs';

@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { join } from 'node:path';
 import vue from '@vitejs/plugin-vue';
-import { createServer } from 'vite';
+import { createServer, normalizePath } from 'vite';
 import { outDir, root } from '../setup/paths.mjs';
 
 const HOST = '127.0.0.1';
@@ -38,6 +38,8 @@ export async function startServer() {
   return {
     address: `http://${HOST}:${port}`,
     watcher: vite.watcher,
+    /** Whether the page imports this file, so that Vite brings it the file's changes. */
+    serves: (file) => vite.environments.client.moduleGraph.getModulesByFile(normalizePath(file)) !== undefined,
     async close() {
       await vite.close();
       http.close().closeAllConnections();

@@ -13,6 +13,7 @@ import { runCliCommand, commandOf } from './launch/command-line.ts';
 import { setUpCompileCache } from './launch/compile-cache.ts';
 import { chromiumFolder, dataFolderProblem, lockProblem } from './launch/data-folder.ts';
 import { pageFilesServed } from './launch/page-files.ts';
+import { resume } from './launch/resume.ts';
 import {
   exitOnUncaughtErrors,
   exitWithError,
@@ -151,5 +152,5 @@ function quitOnSignal(): void {
 
 function startMainBundle(window: BrowserWindow): MainHandlers {
   ipcMain.removeHandler(FIRST_REQUEST);
-  return loadMainBundle().begin({ args, dataFolder, window });
+  return loadMainBundle().begin({ args, dataFolder, window, resume });
 }

@@ -21,6 +21,7 @@ import { createPresentationToggle } from './present.ts';
 import { zoom } from './zoom.ts';
 import { startFirstRun, openLaunchRequest, type OpenerDeps } from './launch/first-run.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';
+import type { Resume } from './launch/resume.ts';
 import { parseSecondInstance, type LaunchRequest } from './launch/second-instance.ts';
 import { StartUp } from '#entry/window/start-up.ts';
 import { TaskCancelledError } from '#session/tasks.ts';
@@ -39,6 +40,7 @@ export interface MainStartOptions {
   readonly args: readonly string[];
   readonly dataFolder: string;
   readonly window: BrowserWindow;
+  readonly resume: Resume;
 }
 
 /** Handles the page's first request, which arrived before this bundle was loaded. */
@@ -97,10 +99,9 @@ export function begin(start: MainStartOptions): MainHandlers {
   });
   // Opening a file or program can be slow, so `session:info` does not wait for it.
   let opening = options.file !== null || options.program !== undefined;
-  const begun = startFirstRun(parts, { ...options, folder: process.cwd() }).then(
-    () => (opening = false),
-    exitOnStartFailure,
-  );
+  const begun = start
+    .resume(parts, () => startFirstRun(parts, { ...options, folder: process.cwd() }))
+    .then(() => (opening = false), exitOnStartFailure);
   setUpShutdown(opened, {
     losses: () => [...(draft === '' ? [] : [`You have not saved what you typed: “${draft}”`]), ...parts.losses()],
     close: () => Promise.all([parts.close(), spareThreads.release()]),
