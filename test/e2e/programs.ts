@@ -40,12 +40,17 @@ export function copyRaft(folder: string): string {
   return join(folder, 'raft.mjs');
 }
 
-/** Goes through *New run…*, agrees to the command, and presses *Start*. The number of servers stays. */
-export async function startProgram(app: SynodApp, file: string, switches: readonly string[] = []): Promise<void> {
+/** Makes the system's dialogs choose this file or folder, and agree to its command. */
+export async function allowProgram(app: SynodApp, file: string): Promise<void> {
   await app.chooseFile(file);
   await app.inMain(({ dialog }) => {
     dialog.showMessageBox = async () => ({ response: 1, checkboxChecked: false });
   });
+}
+
+/** Goes through *New run…*, agrees to the command, and presses *Start*. The number of servers stays. */
+export async function startProgram(app: SynodApp, file: string, switches: readonly string[] = []): Promise<void> {
+  await allowProgram(app, file);
   await app.page.locator('[data-action="new-run"]').click();
   const dialog = app.page.getByRole('dialog', { name: 'New run' });
   await dialog.getByLabel('Your program').click();

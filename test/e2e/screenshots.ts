@@ -1,20 +1,34 @@
 /** Takes the pictures in docs/pictures (`npm run screenshots`), with fixed seeds and at fixed virtual times. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
+import { ensureGo, GO_RELEASES, goPrograms } from '#build/setup/go.mjs';
 import { PLAIN_WRITES } from '#protocols/log-service/client/config.ts';
 import { FIGURE_8_PARTS } from '../support/figure-8-clicks.ts';
+import { writeLab } from '../support/go-lab.ts';
 import { clickOutTwoBallots } from './by-hand.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, test as base } from './fixtures.ts';
 import { gifOf } from './gif.ts';
 import { clickLogs, openFigure8Start } from './logs-by-hand.ts';
-import type { Person } from './person.ts';
-import { copyRaft, expectProgram, startPaxos, startProgram } from './programs.ts';
+import { Person } from './person.ts';
+import { allowProgram, copyRaft, expectProgram, startPaxos, startProgram } from './programs.ts';
 
 const docs = resolve(import.meta.dirname, '../../docs');
-const PAXOS = { seed: 7, client: {} };
+/** The run that the app opens on. */
+const PAXOS = { seed: 7, client: { demo: true } };
 /** The load that *New run* sets. */
 const load = { ...PLAIN_WRITES, sessions: 1 };
 const RAFT = { protocol: 'raft', seed: 7, config: { load, preVote: false, checkQuorum: false } };
+/** A point to the left of the island, px. */
+const WATER = { x: 110, y: 250 };
+
+/** Each picture has a test, and each test an app, so that nothing is left over from another picture. */
+const test = base.extend({
+  person: async ({ launch }, use) => {
+    const app = await launch({ args: ['--seed', '1', '--nodes', '1'] });
+    await app.reset();
+    await use(new Person(app));
+  },
+});
 
 const shoot = ({ page }: Person, name: string) => page.screenshot({ path: join(docs, `pictures/${name}.png`) });
 const click = ({ page }: Person, name: string | RegExp) => page.getByRole('button', { name }).first().click();
@@ -81,12 +95,11 @@ test('animation: a partition, a value on each side, the heal, and one winner', a
   };
   await film(800);
   const from = await app.centre(5);
-  const to = { x: 110, y: 250 };
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   for (let step = 0; step <= 10; step++) {
     const share = (1 - Math.cos((step / 10) * Math.PI)) / 2;
-    await page.mouse.move(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+    await page.mouse.move(from.x + (WATER.x - from.x) * share, from.y + (WATER.y - from.y) * share);
     await film(step % 10 === 0 ? 500 : 70);
   }
   await page.mouse.up();
@@ -104,22 +117,55 @@ test('animation: a partition, a value on each side, the heal, and one winner', a
   writeFileSync(join(docs, 'pictures/partition.gif'), gifOf(frames));
 });
 
-test('pictures: a whole cluster, and a partition', async ({ person }) => {
+/** The experiment with which the README and the tutorial begin. */
+async function cutOffN5(person: Person): Promise<void> {
+  const { app } = person;
+  await app.begin(PAXOS);
+  await app.advance(10);
+  await person.waitForStillStage();
+  await app.drag(5, WATER);
+  await app.advance(30);
+  await person.show('Results');
+  await app.node(5).locator('.disc').click();
+}
+
+test('picture: the first experiment, with n5 cut off', async ({ person }) => {
+  await cutOffN5(person);
+  await expect(person.page.getByText('Lost at the cut').last()).toBeVisible();
+  await take(person, 'experiment');
+});
+
+test('picture: the first experiment, healed', async ({ person }) => {
+  await cutOffN5(person);
+  await click(person, /^Heal/);
+  await person.app.advance(10);
+  await take(person, 'healed');
+});
+
+async function proposeKiwi(person: Person): Promise<void> {
   const { app, page } = person;
   await app.begin(PAXOS);
   await app.advance(12);
   await page.getByRole('textbox', { name: 'Your own value' }).fill('kiwi');
   await click(person, /^Propose$/);
   await app.advance(1.6);
+}
+
+test('picture: a whole cluster', async ({ person }) => {
+  await proposeKiwi(person);
   await take(person, 'whole');
-  await app.advance(3);
+});
+
+test('picture: two nodes on their own island', async ({ person }) => {
+  await proposeKiwi(person);
+  await person.app.advance(3);
   await person.dragOffIsland(5);
   await person.dragOntoIsland(4, 5);
-  await app.advance(16);
+  await person.app.advance(16);
   await take(person, 'parted');
 });
 
-test('picture: the results of a split in three', async ({ person }) => {
+test('picture: the results of a partition', async ({ person }) => {
   const { app } = person;
   await app.begin(PAXOS);
   await person.show('Results');
@@ -127,15 +173,13 @@ test('picture: the results of a split in three', async ({ person }) => {
   await person.dragOffIsland(1);
   await person.dragOntoIsland(2, 1);
   await app.advance(31);
-  await app.request('session:command', { type: 'partition', groups: [[1, 2], [3, 4], [5]] });
-  await app.advance(80);
   await click(person, /^Heal/);
   await app.advance(30);
   await expect(person.story).toContainText('caught up');
   await take(person, 'results');
 });
 
-test('pictures: a bad network, the library and the lab, in the dark theme', async ({ person }) => {
+test('picture: a bad network, in the dark theme', async ({ person }) => {
   const { app, page } = person;
   await page.emulateMedia({ colorScheme: 'dark' });
   await app.begin(PAXOS);
@@ -143,40 +187,50 @@ test('pictures: a bad network, the library and the lab, in the dark theme', asyn
   await click(person, 'Terrible');
   await app.advance(25);
   await take(person, 'terrible');
-  await person.menu('library');
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('The bridge');
-  await take(person, 'library');
-  await page.keyboard.press('Escape');
-  await person.menu('lab');
-  await dialog.getByRole('combobox', { name: 'How it is broken' }).click();
-  await page.getByRole('option', { name: 'promise-not-stored' }).click();
-  await click(person, 'Start fuzzing');
-  await expect(dialog.getByRole('button', { name: /^Open/ }).first()).toBeVisible();
-  await take(person, 'lab');
-  const stop = dialog.getByRole('button', { name: 'Cancel fuzzing' });
-  if (await stop.isVisible()) await stop.click();
 });
 
-test('pictures: a past moment, and a crashed node', async ({ person }) => {
+test('picture: the library', async ({ person }) => {
+  await person.begin(PAXOS);
+  await person.menu('library');
+  await expect(person.page.getByRole('dialog')).toContainText('The bridge');
+  await take(person, 'library');
+});
+
+test('picture: a finding of the fuzzer', async ({ person }) => {
+  const dialog = person.page.getByRole('dialog');
+  await person.begin(PAXOS);
+  await person.menu('lab');
+  await dialog.getByRole('combobox', { name: 'How it is broken' }).click();
+  await person.page.getByRole('option', { name: 'promise-not-stored' }).click();
+  await dialog.getByLabel('Runs', { exact: true }).fill('200');
+  await click(person, 'Start fuzzing');
+  await expect(dialog).toContainText('its disk holds no promise');
+  await expect(dialog.getByRole('button', { name: 'Start fuzzing' })).toBeVisible();
+  await take(person, 'lab');
+});
+
+test('picture: a past moment', async ({ person }) => {
   const { app, page } = person;
   await app.begin(PAXOS);
   await app.advance(30);
   await page.getByRole('slider', { name: 'Moment of the run' }).click();
   await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
   await take(person, 'past');
-  await click(person, 'Fork here');
-  await expect(page.getByRole('button', { name: 'Go live' })).toHaveCount(0);
+});
+
+test('picture: a crashed node', async ({ person }) => {
+  const { app, page } = person;
+  await app.begin(PAXOS);
+  await app.advance(15);
   await person.crash(4);
   await app.advance(8);
   await app.node(4).locator('.disc').click();
   await person.showMemory();
   await expect(page.getByRole('columnheader', { name: 'Memory' })).toBeVisible();
-  await expect(page.locator('.toast')).toHaveCount(0);
   await take(person, 'inspector');
 });
 
-test('pictures: the log of a node in a duel', async ({ person }) => {
+test('picture: the log of a node in a duel', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 7 });
   await person.propose(1, 'red');
@@ -188,13 +242,19 @@ test('pictures: the log of a node in a duel', async ({ person }) => {
   await take(person, 'node-log');
 });
 
-test('pictures: a drag, and a value on each side of the partition', async ({ person }) => {
-  await person.begin({ seed: 7 });
+test('picture: a drag', async ({ person }) => {
+  await person.begin(PAXOS);
+  await person.app.advance(10);
   await person.waitForStillStage();
-  await person.app.drag(5, { x: 110, y: 250 }, async () => {
+  await person.app.drag(5, WATER, async () => {
     await expect(person.preview).toContainText('4 links');
     await shoot(person, 'dragging');
   });
+});
+
+test('picture: a value on each side of the partition', async ({ person }) => {
+  await person.begin({ seed: 7 });
+  await person.dragOffIsland(5);
   await person.waitForStillStage();
   await person.propose(5, 'blue');
   await person.app.advance(1);
@@ -221,7 +281,7 @@ test('picture: faults of nodes and links', async ({ person }) => {
   await take(person, 'faults');
 });
 
-test('pictures: two leaders, and the database tables', async ({ person }) => {
+async function makeTwoLeaders(person: Person): Promise<void> {
   const { app } = person;
   await app.begin({ protocol: 'multipaxos', seed: 7, config: { load, checkQuorum: false } });
   await app.advance(30);
@@ -230,8 +290,16 @@ test('pictures: two leaders, and the database tables', async ({ person }) => {
   await person.dragOntoIsland((leader % 5) + 1, leader);
   await click(person, 'Send it a write');
   await app.advance(20);
+}
+
+test('picture: the slots of two leaders', async ({ person }) => {
+  await makeTwoLeaders(person);
   await take(person, 'slots');
-  await app.show('Database');
+});
+
+test('picture: the database tables', async ({ person }) => {
+  await makeTwoLeaders(person);
+  await person.show('Database');
   await take(person, 'database');
 });
 
@@ -279,12 +347,42 @@ test('picture: the leader of the example Raft program is dragged away', async ({
   const { app } = person;
   await app.begin({ seed: 7, nodes: 3 });
   const file = copyRaft(folder);
-  await startProgram(app, file);
+  await startProgram(app, file, ['Start paused']);
   await expectProgram(app, file);
   await app.advance(1);
   await person.dragOffIsland(await leaderOf(person));
   await app.advance(1.2);
   await take(person, 'own-nodes');
+});
+
+test('picture: the leader of a Go lab is dragged away', async ({ person, folder }) => {
+  const { app, page } = person;
+  test.slow();
+  await ensureGo();
+  const go = goPrograms(GO_RELEASES.at(-1)!) + delimiter;
+  await app.inMain((_electron, first) => void (process.env.PATH = first + process.env.PATH), go);
+  const lab = join(folder, '6.5840');
+  writeLab(lab, 2025, 'elects');
+  await app.begin({ seed: 7, nodes: 3 });
+  await allowProgram(app, lab);
+  await click(person, 'New run…');
+  const dialog = page.getByRole('dialog', { name: 'New run' });
+  await dialog.getByLabel('Your program').click();
+  await click(person, 'Choose a Go lab…');
+  await expect(dialog.getByRole('radio', { name: 'go-lab' })).toBeChecked();
+  // The lab's first part serves no requests.
+  await dialog.getByRole('slider', { name: 'Clients' }).press('Home');
+  await dialog.getByRole('textbox', { name: 'Seed' }).fill('1');
+  await dialog.getByRole('switch', { name: 'Start paused' }).click();
+  await click(person, /^Start$/);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('go-lab');
+  await expect(dialog).toHaveCount(0);
+  await app.advance(1.5);
+  await person.dragOffIsland(await leaderOf(person));
+  await app.advance(1.5);
+  await expect(page.locator('.headline')).toContainText('thinks it leads');
+  await person.show('Events');
+  await take(person, 'go-lab');
 });
 
 test('picture: the example Paxos program adopts a reported vote', async ({ person, folder }) => {
@@ -377,30 +475,40 @@ test('picture: the first prepare By hand', async ({ person }) => {
   await take(person, 'prepare');
 });
 
-test('pictures: why an entry lost, the diagram, and a branch in which it wins', async ({ person }) => {
-  const { app, page } = person;
+async function openOverwrittenAt({ app, page }: Person, time: string): Promise<void> {
   await app.openStory('overwritten-entries');
   await app.advance(26);
-  const goTo = async (time: string) => {
-    await page.keyboard.press('ControlOrMeta+k');
-    await page.getByRole('combobox', { name: 'Find or do' }).fill(time);
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
-  };
-  await goTo('15 s');
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Find or do' }).fill(time);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
+}
+
+async function askWhy(person: Person): Promise<void> {
+  await openOverwrittenAt(person, '15 s');
   await person.selectColumn(2);
   await click(person, 'Why?');
-  await expect(page.getByRole('group', { name: 'Elections' })).toBeVisible();
+  await expect(person.page.getByRole('group', { name: 'Elections' })).toBeVisible();
+}
+
+test('picture: why an entry lost', async ({ person }) => {
+  await askWhy(person);
   await take(person, 'why');
+});
+
+test('picture: the diagram of why an entry lost', async ({ person }) => {
+  await askWhy(person);
   await click(person, /n3 appended no-op/);
-  await app.show('Diagram');
+  await person.show('Diagram');
   await take(person, 'diagram');
-  await app.show('Logs');
-  await goTo('6 s');
+});
+
+test('picture: a branch in which the entry wins', async ({ person }) => {
+  const { app, page } = person;
+  await openOverwrittenAt(person, '6 s');
   await click(person, /^Heal/);
   await expect(page.getByRole('button', { name: 'Go live' })).toHaveCount(0);
   await app.advance(8);
-  await page.keyboard.press('Escape');
   await page.keyboard.press('b');
   await expect(page.locator('.toast')).toHaveCount(0);
   await take(person, 'branches');
@@ -465,7 +573,6 @@ test('picture: the editor of a given state', async ({ person }) => {
   await dialog.getByText('How it can arise').click();
   await expect(dialog.getByRole('list', { name: 'History' })).toContainText('Term 3: n5 wins');
   await take(person, 'given');
-  await click(person, 'Cancel');
 });
 
 test('picture: a region is cut off', async ({ person, folder }) => {

@@ -42,13 +42,15 @@ test("the tutorial's steps for an experiment, a value, rival values, a crash, pa
     await app.node(5).locator('.disc').click();
     await expect(page.getByRole('group', { name: 'Log of n5' })).toContainText('Lost at the cut');
   });
-  await tutorialStep('Press `Esc` to return to *Story*, and click *Heal*', async () => {
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('group', { name: 'Log of n5' })).toHaveCount(0);
+  await tutorialStep('Click *Heal*. *Results* gets another row', async () => {
     await page.getByRole('button', { name: /^Heal/ }).click();
     await app.advanceUntil(results.filter({ hasText: 'n5 caught up' }));
   });
-  await tutorialStep('Return to the tab *Ballots*', () => page.getByRole('tab', { name: 'Ballots' }).click());
+  await tutorialStep('Press `Esc` to return to *Story*, and click the tab *Ballots*', async () => {
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('group', { name: 'Log of n5' })).toHaveCount(0);
+    await page.getByRole('tab', { name: 'Ballots' }).click();
+  });
   await tutorialStep('Type a word into *Your value* and press `Enter`', async () => {
     await propose(page, 'mine');
     await app.advanceUntil(page.locator('.fate', { hasText: 'Mine is chosen' }));

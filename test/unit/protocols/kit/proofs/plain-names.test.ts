@@ -33,6 +33,7 @@ it.each([
     'n2 restarts, which is no stutter: its maxBal was 1.1, and its disk holds –',
     'n2 restarts: it had promised 1.1, and its disk holds no promise',
   ],
+  ['n2 promised 1.1, but the promise on its disk is –', 'n2 promised 1.1, but its disk holds no promise'],
   ['n1 learned 1.1 = "c1.1001#17 put x = 1" in slot 2', 'n1 learned 1.1 = "c1: put x = 1" in slot 2'],
   ['the response to c1.1001#3 get x was 1, but its result is 2', 'c1’s get x was answered “1”, but its result is 2'],
   ['n1 has "c1.1#1 begin" and "c1.1#2 begin"', 'n1 has "c1: begin" and "c1: begin" (another request)'],
