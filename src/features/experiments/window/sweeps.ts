@@ -172,6 +172,8 @@ function forWindow(report: SweepReport): SweepReport {
     ...axis,
     values: axis.values.map((value) => ({ ...value, label: withDurations(value.label) })),
   }));
-  const warnings = report.warnings.map(withMoments);
+  // In “Raft at 45 ms”, the time is the value of a setting, and no moment.
+  const namesPoints = (text: string): boolean => report.clusters.some((title) => text.startsWith(`${title} at `));
+  const warnings = report.warnings.map((text) => (namesPoints(text) ? withDurations(text) : withMoments(text)));
   return { ...report, axes, warnings, ...(report.beside && { beside: forWindow(report.beside) }) };
 }

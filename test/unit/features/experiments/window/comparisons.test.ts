@@ -366,6 +366,16 @@ test('the results of a sweep outlive the comparison, and are used only for the s
   expect(await runsPlayed(1)).toBe(2);
 });
 
+test("a sweep's warning shows a varied time as a duration, not as a moment", async () => {
+  const { comparisons, parts } = setUp();
+  let job = Promise.resolve(true);
+  parts.runList = (plan, onNews, signal) => (job = runInline(plan, onNews, signal));
+  await comparisons.beginFromChoices(choices);
+  await comparisons.sweeps.start({ spec: { vary: { heartbeat: ['100 ms', '2 s'] }, seeds: 1 }, until: '1 s' });
+  await job;
+  expect(comparisons.sweeps.state('messages').report.warnings.join()).toContain('Raft at 2 s: etcd refuses');
+});
+
 test("a comparison supplies the window's title only while it is shown", async () => {
   const { comparisons, path } = setUp();
   await comparisons.beginFromChoices(choices);
