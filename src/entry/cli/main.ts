@@ -3,7 +3,7 @@ import { failureOf } from './failure.ts';
 import { extensionWarnings } from './output-names.ts';
 import { printable } from '#util/printable.ts';
 import { guardCommand } from '#session/terminal/subcommand.ts';
-import { commands, print } from './commands.ts';
+import { print } from './commands.ts';
 
 export { windowArguments } from './app/app.ts';
 
@@ -27,5 +27,5 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 export function givesVerdict([given]: readonly string[]): boolean {
-  return commands.some((command) => command.name === given && command.givesVerdict);
+  return findCommand(given)?.givesVerdict === true;
 }
