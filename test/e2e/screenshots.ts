@@ -372,7 +372,7 @@ test('picture: the leader of a Go lab is dragged away', async ({ person, folder 
   await expect(dialog.getByRole('radio', { name: 'go-lab' })).toBeChecked();
   // The lab's first part serves no requests.
   await dialog.getByRole('slider', { name: 'Clients' }).press('Home');
-  await dialog.getByRole('textbox', { name: 'Seed' }).fill('1');
+  await dialog.getByRole('textbox', { name: 'Seed' }).fill('2');
   await dialog.getByRole('switch', { name: 'Start paused' }).click();
   await click(person, /^Start$/);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('go-lab');
