@@ -1,5 +1,4 @@
 /** Carries what is on screen across a restart. build/dev/app-process.mjs holds it in between. */
-import { once } from 'node:events';
 import type { App } from '#entry/window/app.ts';
 import { rerunScript } from '#scenario/rerun-script.ts';
 import type { Resume } from '../main/launch/resume.ts';
@@ -9,9 +8,9 @@ type Shown = Awaited<ReturnType<typeof shownIn>>;
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
 export const resume: Resume = async (app, startAfresh) => {
-  const answer = once(process, 'message');
+  const answer = new Promise((resolve) => process.once('message', resolve));
   process.send!({ type: 'started' });
-  const [{ shown }] = (await answer) as [{ shown: Shown | null }];
+  const { shown } = (await answer) as { shown: Shown | null };
   if (shown === null) await startAfresh();
   else
     await show(app, shown).catch((error: unknown) => {

@@ -172,7 +172,7 @@ function forWindow(report: SweepReport): SweepReport {
     ...axis,
     values: axis.values.map((value) => ({ ...value, label: withDurations(value.label) })),
   }));
-  // In “Raft at 45 ms”, the time is the value of a setting, and no moment.
+  // After the title of a cluster, “at 45 ms” is the value of a setting, and no moment.
   const namesPoints = (text: string): boolean => report.clusters.some((title) => text.startsWith(`${title} at `));
   const warnings = report.warnings.map((text) => (namesPoints(text) ? withDurations(text) : withMoments(text)));
   return { ...report, axes, warnings, ...(report.beside && { beside: forWindow(report.beside) }) };
