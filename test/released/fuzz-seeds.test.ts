@@ -1,6 +1,6 @@
 /** Each seed of a released fuzz plan must still generate the same run, so that old findings remain reproducible. */
 import { describe, expect, it } from 'vitest';
-import { drawsDigest, journalsDigest, releasedSeeds } from '../support/fuzz-seeds.ts';
+import { drawsDigest, journalsDigest, releasedSeeds, stepsDigest } from '../support/fuzz-seeds.ts';
 import { SLOW } from '../support/tiers.ts';
 
 describe.each(Object.keys(releasedSeeds.deep))('the released seeds of %s', (protocol) => {
@@ -11,4 +11,12 @@ describe.each(Object.keys(releasedSeeds.deep))('the released seeds of %s', (prot
   it('the fuzz driver issues the same commands as its release', SLOW, () => {
     expect(journalsDigest(protocol)).toBe(releasedSeeds.deep[protocol]!.journals);
   });
+});
+
+// The runs of these seeds enter By hand.
+it.each([
+  ['paxos', [4, 20, 34, 37], [87, 'cc2b820b3750e3a4']],
+  ['raft', [2, 4, 20, 34], [111, 'bb08802836261c52']],
+])('a resumed %s job of engine 10 plays the same steps By hand', SLOW, (protocol, seeds, expected) => {
+  expect(stepsDigest(protocol, 10, seeds)).toEqual(expected);
 });

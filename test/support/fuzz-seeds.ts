@@ -39,3 +39,12 @@ export function drawsDigest(protocol: string, plan: ReleasedPlan): string {
 export function journalsDigest(protocol: string): string {
   return digestOf(runsOf(protocol, 'deep', 5).map((run) => finish(executing(run)).run.journal));
 }
+
+/** Returns the number and the digest of the steps By hand that the full plan plays for these seeds in an engine. */
+export function stepsDigest(protocol: string, engine: number, seeds: readonly number[]): [number, string] {
+  const steps = seeds.flatMap((seed) => {
+    const { run } = finish(executing(sampleFuzzRun({ protocol, mutant: null, plan: 'full', engine }, seed)));
+    return run.journal.flatMap(({ command }) => (command.type === 'step' ? command.step : []));
+  });
+  return [steps.length, digestOf(steps)];
+}

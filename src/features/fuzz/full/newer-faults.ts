@@ -20,31 +20,35 @@ import { several, withCommands, withHeader, type Extension } from './extension.t
 
 const SHARE = 0.7;
 
-const isNewer = (part: Fault | FaultField): boolean => !isKnownTo(ENGINE_FIRST_KEPT, part);
-const newerFaults = faults.filter((fault) => [fault, ...Object.values(fault.fields)].some(isNewer));
+/** A resumed job draws only what its engine had. */
+const isDrawn = (engine: number, part: Fault | FaultField): boolean =>
+  !isKnownTo(ENGINE_FIRST_KEPT, part) && isKnownTo(engine, part);
+const newerFaults = (engine: number) =>
+  faults.filter((fault) => [fault, ...Object.values(fault.fields)].some((part) => isDrawn(engine, part)));
 
 export const withNewerFaults: Extension = (random, given, plan) =>
-  newerFaults.reduce((run, fault) => {
+  newerFaults(given.header.engine).reduce((run, fault) => {
     if (nextFloat(random) >= SHARE) return run;
     if (fault.kind === 'link') return withLinkFault(random, run, fault);
     return fault.kind === 'node' ? withNodeFault(random, run, fault, plan) : withCutFault(random, run, fault);
   }, given);
 
 function withLinkFault(random: Random, run: FuzzRun, fault: LinkFault): FuzzRun {
-  const { protocol, network } = run.header;
+  const { protocol, network, engine } = run.header;
   if (fault.connections === true && protocolNamed(protocol).channels !== 'ordered') return run;
   const faulty = withHeader(run, {
-    network: completeNetwork({ [fault.name]: sampleSettings(random, fault) }, network),
+    network: completeNetwork({ [fault.name]: sampleSettings(random, fault, engine) }, network),
   });
-  return withCommands(random, faulty, [], [{ type: 'network', settings: { [fault.name]: defaultsOf(fault) } }]);
+  return withCommands(random, faulty, [], [{ type: 'network', settings: { [fault.name]: defaultsOf(fault, engine) } }]);
 }
 
 function withNodeFault(random: Random, run: FuzzRun, fault: NodeFault, plan: AnyFuzzProfile): FuzzRun {
-  const settings = sampleSettings(random, fault);
+  const { engine } = run.header;
+  const settings = sampleSettings(random, fault, engine);
   if (fault.unsafe || (plan.timed?.(run.header.config) === true && disturbsTimers(fault, settings))) return run;
   const command = { type: 'fault', node: randomNode(random, run.header), fault: fault.name, settings } as const;
   // A frozen node wakes by itself.
-  const repairs = fault.freeze === undefined ? [{ ...command, settings: defaultsOf(fault) }] : [];
+  const repairs = fault.freeze === undefined ? [{ ...command, settings: defaultsOf(fault, engine) }] : [];
   return withCommands(random, run, [command], repairs);
 }
 
@@ -63,10 +67,10 @@ function withCutFault(random: Random, run: FuzzRun, { name, picks, clients }: Cu
 /**
  * Draws a fault's settings. Its released `swarm` function must not change, so newer fields are drawn from their ranges.
  */
-function sampleSettings(random: Random, fault: LinkFault | NodeFault): FaultSettings {
-  const newer = Object.entries(fault.fields).filter(([, field]) => isNewer(field));
+function sampleSettings(random: Random, fault: LinkFault | NodeFault, engine: number): FaultSettings {
+  const newer = Object.entries(fault.fields).filter(([, field]) => isDrawn(engine, field));
   const sampled = Object.fromEntries(newer.map(([name, field]) => [name, sampleField(random, field)]));
-  return { ...defaultsOf(fault), ...sampled, ...fault.swarm(random) };
+  return { ...defaultsOf(fault, engine), ...sampled, ...fault.swarm(random) };
 }
 
 function sampleField(random: Random, field: FaultField): FieldValue {

@@ -81,6 +81,12 @@ describe('a fault that was added to the registry', () => {
     }
   });
 
+  it('a newly registered fault is not drawn by a resumed job of an earlier engine', () => {
+    const target = { protocol: 'paxos', mutant: null, plan: FUZZ_PLAN_DEFAULT, engine: naps.since! - 1 } as const;
+    for (let seed = 0; seed < 100; seed++)
+      expect(sampleFuzzRun(target, seed).header.network).not.toHaveProperty('naps');
+  });
+
   it('a newly registered fault is available to scenarios and runs', () => {
     const { network } = parseScenario(`${head}network: { naps: { every: 1, nap: 5 s } }\n`, 'test.yaml');
     expect(network.naps).toEqual({ every: 1, nap: 5_000_000 });
