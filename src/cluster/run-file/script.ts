@@ -45,6 +45,9 @@ const patternSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('healed') }),
 ]) satisfies z.ZodType<Pattern>;
 
+// Fails to compile if the schema lacks a pattern, with which a run could be saved but not opened.
+true satisfies Pattern['type'] extends z.output<typeof patternSchema>['type'] ? true : false;
+
 const timedSchema = z.strictObject({ at: time, command: z.unknown() });
 const conditionalSchema = z.strictObject({
   when: z.strictObject({ pattern: patternSchema.nullable(), count: z.int().min(1), plus: time }),

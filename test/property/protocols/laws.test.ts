@@ -4,6 +4,7 @@ import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish } from '#cluster/inline/replay.ts';
+import type { Kit } from '#protocols/kit/kit.ts';
 import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { faceOf, kitNamed, kits, mutantsOf } from '#protocols/kits.ts';
 import { checkersOf, fuzzable } from '#protocols/proofs.ts';
@@ -23,6 +24,12 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
   it('the protocol has checkers and can be fuzzed', () => {
     expect(checkersOf(name)).not.toEqual([]);
     expect(fuzzable).toContain(name);
+  });
+
+  it('no other protocol has one of its aliases or story names', () => {
+    const namesIn = ({ aliases = [], stories = {} }: Kit) => [...aliases, ...Object.keys(stories)];
+    const taken = kits.filter(({ machine }) => machine !== protocol).flatMap(namesIn);
+    expect(namesIn(kitNamed(name)).filter((own) => taken.includes(own))).toEqual([]);
   });
 
   it('fuzzed runs have no violations and complete their work', SLOW, () => {
