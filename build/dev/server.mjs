@@ -18,6 +18,8 @@ const withoutPolicy = {
 export async function startServer() {
   // A page at app:// cannot tell the socket's port from its own address, so the port must be known before Vite starts.
   const http = createHttpServer().listen(0, HOST);
+  // A busy main process would not notice that an idle connection was closed, and lose its next request on it.
+  http.keepAliveTimeout = 0;
   await once(http, 'listening');
   const { port } = http.address();
   const vite = await createServer({
