@@ -26,9 +26,8 @@ const whole = new WeakMap<NetworkSettings, NetworkSettings>();
 export function everyFault(settings: NetworkSettings): NetworkSettings {
   let all = whole.get(settings);
   if (all === undefined) {
-    all = Object.fromEntries(
-      linkFaults.map((fault) => [fault.name, { ...defaultsOf(fault), ...settings[fault.name] }]),
-    );
+    const filled = linkFaults.map((fault) => [fault.name, { ...defaultsOf(fault), ...settings[fault.name] }] as const);
+    all = { ...settings, ...Object.fromEntries(filled) };
     whole.set(settings, all);
   }
   return all;
