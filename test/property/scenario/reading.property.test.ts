@@ -13,6 +13,8 @@ import { kitNamed, protocolOf, protocols } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { headerWith } from '#test/support/trace.ts';
 import { createRandom, nextInteger, nextItem, shuffled, type Random } from '#util/random.ts';
+import { hasDoubtfulNumbers } from '#cluster/setup/names.ts';
+import { withNames } from '#util/names.ts';
 
 const NAMES = [
   ...['A B C P1 P2', 'N0 N1 N2', 'n3 n1 n2', 'a b v n i', "P' Zoë DB-1 Ω t1", 'heal talk partition nothing cut off'],
@@ -144,7 +146,9 @@ it.each(protocols)('steps of $title read back as printed, and no stray word chan
       if (stray !== undefined && (said.includes(stray) || hasPlace(stray, step, steps[0]))) return;
       breaches.push(`seed ${seed}: ${line} gives ${said || JSON.stringify(steps)}`);
     };
-    const printed = stepText(step, header.names, protocolOf(header));
+    const print = () => stepText(step, header.names, protocolOf(header));
+    // Where a number could mean two nodes, the window, the terminal and saved text all name a ballot's owner.
+    const printed = hasDoubtfulNumbers(header.names) ? withNames(header.names, print) : print();
     check(printed);
     const label = nextItem(random, LABELS);
     check(`${label} ${printed}`, label === '2' ? label : undefined);
