@@ -124,6 +124,9 @@ function makesPhrase(word: string, before = '', after = '', names: readonly stri
 function hasPlace(word: string, step: TraceStep, read: TraceStep | undefined): boolean {
   if (step.type === 'partition' && read?.type === 'partition')
     return '|/'.includes(word) && isDeepStrictEqual(step.groups.flat(), read.groups.flat());
+  // A dash is the usual way to write that a promise reports no vote.
+  if (word === '-' && step.type === 'replied' && step.reply === 'promise' && !('reports' in step))
+    return isDeepStrictEqual(read, { ...step, reports: null });
   if (SIGNS.includes(word) || 'value' in step) return false;
   const filled =
     step.type === 'replied' && step.reply === 'promise'
