@@ -209,7 +209,7 @@ test('a violation in one cluster pauses all, and becomes the headline @long', as
 
 test('a file with several protocols opens as a comparison @long', async ({ launch }) => {
   const app = await launch({
-    args: [join(import.meta.dirname, '..', 'unit', 'experiments', 'compare', 'leader-cut-off.yaml')],
+    args: [join(import.meta.dirname, '../unit/features/experiments/compare/leader-cut-off.yaml')],
   });
   await expect(cluster(app, 'Raft')).toBeVisible();
   // The file plays as it opens, for an unknown time. From here on, every cluster has its second leader.
