@@ -1,6 +1,6 @@
 /** The application menu. Actions are forwarded to the page, which handles them like its own buttons. */
 import type { MenuItemConstructorOptions } from 'electron';
-import type { MenuAction } from '#session/contract/contract.ts';
+import type { MenuAction } from '#entry/window/contract.ts';
 import { dateText, recentText } from '#util/format.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 

@@ -165,9 +165,10 @@ async function startRun(): Promise<void> {
 }
 
 function startProgram(): Promise<boolean> {
-  return run.switchRun(
-    'Start the program',
-    bridge.request('program:start', {
+  const [start] = featureParts('startProgram');
+  return start!(
+    { run, bridge },
+    {
       id: programId.value!,
       nodes: nodes.value,
       clients: clients.value,
@@ -175,7 +176,7 @@ function startProgram(): Promise<boolean> {
       firstName: countsFromZero.value ? 0 : 1,
       paused: paused.value,
       oneDecision: !busyClient.value,
-    }),
+    },
   );
 }
 

@@ -3,7 +3,7 @@ import type { Component, Ref } from 'vue';
 import type { NodeInspection } from '#cluster/setup/run.ts';
 import type { ChosenWorld, ViolationWorld } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { Action } from '../actions/action.ts';
+import type { Action, ActionContext } from '../actions/action.ts';
 import type { PaletteEntry } from '../dialogs/palette-entry.ts';
 import type { LowerView } from '../panels/lower/views.ts';
 import type { FeatureStores } from '../stores/feature-stores.ts';
@@ -23,6 +23,10 @@ export interface WindowFeature {
 export interface FeatureAction extends Action {
   /** The action that it follows in lists. By default, it comes after those about the run. */
   readonly after?: string;
+  /** The menu that ends with it. */
+  readonly menu?: 'run' | 'stage';
+  /** The action whose place it takes in the run's menu or among the playback buttons, while it is offered. */
+  readonly replaces?: string;
 }
 
 type View<Props> = new () => { $props: Props };
@@ -48,6 +52,8 @@ export interface FeatureParts {
   readonly verdict?: Component;
   /** In *New run*: picks a program, whose ID is its model. */
   readonly programFields?: View<{ modelValue: string | null; onOpened?: (() => void) | undefined }>;
+  /** Starts the picked program. Returns whether its run began. */
+  readonly startProgram?: (context: Pick<ActionContext, 'run' | 'bridge'>, choice: ProgramChoice) => Promise<boolean>;
   /** Ends the details of a node that is a process. */
   readonly processDetails?: View<{ node: NodeId; inspection: NodeInspection | null }>;
   /** In *Why?*: above the reasons, and below those of a choice. */
@@ -59,6 +65,16 @@ export interface FeatureParts {
   /** They come last in *Find*. */
   readonly useFindEntries?: () => Readonly<Ref<readonly PaletteEntry[]>>;
   readonly useHarmSearch?: () => HarmSearch;
+}
+
+interface ProgramChoice {
+  readonly id: string;
+  readonly nodes: number;
+  readonly clients: number;
+  readonly seed: number;
+  readonly firstName: 0 | 1;
+  readonly paused: boolean;
+  readonly oneDecision: boolean;
 }
 
 export interface HarmSearch {

@@ -2,6 +2,7 @@
 import { shallowRef } from 'vue';
 import type { FeatureAction, FeatureParts, WindowFeature } from './feature.ts';
 import type { FeatureStores } from '../stores/feature-stores.ts';
+import type { ActionContext } from '../actions/action.ts';
 
 const installed = shallowRef<readonly WindowFeature[]>([]);
 const loaded = shallowRef<readonly FeatureParts[]>([]);
@@ -13,6 +14,15 @@ export function installFeatures(features: readonly WindowFeature[]): void {
 
 export function featureActions(): FeatureAction[] {
   return installed.value.flatMap(({ actions }) => actions);
+}
+
+export function featureMenuEntries(menu: NonNullable<FeatureAction['menu']>): string[] {
+  return featureActions().flatMap((action) => (action.menu === menu ? action.id : []));
+}
+
+/** Returns the ID of the action that takes this one's place in the run, or else its own. */
+export function actionInPlaceOf(id: string, run: ActionContext['run']): string {
+  return featureActions().find(({ replaces, offered }) => replaces === id && offered?.(run))?.id ?? id;
 }
 
 export function useFeatureStores(): FeatureStores {

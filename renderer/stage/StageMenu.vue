@@ -19,6 +19,7 @@ import LinkItems from './menu/LinkItems.vue';
 import NodeItems from './menu/NodeItems.vue';
 import PacketItems from './menu/PacketItems.vue';
 import type { StageSubject } from './gestures/subject.ts';
+import { featureMenuEntries } from '../lib/installed-features.ts';
 
 const props = defineProps<{ subject: StageSubject; together: ReadonlySet<NodeId> }>();
 const emit = defineEmits<{ inspect: [node: NodeId]; arrange: []; settings: []; packet: [packet: number] }>();
@@ -70,7 +71,7 @@ const whole = computed(() =>
     'by-hand',
     'knife',
     'link-matrix',
-    'explore-here',
+    ...featureMenuEntries('stage'),
   ]
     .map((id) => bind(id))
     .filter(({ isAllowed }) => isAllowed),

@@ -11,17 +11,6 @@ import { savedToast } from '../lib/host.ts';
 
 const REPORT_TO =
   'Attach it to a new issue in Synod’s tracker, and describe what you did. It contains this run and any text you typed, but not your name or folders.';
-const NOT_BEST = {
-  title: 'This is not your best solution',
-  detail: 'The file holds the open attempt. To hand in your best, choose “Save best…” on the challenge’s card.',
-  warning: true,
-  aboutRun: true,
-};
-const OTHER_BRANCH = {
-  ...NOT_BEST,
-  detail:
-    'A scenario holds only the open branch. To hand in your best, choose “Save solution…” on the challenge’s card.',
-};
 
 export const useFiles = defineStore('files', () => {
   const run = useRun();
@@ -33,10 +22,8 @@ export const useFiles = defineStore('files', () => {
   const recent = shallowRef<readonly RecentRun[]>([]);
   const interrupted = computed(() => recent.value.filter(({ closed }) => !closed));
   const recoveryPostponed = shallowRef(false);
-  /** Whether the open attempt at a challenge is worse than the user's best solution. */
-  const lacksBest = shallowRef(false);
-  /** Whether another branch of the run solves the challenge better than the open one. */
-  const hasBetterBranch = shallowRef(false);
+  /** Lets a feature warn of what the saved file lacks. */
+  const afterSave = shallowRef<((kind: 'run' | 'scenario') => void) | null>(null);
   const tasks = shallowRef<readonly TaskProgress[]>([]);
 
   /** The file's base name; empty if the run was never saved. */
@@ -70,21 +57,14 @@ export const useFiles = defineStore('files', () => {
     const answer = await run.withErrorToast('Save the run', bridge.request('run:save', { as }));
     if (!answer.ok || answer.value === null) return;
     ui.toast(savedToast(answer.value));
-    ui.problem({ ...NOT_BEST, resolved: !lacksBest.value });
-  }
-
-  async function saveSolution(text: string): Promise<void> {
-    const answer = await run.withErrorToast('Save the solution', bridge.request('challenge:save', { text }));
-    if (!answer.ok || answer.value === null) return;
-    ui.toast(savedToast(answer.value));
-    ui.problem({ ...NOT_BEST, resolved: true });
+    afterSave.value?.('run');
   }
 
   async function saveScenario(written: WindowArgument<'run:save-scenario'>): Promise<boolean> {
     const answer = await run.withErrorToast('Save as a scenario', bridge.request('run:save-scenario', written));
     if (!answer.ok || answer.value === null) return false;
     ui.toast(savedToast(answer.value, 'Saved as a scenario'));
-    ui.problem(lacksBest.value ? NOT_BEST : { ...OTHER_BRANCH, resolved: !hasBetterBranch.value });
+    afterSave.value?.('scenario');
     return true;
   }
 
@@ -188,13 +168,11 @@ export const useFiles = defineStore('files', () => {
     recent,
     interrupted,
     recoveryPostponed,
-    lacksBest,
-    hasBetterBranch,
+    afterSave,
     tasks,
     open,
     openOriginal: () => run.switchRun('Reopen the original', bridge.request('run:original', undefined)),
     save,
-    saveSolution,
     saveScenario,
     exportRun,
     copyCommand,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
-import type { MenuAction } from '#session/contract/contract.ts';
+import type { MenuAction } from '#entry/window/contract.ts';
 import type { ScreenPoint, RunChoices, SynodApp } from './app.ts';
 import { expect } from './expect.ts';
 import { waitForLazyParts } from './loaded.ts';

@@ -5,6 +5,7 @@ import type { FeatureAction } from '#renderer/lib/feature.ts';
 export const experimentActions: readonly FeatureAction[] = [
   {
     id: 'compare-protocols',
+    menu: 'run',
     after: 'run-again',
     group: 'Run',
     title: 'Compare protocols…',

@@ -8,6 +8,7 @@ const pastText = 'This is the past. Fork here first, or go live.';
 export const labActions: readonly FeatureAction[] = [
   {
     id: 'test-program',
+    replaces: 'lab',
     after: 'rerun-program',
     group: 'Run',
     title: 'Test the program…',
@@ -19,6 +20,7 @@ export const labActions: readonly FeatureAction[] = [
   },
   {
     id: 'lab',
+    menu: 'run',
     group: 'Run',
     title: 'Fuzz and search…',
     meaning:
@@ -29,6 +31,7 @@ export const labActions: readonly FeatureAction[] = [
   },
   {
     id: 'explore-here',
+    menu: 'stage',
     group: 'Run',
     title: 'Explore from here…',
     meaning: 'Searches every state that can follow the current state of this run, within limits.',

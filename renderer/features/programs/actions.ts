@@ -1,12 +1,12 @@
 import { RefreshCw, Square, SquareTerminal } from '@lucide/vue';
 import { PROGRAM } from '#protocols/program/config.ts';
-import type { Action } from '#renderer/actions/action.ts';
+import type { FeatureAction } from '#renderer/lib/feature.ts';
 import { hostHas } from '#renderer/lib/host.ts';
 
-export const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>
+export const needsProgram: NonNullable<FeatureAction['blocked']> = ({ run }) =>
   run.program === null ? 'This run has no program of yours. Choose one in “New run…”.' : null;
 
-export const programActions: readonly Action[] = [
+export const programActions: readonly FeatureAction[] = [
   {
     id: 'new-program-run',
     group: 'Run',
@@ -18,6 +18,7 @@ export const programActions: readonly Action[] = [
   },
   {
     id: 'rerun-program',
+    replaces: 'given',
     group: 'Run',
     title: 'Rerun the program',
     meaning: 'Runs your program as it is now, with the same scenario, seed and commands.',
@@ -33,6 +34,7 @@ export const programActions: readonly Action[] = [
   },
   {
     id: 'stop-program',
+    replaces: 'play-pause',
     group: 'Run',
     title: 'Stop the program',
     meaning: 'Ends the processes. You can still scrub, replay and save the recording.',

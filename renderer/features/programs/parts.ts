@@ -12,5 +12,7 @@ export const parts: FeatureParts = {
   lowerView: { value: 'stderr', panel: StderrPanel, kept: false },
   verdict: ProgramVerdict,
   programFields: ProgramFields,
+  startProgram: ({ run, bridge }, choice) =>
+    run.switchRun('Start the program', bridge.request('program:start', choice)),
   processDetails: NodeStderr,
 };

@@ -28,7 +28,7 @@ const ui = useUi();
 const byHand = useByHand();
 const acting = useActing();
 const files = useFiles();
-const { status, error, best, better, lostRecord, startAgain, wait, waitForCommand } = useChallenge();
+const { status, error, best, better, lostRecord, saveSolution, startAgain, wait, waitForCommand } = useChallenge();
 
 const standing = useTemplateRef<HTMLElement>('standing');
 const allowedMoves = computed(() => {
@@ -157,7 +157,7 @@ watch(
         <span v-if="best !== undefined">Your best <b>{{ best }}</b></span>
       </p>
       <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
-      <button v-if="better !== undefined" type="button" class="button primary" @click="files.saveSolution(better.text)">
+      <button v-if="better !== undefined" type="button" class="button primary" @click="saveSolution(better.text)">
         Save best…
       </button>
       <button

@@ -1,13 +1,13 @@
-import { computed, shallowRef, watch, watchEffect } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
 import { nextWait } from '#cluster/execute/challenge-rules.ts';
 import { withMoments } from '#util/format.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useBranches } from '#renderer/stores/branches.ts';
-import { useFiles } from '#renderer/stores/files.ts';
 import { useProgress } from './progress.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { throttled } from '#renderer/lib/throttle.ts';
+import { useHandIn } from './use-hand-in.ts';
 
 const STATUS_THROTTLE_MS = 250;
 /** The longest time that one request may advance. */
@@ -23,7 +23,6 @@ export function useChallenge() {
   const run = useRun();
   const bridge = useBridge();
   const progress = useProgress();
-  const files = useFiles();
   const branches = useBranches();
   /** `null` until the judge has answered for the current branch. */
   const status = shallowRef<ChallengeStatus | null>(null);
@@ -36,12 +35,13 @@ export function useChallenge() {
   );
   /** A score of an older version whose run is gone. */
   const lostRecord = computed(() => (kept.value?.moves === best.value ? undefined : kept.value?.moves));
-  watchEffect((onCleanup) => {
-    files.lacksBest = better.value !== undefined;
-    const now = status.value;
-    const openMoves = now?.outcome === 'solved' ? now.moves : Infinity;
-    files.hasBetterBranch = (now?.grade.moves ?? Infinity) < openMoves;
-    onCleanup(() => (files.lacksBest = files.hasBetterBranch = false));
+  const { saveSolution } = useHandIn({
+    lacksBest: () => better.value !== undefined,
+    hasBetterBranch() {
+      const now = status.value;
+      const openMoves = now?.outcome === 'solved' ? now.moves : Infinity;
+      return (now?.grade.moves ?? Infinity) < openMoves;
+    },
   });
 
   // The grade is that of the best branch, so it can change after the open one is decided.
@@ -105,5 +105,5 @@ export function useChallenge() {
     }
   }
 
-  return { status, error, best, better, lostRecord, startAgain, wait, waitForCommand };
+  return { status, error, best, better, lostRecord, saveSolution, startAgain, wait, waitForCommand };
 }

@@ -9,7 +9,7 @@ import {
 } from 'reka-ui';
 import { computed } from 'vue';
 import ActionItem from '../../components/ActionItem.vue';
-import { hostHas } from '../../lib/host.ts';
+import { actionInPlaceOf, featureMenuEntries } from '../../lib/installed-features.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -20,15 +20,14 @@ const files = useFiles();
 const ui = useUi();
 
 /** At most ten entries: a host has either `open-original` or `save-as`, and a program's test opens the same lab. */
-const groups = computed(() => {
-  const hasProgram = run.program !== null && hostHas('programs');
-  return [
-    ['new-run', hasProgram ? 'rerun-program' : 'given', 'run-again'],
+const groups = computed(() =>
+  [
+    ['new-run', 'given', 'run-again'],
     ['open', 'open-original'],
     ['save', 'save-as', 'export'],
-    ['compare-protocols', hasProgram ? 'test-program' : 'lab'],
-  ];
-});
+    featureMenuEntries('run'),
+  ].map((group) => group.map((id) => actionInPlaceOf(id, run))),
+);
 const title = computed(() => {
   const session = run.session;
   if (session === null) return '';

@@ -11,8 +11,8 @@ import { speedText } from './speed-text.ts';
 
 const props = defineProps<{
   playing: boolean;
-  /** Whether a program runs in wall-clock time, so that it can only be stopped. */
-  recording?: boolean;
+  /** The action that stops a program in wall-clock time, which cannot be paused. */
+  stopAction?: string | undefined;
   speed: Speed;
   /** Why the speed cannot be changed now. */
   speedLock?: string | null;
@@ -34,7 +34,7 @@ const choices = computed(() => {
 <template>
   <div class="playback flex-row" role="group" aria-label="Playback">
     <ActionButton name="step-back" look="ghost" square />
-    <ActionButton v-if="recording" name="stop-program" look="primary" square>
+    <ActionButton v-if="stopAction" :name="stopAction" look="primary" square>
       <template #icon><Square class="solid" aria-hidden="true" /></template
     ></ActionButton>
     <ActionButton v-else name="play-pause" look="primary" square>

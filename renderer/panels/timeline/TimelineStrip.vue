@@ -20,6 +20,7 @@ import { usePlaces } from '../../stores/places.ts';
 import QuickControls from '../quick/QuickControls.vue';
 import { useUi } from '../../stores/ui.ts';
 import { featureParts } from '../../lib/installed-features.ts';
+import { actionInPlaceOf } from '../../lib/installed-features.ts';
 
 /** The timeline's update interval while the run plays, wall ms. */
 const FOLLOW_EVERY_MS = 600;
@@ -80,7 +81,7 @@ watch(
   >
     <PlaybackControls
       :playing="run.playing || timeline.replaying || lecture.isWalking"
-      :recording="run.isRecording && !past"
+      :stop-action="run.isRecording && !past ? actionInPlaceOf('play-pause', run) : undefined"
       :speed="run.speed"
       :speed-lock="run.speedLock"
       :more="[...(ui.compact ? ['step-phase'] : []), 'previous-mark', 'next-mark', 'fork', 'slower', 'faster']"

@@ -2,7 +2,7 @@
  * The IPC contract between the main process and the window: one map of schemas per direction. Each side validates what
  * it receives.
  */
-import type * as z from 'zod';
+import * as z from 'zod';
 import { coreMessages, coreRequests, type CoreResults, type IpcResult } from '#session/contract/contract.ts';
 import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';
 import {
@@ -28,7 +28,38 @@ export const windowRequests = {
 export interface WindowResults
   extends CoreResults, ProgramResults, CompareResults, ExperimentResults, FutureResults, LabResults, LearnResults {}
 
-export const mainMessages = { ...coreMessages, ...compareMessages, ...labMessages };
+export const menuActions = [
+  'new-run',
+  'given',
+  'library',
+  'open',
+  'save',
+  'save-as',
+  'save-scenario',
+  'lab',
+  'explore-here',
+  'compare-protocols',
+  'undo',
+  'redo',
+  'play-pause',
+  'step',
+  'step-phase',
+  'step-back',
+  'previous-mark',
+  'next-mark',
+  'go-live',
+  'fork',
+  'by-hand',
+  'toggle-theme',
+  'manual',
+  'show-shortcuts',
+  'reset-layout',
+  'report-problem',
+  'about',
+] as const;
+export type MenuAction = (typeof menuActions)[number];
+
+export const mainMessages = { menu: z.enum(menuActions), ...coreMessages, ...compareMessages, ...labMessages };
 
 export type WindowChannel = keyof typeof windowRequests;
 export type WindowArgument<C extends WindowChannel> = z.input<(typeof windowRequests)[C]>;

@@ -300,37 +300,6 @@ export interface CoreResults extends StepsResults {
 export type CoreArgument<C extends keyof CoreResults> = z.input<(typeof coreRequests)[C]>;
 export type CoreOutput<C extends keyof CoreResults> = z.output<(typeof coreRequests)[C]>;
 
-export const menuActions = [
-  'new-run',
-  'given',
-  'library',
-  'open',
-  'save',
-  'save-as',
-  'save-scenario',
-  'lab',
-  'explore-here',
-  'compare-protocols',
-  'undo',
-  'redo',
-  'play-pause',
-  'step',
-  'step-phase',
-  'step-back',
-  'previous-mark',
-  'next-mark',
-  'go-live',
-  'fork',
-  'by-hand',
-  'toggle-theme',
-  'manual',
-  'show-shortcuts',
-  'reset-layout',
-  'report-problem',
-  'about',
-] as const;
-export type MenuAction = (typeof menuActions)[number];
-
 export interface MainProblem {
   readonly title: string;
   readonly detail: string;
@@ -347,7 +316,6 @@ export interface MainProblem {
 export const coreMessages = {
   frame: z.custom<Frame>((given) => frameShape.safeParse(given).success, 'a frame was expected'),
   session: z.custom<SessionInfo>((given) => sessionShape.safeParse(given).success, 'a session was expected'),
-  menu: z.enum(menuActions),
   timeline: z.custom<TimelineUpdate>(
     (given) => timelineShape.safeParse(given).success,
     'a timeline update was expected',

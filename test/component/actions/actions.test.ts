@@ -4,7 +4,7 @@ import { allActions, useActions } from '#renderer/actions/actions.ts';
 import ToastList from '#renderer/components/ToastList.vue';
 import { useKeyboard } from '#renderer/actions/keyboard.ts';
 import { keyNames, matches } from '#renderer/actions/keys.ts';
-import { menuActions } from '#session/contract/contract.ts';
+import { menuActions } from '#entry/window/contract.ts';
 import { eventually } from '#test/support/eventually.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from '../support/mounting.ts';
 

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Action } from '#renderer/actions/actions.ts';
-import type { MenuAction } from '#session/contract/contract.ts';
+import type { MenuAction } from '#entry/window/contract.ts';
 
 export type ListedAction = Pick<Action, 'id' | 'meaning' | 'chords' | 'perNode'>;
 
@@ -21,7 +21,7 @@ const SCRIPT = `
   const { features } = await import('./renderer/features.ts');
   const { installFeatures } = await import('./renderer/lib/installed-features.ts');
   const { allActions } = await import('./renderer/actions/actions.ts');
-  const { menuActions } = await import('./src/session/contract/contract.ts');
+  const { menuActions } = await import('./src/entry/window/contract.ts');
   const { protocols } = await import('./src/protocols/kits.ts');
   installFeatures(features);
   console.log(JSON.stringify({ actions: allActions(), menuActions, protocols: protocols.map(({ name }) => name) }));
