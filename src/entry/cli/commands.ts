@@ -3,7 +3,7 @@ import { write } from '#session/terminal/output.ts';
 import { subcommand, type Subcommand } from '#session/terminal/subcommand.ts';
 import { app } from './app/app.ts';
 import { scripts } from './completion/completion.ts';
-import { features } from './features.ts';
+import { features, HELP_ORDER } from './features.ts';
 import { appCommand } from './app/options.ts';
 import { runCommand } from './run/options.ts';
 import { libraryCommand } from './library/options.ts';
@@ -40,29 +40,6 @@ const core = [
   }),
   subcommand(schemaCommand, { run: ({ text }) => print(text) }),
   subcommand(completionCommand, { run: ({ shell }) => print(scripts[shell](commands)) }),
-];
-
-/** A command that is not named here comes last. */
-const HELP_ORDER = [
-  'app',
-  'run',
-  'new',
-  'test',
-  'library',
-  'practice',
-  'grade',
-  'replay',
-  'export',
-  'compare',
-  'sweep',
-  'why',
-  'check',
-  'fuzz',
-  'explore',
-  'spec',
-  'atlas',
-  'schema',
-  'completion',
 ];
 
 const placeOf = ({ name }: Subcommand): number => [...HELP_ORDER, name].indexOf(name);

@@ -8,6 +8,29 @@ import type { CliFeature, RunParts } from '#session/terminal/feature.ts';
 
 export const features: readonly CliFeature[] = [programs, experiments, search, fuzz, teaching];
 
+/** A command that is not named here comes last. */
+export const HELP_ORDER = [
+  'app',
+  'run',
+  'new',
+  'test',
+  'library',
+  'practice',
+  'grade',
+  'replay',
+  'export',
+  'compare',
+  'sweep',
+  'why',
+  'check',
+  'fuzz',
+  'explore',
+  'spec',
+  'atlas',
+  'schema',
+  'completion',
+];
+
 export async function loadRunParts(): Promise<RunParts> {
   return { ...(await programs.loadRunParts()), ...(await teaching.loadRunParts()) };
 }

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type { App } from '../window/app.ts';
 import type { PageJournals } from './journals.ts';
 import { speedSchema } from '#session/contract/schemas.ts';
+import { resumeAttempt, shownByFeatures } from './features.ts';
 
 export const bookmarkSchema = z.object({
   /** The keys of journals. */
@@ -22,17 +23,18 @@ export const bookmarkSchema = z.object({
 });
 export type Bookmark = z.output<typeof bookmarkSchema>;
 
-export function bookmarkOf({ service, experiments, teaching }: App, { latest }: PageJournals): Bookmark {
-  const lesson = teaching.lessons.current;
+export function bookmarkOf(app: App, { latest }: PageJournals): Bookmark {
+  const { service } = app;
+  const { showsComparison, lesson, attempt } = shownByFeatures(app);
   return {
     run: latest.run,
-    comparison: experiments.comparisons.shownState === null ? undefined : latest.comparison,
+    comparison: showsComparison ? latest.comparison : undefined,
     about: service.document.info.about,
     speed: service.document.session.playback.speed,
     pastSeq: service.document.session.pastSeq,
     edited: service.document.state.edited,
-    lesson: lesson?.source,
-    attempt: lesson?.view.phase === 'task' && lesson.view.drift !== 'none' ? lesson.view.index : undefined,
+    lesson,
+    attempt,
   };
 }
 
@@ -41,32 +43,18 @@ export function holdsWork({ run, comparison, lesson }: Bookmark, journals: PageJ
 }
 
 /** @returns false if the run is no longer stored. @throws Refusal if it cannot be opened */
-export async function openBookmark(
-  { service, files, recent, teaching }: App,
-  journals: PageJournals,
-  bookmark: Bookmark,
-): Promise<boolean> {
+export async function openBookmark(app: App, journals: PageJournals, bookmark: Bookmark): Promise<boolean> {
+  const { service, files, recent } = app;
   const { run, comparison, about, speed, pastSeq, edited, lesson, attempt } = bookmark;
   const stored = journals.find(run);
   if (lesson !== undefined) await files.openSource(lesson);
   else if (stored === undefined) return false;
-  if (attempt !== undefined) await teaching.lessons.act({ type: 'go', step: attempt });
+  if (attempt !== undefined) await resumeAttempt(app, attempt);
   if (stored !== undefined && (lesson === undefined || attempt !== undefined)) {
     await recent.open(run!, { about, edited: edited && stored.touched, recent: stored.touched });
     service.document.session.pastSeq = pastSeq;
     await service.setPlayback({ speed });
   }
   if (journals.find(comparison) !== undefined) await recent.open(comparison!);
-  return true;
-}
-
-/** Opens the best solution in place of an unsolved attempt at a challenge. @returns whether it did */
-export async function preferSolution({ service, files, teaching }: App): Promise<boolean> {
-  const { challenges, solutions } = teaching;
-  const { run, header } = service.document.info;
-  const status = header.challenge === undefined ? null : await challenges.status(run);
-  const solution = status === null || status.grade.outcome === 'solved' ? undefined : await solutions.of(status.id);
-  if (solution === undefined) return false;
-  await files.openSource({ name: 'your best solution.synod', text: solution.text, seed: null });
   return true;
 }

@@ -8,7 +8,7 @@ import type { MainProblem } from '#session/contract/contract.ts';
 import { hashText } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
 import { openBackup } from './backup.ts';
-import { bookmarkOf, bookmarkSchema, holdsWork, openBookmark, preferSolution } from './bookmark.ts';
+import { bookmarkOf, bookmarkSchema, holdsWork, openBookmark } from './bookmark.ts';
 import { exposeBridge, sendToWindow } from './bridge.ts';
 import { browserFiles, copyInBrowser, needsDesktop, onDrop, readBrowserFile } from './browser-files.ts';
 import { workerEngine } from './engine.ts';
@@ -16,7 +16,7 @@ import { submitFormsByScript } from './forms.ts';
 import { PageJournals } from './journals.ts';
 import { PageStore } from './store.ts';
 import { Workers } from './workers.ts';
-import { pageFeatures } from './features.ts';
+import { bookmarkedHandlers, pageFeatures, preferSolution } from './features.ts';
 
 const resumed = (menu: string): MainProblem => ({
   title: 'You are back where you left off',
@@ -84,7 +84,7 @@ export function startHost(): void {
         new Promise<null>((resolve) => setTimeout(resolve, 0, null)),
       ]),
     ...startUp.watching(handlers, begun),
-    'lesson:act': (action) => app.teaching.lessons.act(action).finally(journals.onWrite),
+    ...bookmarkedHandlers(app, () => journals.onWrite()),
     'run:original': openOriginal,
   });
   onDrop(([file, ...more]) =>
