@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { importedPath } from '#build/check/imports.mjs';
 import { importsOf, read, repositoryFiles } from './files.ts';
-import { brokenRule, FEATURE_LISTS, IMPURE, isIn, ORDERS, RUN_TIME_ORDERS } from './layers.ts';
+import { brokenRule, FEATURE_LISTS, isImpure, isIn, ORDERS, RUN_TIME_ORDERS } from './layers.ts';
 
 const files = repositoryFiles(/^(src|electron|renderer)\/.*(?<!\.d)\.(ts|vue)$/);
 const importsByFile = new Map(files.map((from) => [from, importsIn(from)]));
@@ -39,6 +39,9 @@ describe('import layers', () => {
     ['electron/main/x.ts', 'src/session/terminal/output.ts', 'a wall'],
     ['src/entry/library/x.ts', 'src/entry/cli/main.ts', 'a wall'],
     ['renderer/App.vue', 'src/cluster/inline/inline.ts', 'a wall'],
+    ['renderer/App.vue', 'src/scenario/parse.ts', 'to its host'],
+    ['renderer/features/fuzz/x.ts', 'src/features/fuzz/execute.ts', 'to its host'],
+    ['src/features/fuzz/window/contract.ts', 'src/features/fuzz/window/lab.ts', 'only pure code'],
   ])('%s may not import %s', (from, to, rule) => expect(brokenRule(from, to)).toContain(rule));
 
   it('a part of the cluster loads only earlier parts, but takes types from any', () => {
@@ -67,6 +70,21 @@ describe('import layers', () => {
 
   it('every list of features exists', () => {
     expect(FEATURE_LISTS.filter((list) => !files.some((file) => isIn(file, [list])))).toEqual([]);
+  });
+
+  it('the core names no request or action of a feature', () => {
+    const namesIn = (place: string, pattern: RegExp) =>
+      files.filter((file) => isIn(file, [place])).flatMap((file) => read(file).match(pattern) ?? []);
+    const names = [
+      ...namesIn('src/features/*/window/*contract.ts', /(?<=')\w+:[\w-]+(?=':)/g),
+      // An ID of one word, such as `learn`, has other meanings too.
+      ...namesIn('renderer/features/*/actions.ts', /(?<=\bid: ')\w+-[\w-]+/g),
+    ];
+    expect(names).toEqual(expect.arrayContaining(['program:start', 'explore-here']));
+    const quoted = new RegExp(`['"](?:${names.join('|')})['"]`);
+    // The types of the window's contract hold these two lists.
+    const lists = [...FEATURE_LISTS, 'electron/preload/index.ts', 'electron/main/menu.ts'];
+    expect(files.filter((file) => !isIn(file, ['*/features', ...lists]) && quoted.test(read(file)))).toEqual([]);
   });
 
   it('the window, its handlers and the live page load nothing of Node, even through other modules', () => {
@@ -127,7 +145,7 @@ const CLONES = 'src/cluster/runner/runner.ts';
 const SILENCERS = /@ts-(?:ignore|expect-error|nocheck)|\bdeclare (?:const|function|global|var)\b(?! atob\(| btoa\()/;
 
 describe('pure source', () => {
-  const pure = files.filter((file) => isIn(file, ['src']) && !isIn(file, IMPURE));
+  const pure = files.filter((file) => isIn(file, ['src']) && !isImpure(file));
 
   it('the file pattern finds the pure source files', () => {
     expect(pure.length).toBeGreaterThan(10);

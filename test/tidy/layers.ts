@@ -45,13 +45,30 @@ export const FEATURE_LISTS = [
 ];
 
 /** The code that may use Node, the wall clock and true randomness. All the rest of `src` is pure. */
-export const IMPURE = [
+const IMPURE = [
   'src/util/system',
   'src/cluster/{threads,replayer}',
   'src/session/{files,jobs,run,terminal,start-up.ts,tasks.ts}',
   'src/features/*/{cli,window,desktop,processes}',
   'src/features/programs/go-lab',
   'src/entry',
+];
+
+/** These lie among impure code, but the window shares them, so they stay pure. */
+const CONTRACTS = ['src/features/*/window/{*contract,fuzz-command,progress}.ts', 'src/entry/window/contract.ts'];
+
+export const isImpure = (path: string): boolean => isIn(path, IMPURE) && !isIn(path, CONTRACTS);
+
+/** What the window may load of scenarios and features: their limits and words, and not their work. */
+const WORDS_AND_LIMITS = [
+  ...CONTRACTS,
+  'src/scenario/{compared,quantity,trace/read-step}.ts',
+  'src/features/experiments/atlas/{atlas,classes,graph-shapes,graphs,looks,rows}.ts',
+  'src/features/experiments/compare/{columns,fairness,live,periods,ranking,spread,summary,table}.ts',
+  'src/features/experiments/sweep/{chart,limits.ts,text.ts,values.ts}',
+  'src/features/search/{finding-text,futures/answer}.ts',
+  'src/features/fuzz/{event-label,program/target,test/coverage,test/stages}.ts',
+  'src/features/teaching/challenge/verdict.ts',
 ];
 
 /** Who may import each package. `node` stands for Node's other modules. */
@@ -135,12 +152,14 @@ export function brokenRule(from: string, to: string, isType = false): string | n
 
   const wall = WALLS.find((one) => isIn(from, one.from) && isIn(to, one.to) && !isIn(to, one.except ?? []));
   if (wall) return `a wall stands around ${wall.to.join(', ')}`;
+  if (!isType && isIn(from, ['renderer']) && isIn(to, ['src/{scenario,features}']) && !isIn(to, WORDS_AND_LIMITS))
+    return 'the window leaves that work to its host';
 
   if (!/^(?:src|renderer|electron)\//.test(to)) {
     const name = to in PACKAGES ? to : to.split(/[:/]/)[0];
     return isIn(from, PACKAGES[name] ?? []) ? null : `${name} is not among the packages of this folder`;
   }
   // An export yields to the event loop between its parts, and a launch looks for its file.
-  const isPure = isIn(from, ['src']) && !isIn(from, [...IMPURE, 'src/{index.ts,view/exports,session/launch}']);
-  return isPure && !isType && isIn(to, IMPURE) ? 'pure code loads only pure code' : null;
+  const isPure = isIn(from, ['src']) && !isImpure(from) && !isIn(from, ['src/{index.ts,view/exports,session/launch}']);
+  return isPure && !isType && isImpure(to) ? 'pure code loads only pure code' : null;
 }
