@@ -3,4 +3,4 @@ import { programs } from '#features/programs/cli/library.ts';
 import { fuzz } from '#features/fuzz/cli/library.ts';
 import { teaching } from '#features/teaching/cli/library.ts';
 
-export const features = { programs, fuzz, teaching };
+export const features = { ...programs, ...fuzz, ...teaching };

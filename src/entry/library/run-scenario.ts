@@ -41,7 +41,7 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
   const { out, stderr } = request;
   const until = request.until ?? read?.until ?? null;
   if (until === null) throw new Refusal('the run has no end: set until in the scenario or the options, such as "30 s"');
-  const program = features.programs.programFor(read, request, options.cwd);
+  const program = features.programFor(read, request, options.cwd);
   guardOutputs(request, program?.files);
   if (out !== null) await checkWritable(out);
   const seed = request.seed ?? randomInt(SEED_COUNT);

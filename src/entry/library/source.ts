@@ -50,7 +50,7 @@ export async function readScenario(
     const read = parseScenario(text, name, program, transport === null ? {} : { transport }, until);
     if (read.lesson !== undefined)
       throw new Refusal(`${name} is a lesson, whose steps make their own runs: use synod run`);
-    const all = [...read.remarks, ...otherPartWarnings(read, text, name, features.teaching.challengeWarnings)];
+    const all = [...read.remarks, ...otherPartWarnings(read, text, name, features.challengeWarnings)];
     const placed = (remark: string): string => (isObject ? remark.replace(', line 1:', ':') : remark);
     const expect = read.expect.map((one) => (one.forewarning ? { ...one, forewarning: placed(one.forewarning) } : one));
     return { ...read, remarks: all.map(placed), expect, text, ...(seed !== null && { seed }) };

@@ -4,7 +4,7 @@ import { optionsOf, refuseValue, signalOf, parseOptions, typedOptions } from './
 import { publicError } from './refusals.ts';
 import type { TestOptions, TestResult } from './types.ts';
 
-const { testDefinition, test } = features.fuzz;
+const { testDefinition, test } = features;
 const OPTIONS = [...optionsOf(testDefinition, 'program', 'goLab'), 'cwd', 'signal'];
 
 /**
