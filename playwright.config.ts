@@ -1,7 +1,8 @@
 // End-to-end tests in real Electron: `npx playwright test FILE`.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
+import { globSync } from 'tinyglobby';
 import which from 'which';
 import { breadth } from './test/support/breadth.ts';
 import { TIER } from './test/support/tiers.ts';
@@ -25,7 +26,7 @@ function hasQuickTests(file: string): boolean {
   return text.split(/\btest\(/).length > text.split(/ @(?:slow|long)['"`]/).length;
 }
 
-const files = readdirSync(testDir).filter((file) => file.endsWith('.e2e.ts'));
+const files = globSync('**/*.e2e.ts', { cwd: testDir, ignore: 'page' });
 
 export default defineConfig({
   testDir,
