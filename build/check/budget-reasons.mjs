@@ -25,12 +25,12 @@ export const REASONS = [
     reason: 'it is the one quick case of the law Past, and reads everything that the window says twice at each place',
   },
   {
-    file: 'test/e2e/cluster.e2e.ts',
+    file: 'test/e2e/cluster/cluster.e2e.ts',
     title: 'only the majority chooses, and the minority learns',
     reason: 'it is the one quick journey through a partition of Paxos, with real drags, threads and disks',
   },
   {
-    file: 'test/e2e/raft.e2e.ts',
+    file: 'test/e2e/protocols/raft.e2e.ts',
     title: 'a dragged-away Raft leader stays where it is dropped',
     reason: 'it is the one quick journey with a log, and the one that opens every view and runs axe',
   },
@@ -50,17 +50,17 @@ export const REASONS = [
     reason: 'every verdict on a history rests on this checker, and its reference is brute force',
   },
   {
-    file: 'test/threads/cli-commands.test.ts',
+    file: 'test/threads/entry/cli-commands.test.ts',
     title: 'test --nodes 1 --threads 1',
     reason: 'npm test runs every command once, and this one starts a program many times',
   },
   {
-    file: 'test/threads/cli-program.test.ts',
+    file: 'test/threads/features/programs/cli-program.test.ts',
     title: 'a scenario file starts its program only after the user answers yes',
     reason: 'it guards the consent to run a program, and starts the command once for each of four answers',
   },
   {
-    file: 'test/threads/library-programs.test.ts',
+    file: 'test/threads/entry/library-programs.test.ts',
     title: 'a program that reports no leader is not passed in silence',
     reason: 'it is the one quick test of the built library with a real process, and runs the TypeScript compiler',
   },

@@ -23,7 +23,7 @@ function setting(name: string, usual: number): number {
 
 test('the monkey walks through homework By hand @long', async ({ launch, folder }) => {
   test.setTimeout(TEST_MS * Math.ceil(moves / 10));
-  const app = await launch({ args: [resolve('test/e2e/homework.yaml')] });
+  const app = await launch({ args: [resolve('test/e2e/features/teaching/homework.yaml')] });
   await expect(app.node(1)).toBeVisible();
   const driver = new Driver(app);
   await driver.install(folder, seed);

@@ -1,0 +1,82 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator } from '@playwright/test';
+import { expect, test } from '../fixtures.ts';
+import type { Person } from '../person.ts';
+
+const panel = ({ page }: Person): Locator => page.getByRole('region', { name: 'History', exact: true });
+
+test('a stale read is reported as not linearizable, and Enter seeks to it @slow', async ({ person }) => {
+  const { app, page } = person;
+  await app.openStory('stale-read');
+  await app.advance(60);
+  await expect(page.getByText('The client history is not linearizable')).toBeVisible();
+  await page.getByRole('button', { name: 'Show the history' }).click();
+  await expect(page.getByRole('tab', { name: 'History' })).toHaveAttribute('aria-selected', 'true');
+  await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
+  await expect(panel(person)).toContainText('c1 get x → old fits nowhere: after numbers 1 to 2 it would return new');
+  // The focus starts on the offending operation.
+  await panel(person).getByRole('grid').focus();
+  await expect(page.locator('#operation-in-focus')).toContainText('c1: get x, answered old, fits nowhere');
+  await page.keyboard.press('Enter');
+  await expect(panel(person).getByRole('status')).toHaveText('Linearizable');
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
+  await page.keyboard.press('Shift+Enter');
+  await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
+});
+
+test('a Jepsen history opens with its verdict, and a truncated one is refused @long', async ({ person, folder }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1 });
+  const open = async (text: string): Promise<void> => {
+    writeFileSync(join(folder, 'history.edn'), text);
+    await app.chooseFile(join(folder, 'history.edn'));
+    await page.keyboard.press('ControlOrMeta+o');
+  };
+  const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 0}';
+  await open(text);
+  const dialog = page.getByRole('dialog', { name: 'history.edn' });
+  await expect(dialog).toContainText('p0 get x → 0 fits nowhere');
+  await dialog.getByLabel('Initial value').fill('0');
+  await page.keyboard.press('Enter');
+  await expect(dialog.getByRole('status')).toHaveText('Linearizable');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await open(text.replace(':ok', ':info'));
+  await expect(dialog.getByRole('status')).toHaveText('Nothing to judge');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await open(text.slice(0, -1));
+  await expect(page.getByText('line 2: the file ends inside this entry').first()).toBeVisible();
+});
+
+test('the window says which command never ran, and which operation was not judged @slow', async ({
+  person,
+  folder,
+}) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1 });
+  const open = async (name: string, fields: object): Promise<void> => {
+    writeFileSync(join(folder, name), JSON.stringify(fields));
+    await app.chooseFile(join(folder, name));
+    await person.menu('open');
+  };
+  const commands = [
+    { at: '0 s', type: 'propose', node: 'n1', value: 'red' },
+    { when: 'red chosen', type: 'crash', node: 'n1' },
+    { when: 'n1 crashes', plus: '1 s', type: 'restart', node: 'n1' },
+  ];
+  const scenario = { synod: 1, title: 'Waiting', protocol: 'paxos', nodes: 3, seed: 1, until: '8 s', commands };
+  await open('waiting.json', { ...scenario, expect: ['never redd chosen'] });
+  await expect(page.getByText(/line 1: expect\[0\] tests nothing/)).toBeVisible();
+  await app.advance(9);
+  await expect(page.getByText(/"restart n1" .* never ran: .* before the condition was armed/)).toBeVisible();
+  await page.getByRole('button', { name: 'Expectations: 1 of 1 met, 1 warning' }).click();
+  await expect(page.getByRole('region', { name: 'Expectations' })).toContainText('nobody proposes "redd"');
+  const operations = [
+    { client: 'a', operation: 'put x = 1', result: 'done', invoked: 1, returned: 2 },
+    { client: 'b', operation: 'get x', result: null, invoked: 3, returned: 4 },
+  ];
+  await open('history.json', { format: 'synod-history', version: 1, operations });
+  await expect(page.getByRole('list', { name: 'Warnings' })).toContainText('(get x) was not judged');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).last().click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

@@ -1,0 +1,116 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { expect, test } from '../../fixtures.ts';
+
+function lessonOn(page: Page) {
+  const card = page.getByRole('region', { name: 'Lesson', exact: true });
+  const press = (name: string) => card.getByRole('button', { name, exact: true }).click();
+  const isIn = (phase: string) => expect(card).toHaveAttribute('data-phase', phase);
+  const isAt = (step: number) => expect(card).toContainText(`Step ${step} of`);
+  return { card, press, isIn, isAt };
+}
+
+test('lesson 1 is offered at the start, and can be played to its end @page @slow', async ({ person }) => {
+  const { app } = person;
+  const { page } = app;
+  const { card, press, isIn, isAt } = lessonOn(page);
+  const next = async (step: number) => {
+    await isIn('done');
+    await expect(card).not.toContainText('restore');
+    await press('Next');
+    await isAt(step);
+  };
+  const predict = async (answer: string) => {
+    await press(answer);
+    await expect(card).not.toHaveAttribute('data-phase', 'task');
+    await app.request('playback:set', { speed: 'max' });
+    await isIn('done');
+  };
+  await person.begin({ seed: 1, client: {} });
+  await page.getByRole('button', { name: 'Take lesson 1' }).click();
+  await expect(app.node(5).locator('[data-pointed]')).toBeVisible();
+  await person.dragOffIsland(5);
+  await next(2);
+  await person.propose(1, 'red');
+  await next(3);
+  await person.dragOntoIsland(4, 5);
+  await next(4);
+  await expect(page.getByRole('button', { name: 'Why?' })).toBeHidden();
+
+  await person.crash(5);
+  await expect(card).toContainText('no longer where this step expects it');
+  await predict('Blue is chosen, since everybody on its island agrees');
+  await expect(card).toContainText('The run went another way');
+  await person.expectUp(5, true);
+  await expect(person.island(4, 5)).toContainText('Cannot choose');
+  await press('Next');
+  await predict('Green is chosen, and the small island hears nothing');
+  await expect(card).toContainText('You predicted it');
+  await next(6);
+
+  await press('Leave');
+  await person.crash(1);
+  await page.getByRole('button', { name: 'Return to lesson' }).click();
+  await person.expectUp(1, true);
+  await predict('Green, which any server over there can tell it');
+  await next(7);
+  await person.crash(5);
+  await person.crash(4);
+  await next(8);
+  await press('Back');
+  await isAt(7);
+  await person.expectUp(4, true);
+  await press('Show me');
+  await next(8);
+  await predict('Show me');
+  await next(9);
+  await person.restart(3);
+  await press('Run it');
+  await next(10);
+  await predict('Nothing, because three servers are too few to decide');
+  await next(11);
+  await predict('Red and blue, since each island decides for itself');
+  await press('Next lesson');
+  await expect(card).toContainText('2. Prepare, promise');
+  await page.getByRole('button', { name: 'Learn…' }).click();
+  await expect(
+    page.getByRole('dialog').getByRole('button', { name: /^Done ?Lesson 1: What a majority/ }),
+  ).toBeVisible();
+});
+
+const OWN = `synod: 1
+title: <b>Mine</b>
+protocol: paxos
+nodes: 3
+network: { latency: 1 ms }
+steps:
+  - { say: Crash n3., do: [{ type: crash, node: n3 }] }
+  - say: Is red chosen?
+    commands: [{ type: propose, node: n1, value: red }]
+    answers: [{ text: It is not, expect: nothing chosen }, { text: It is, expect: red chosen }]
+    until: n1 learns
+`;
+
+test('a teacher’s lesson works by keyboard, and continues after a quit @long', async ({ launch, folder }) => {
+  const file = join(folder, 'mine.yaml');
+  writeFileSync(file, OWN);
+  const options = { args: [file], userData: join(folder, 'data') };
+  const first = await launch(options);
+  const begun = lessonOn(first.page);
+  await expect(begun.card).toContainText('<b>Mine</b>');
+  await expect(first.node(3)).toHaveAccessibleName(/\bup\b/);
+  await first.page.keyboard.type('3c');
+  await begun.isIn('done');
+  await begun.card.getByRole('group', { name: 'Step' }).press('Enter');
+  await begun.isAt(2);
+  await first.close();
+
+  const { page } = await launch(options);
+  const { card, isAt } = lessonOn(page);
+  await isAt(2);
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expect(card).toContainText('You predicted it');
+  await page.keyboard.press('Enter');
+  await expect(card).toBeHidden();
+});

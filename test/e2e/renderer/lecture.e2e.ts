@@ -1,0 +1,66 @@
+import { writeFileSync } from 'node:fs';
+import { expectAccessible } from '../accessible.ts';
+import { expect, test } from '../fixtures.ts';
+
+test('a lecturer steps with a remote, leaves the script by click and drag, and returns @page @slow', async ({
+  person,
+}) => {
+  const { app, page } = person;
+  await app.openStory('trace-chosen-is-adopted');
+  await expect(page.getByRole('timer')).toHaveText('step 5');
+  const progress = page.locator('.headline .progress');
+  const deliver = page.locator('[data-attempt-cell="1:1.P1:2:3"] [data-control]');
+  const bar = page.getByRole('region', { name: 'Lecture' }).locator('[data-control]');
+  const back = page.getByRole('button', { name: 'Back to the script' });
+  await person.presenting(async () => {
+    await person.waitForStillStage();
+    await person.dragOffIsland(1);
+    await expect(progress).toHaveText('What if: step 6');
+    await back.click();
+    await expect(progress).toHaveText('Step 5 of 5');
+    await app.expectIslands([[1, 2, 3, 4, 5]]);
+
+    for (const key of ['Home', 'PageDown', 'ArrowRight', 'ArrowLeft', 'PageDown']) await page.keyboard.press(key);
+    await expect(progress).toHaveText('Step 2 of 5');
+    for (const control of [deliver, bar]) await expect(control).toHaveCSS('opacity', '0');
+    await expectAccessible(person, 'a slide');
+    await deliver.click({ force: true });
+    await expect(progress).toHaveText('What if: step 3');
+    await expect(page.locator('[data-logs] [data-control]').first()).toHaveCSS('opacity', '1');
+    await bar.getByRole('button', { name: 'Prepare' }).click();
+    await expect(bar).toHaveCSS('opacity', '1');
+    await expect(page.locator('[data-arrow][data-fate="waits"]')).toHaveCount(3);
+    await page.keyboard.press('Backspace');
+    await expect(progress).toHaveText('Step 2 of 5');
+
+    for (const key of [']', ']', 'Space']) await page.keyboard.press(key);
+    await expect(progress).toHaveText('Step 5 of 5');
+    await bar.getByRole('button', { name: 'Play' }).press('Tab');
+    await expect(bar).toHaveCSS('opacity', '1');
+    await page.keyboard.press('PageUp');
+    await expect(progress).toHaveText('Step 4 of 5');
+    await expect(bar).toHaveCSS('opacity', '0');
+  });
+});
+
+test('a long trace draws its steps as they come into sight @slow', async ({ person }, info) => {
+  const { app, page } = person;
+  const trace = Array.from({ length: 280 }, (_, at) => (at % 2 === 0 ? 'n3 is cut off' : 'heal'));
+  const file = info.outputPath('long.yaml');
+  writeFileSync(file, JSON.stringify({ synod: 1, title: 'Long', protocol: 'paxos', nodes: 3, trace }));
+  await person.begin({ seed: 1 });
+  await app.chooseFile(file);
+  await app.request('run:open', undefined);
+  const list = page.getByRole('list', { name: 'Steps', exact: true });
+  const step = (number: number) => list.locator(`[aria-posinset="${number}"] button`);
+  await expect(step(280)).toBeInViewport();
+  await expect(step(140)).toHaveCount(0);
+
+  await list.hover();
+  await page.mouse.wheel(0, -(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
+  await step(140).click();
+  await expect(page.getByRole('timer')).toHaveText('step 140');
+  await expect(step(140)).toBeInViewport();
+  await page.mouse.wheel(0, -100_000);
+  await expect(step(1)).toBeInViewport();
+});
