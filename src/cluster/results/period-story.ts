@@ -245,10 +245,14 @@ class IslandStory {
 
   #elections(): string[] {
     const { incumbents, won, winners, lastElected, campaigns, candidates, preVotes, quorum } = this.#row;
+    const standing = incumbents.flatMap(({ node, us }) => (us === null ? node : []));
     const told = incumbents.map(({ node, us }) => {
       if (us !== null) return won > 1 ? '' : `${nameOf(node)} stepped down${this.#after(us)}.`;
-      if (quorum && won === 0 && incumbents.every((one) => one.node === node || one.us !== null))
-        return `${nameOf(node)} kept the lead.`;
+      if (quorum && won === 0) {
+        if (standing.length === 1) return `${nameOf(node)} kept the lead.`;
+        // One of them may be right, so none is told as deposed.
+        return node === standing[0] ? `${nodeList(standing)} each claim${this.#isCurrent ? '' : 'ed'} the lead.` : '';
+      }
       return `${nameOf(node)} still ${this.#isCurrent ? 'believes that it leads' : 'believed that it led'}.`;
     });
     // Beside a leader, a campaign may be over.

@@ -174,3 +174,20 @@ until: 7 s`,
   );
   expect(story).toContain('1 request was lost in a crash.');
 });
+
+it.each(['raft', 'multipaxos'])('a heal that joins two leaders of %s calls neither of them deposed', (name) => {
+  const storyAt = (until: string) =>
+    told(
+      name,
+      `nodes: 3
+config: { checkQuorum: false }
+commands:
+  - { at: 0 s, type: request, node: n1, request: { type: campaign } }
+  - { at: 8 s, type: partition, groups: [[n1], [n2, n3, c1, c2]] }
+  - { at: 30 s, type: partition, groups: [[n1, n2, n3, c1, c2]] }
+until: ${until}`,
+    ).story;
+  expect(storyAt('30001 ms')).toMatch(/n1 and n[23] each claim the lead\./);
+  expect(storyAt('30001 ms')).not.toContain('believes');
+  expect(storyAt('40 s')).toMatch(/n1 stepped down.* n[23] kept the lead\./);
+});
