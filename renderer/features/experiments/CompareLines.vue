@@ -149,12 +149,14 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
           </g>
           <template v-for="gap in line.gaps" :key="gap.left">
             <text
-              v-if="(gap.right - gap.left) * room > 150"
+              v-if="(gap.right - gap.left) * room > 210"
               class="gap"
               :x="x((gap.left + gap.right) / 2)"
               :y="BAR / 2 + 1"
             >
-              {{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a leader{{ gap.open ? ', so far' : '' }}
+              {{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a working leader{{
+                gap.open ? ', so far' : ''
+              }}
             </text>
           </template>
           <g v-if="line.forgotten > 0" class="forgotten">

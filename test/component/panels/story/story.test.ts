@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { latestVotes } from '#renderer/features/experiments/latest-votes.ts';
 import { capital } from '#util/format.ts';
 import { headlineOf } from '#view/model/headline.ts';
-import { countTexts, islandStatus } from '#view/model/islands.ts';
+import { countTexts, islandStatus, shownStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
@@ -165,6 +165,23 @@ describe('the headline', () => {
       );
       expect(islandStatus(on.run.world!, on.run.actors).verdict).toBe(`n${node} leads, but hears no quorum`);
       expect(isStuck(on.run.world!)).toBe(true);
+    });
+
+    it('an island’s caption promises no decision once cuts leave its leader without a quorum', SLOW, async () => {
+      const on = await scene({ protocol, seed: 3, us: 12 * SECOND });
+      const { node } = leaderOf(on.run.world!)!;
+      const [first, second, third] = on.run.nodes.filter((one) => one !== node);
+      async function captionAfter(...pairs: number[][]): Promise<string> {
+        const links = pairs.flatMap(([a, b]) => [
+          { from: a, to: b },
+          { from: b, to: a },
+        ]);
+        await on.run.command({ type: 'cut', links });
+        await settled();
+        return shownStatus(on.run.world!, on.run.actors).verdict;
+      }
+      expect(await captionAfter([first, second], [node, first], [node, second])).toMatch(/^can (choose|commit)/);
+      expect(await captionAfter([node, third])).toBe(`n${node} leads, but hears no quorum`);
     });
 
     it('the headline does not lower the count of decided slots after a change of leader', SLOW, async () => {
