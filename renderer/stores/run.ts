@@ -60,6 +60,8 @@ export const useRun = defineStore('run', () => {
   const notedSteps = shallowRef<readonly number[]>([]);
   /** The types of command that a lesson's step asks for. Set by the lesson's store, which depends on this one. */
   const askedTypes = shallowRef<readonly string[]>([]);
+  /** Changes whenever `world` does. Its `seq` may not: the nodes' views can come a frame after their events. */
+  const worldVersion = shallowRef(0);
   const paintedVersion = shallowRef(0);
   const clock = new VirtualClock();
   const asked = new OptimisticPlayback();
@@ -177,6 +179,7 @@ export const useRun = defineStore('run', () => {
     if (past.value !== null && world.value === shown) return;
     world.value = shown;
     triggerRef(world);
+    worldVersion.value++;
   }
 
   function setPlaybackShown(told: Playback): void {
@@ -491,6 +494,7 @@ export const useRun = defineStore('run', () => {
     inspect,
     painted,
     paintedVersion,
+    worldVersion,
     now,
   };
 });

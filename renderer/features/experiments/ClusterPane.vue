@@ -70,7 +70,7 @@ const look = throttled<null>(TEXT_THROTTLE_MS, () => {
   absent.value = notes.withholds ? null : world && absentVoters(world);
   votes.value = world === null ? null : latestVotes(world, notes.withholds);
 });
-watch([() => scope.run.world?.seq, () => notes.withholds], () => look(null));
+watch([() => scope.run.worldVersion, () => notes.withholds], () => look(null));
 
 const slotText = computed(() =>
   (votes.value?.slot ?? 0) === 0 ? '' : `, ${slotWord(scope.run.protocol)} ${votes.value!.slot}`,

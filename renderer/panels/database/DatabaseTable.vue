@@ -16,7 +16,7 @@ const tables = shallowRef<DatabaseTables>(NO_TABLES);
 /** JSON of the previous tables. Most frames change nothing, so comparing avoids a re-render. */
 let previousJson = '';
 watch(
-  [() => run.world?.seq, () => run.withholds],
+  [() => run.worldVersion, () => run.withholds],
   () => {
     const next = run.world === null ? NO_TABLES : tablesOf(run.world, run.withholds);
     const text = JSON.stringify(next);

@@ -64,7 +64,7 @@ const updateThrottled = throttledTogether<null>(
   () => run.updateInterval(EVERY_MS, EVERY_FAST_MS),
   () => (run.fast ? inOwnFrame(update) : update()),
 );
-watch([() => run.world?.seq, () => run.playing, () => timeline.shownIncident], () => updateThrottled(null));
+watch([() => run.worldVersion, () => run.playing, () => timeline.shownIncident], () => updateThrottled(null));
 // The periods can arrive after the events that they tell of.
 const lastDiscards = () => String(periods.shown.at(-1)?.islands.map((row) => row.latestDiscards.at(-1)?.seq));
 watch([() => run.withholds, () => periods.shown.at(-1)?.actEnd, lastDiscards], update);

@@ -64,7 +64,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   watch(
     [
       () => run.session?.run,
-      () => run.world?.seq,
+      () => run.worldVersion,
       slot,
       () => selection.slot,
       () => run.fast,
