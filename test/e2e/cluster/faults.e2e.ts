@@ -120,7 +120,7 @@ test('two proposers without backoff duel for ever; with backoff a value is chose
   expect(quorum.length).toBeGreaterThanOrEqual(3);
 });
 
-test('a node with an unreadable disk shows as crashed with the error, and the others continue @long', async ({
+test('a restart from a damaged folder is refused, and the node later returns with all that it saved @long', async ({
   person,
 }) => {
   const { app, page } = person;
@@ -130,23 +130,18 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await person.crash(2);
   await damageDisk(person, 2);
   await person.restart(2);
-  await person.expectLogged('n2 crashed with an error: ');
-  await expect(app.node(2)).toHaveAccessibleName(/crashed, .*file already exists/);
-  await app.node(2).locator('.disc').click();
-  await expect(person.panel('node')).toContainText('file already exists');
-  await person.showMemory();
-  await expect(page.getByRole('region', { name: 'Messages' })).toContainText('The disk of n2 cannot be read');
+  await expect(page.getByRole('region', { name: 'Messages' })).toContainText(
+    /Could not restart n2.*a file, not a folder/s,
+  );
+  await person.expectUp(2, false);
+  // The run writes its disks anew from the journal.
+  await expect.poll(async () => (await app.ask('playback:advance', { by: 1 })).ok).toBe(true);
   await person.propose(1, 'after', 2);
   expect((await app.advanceToChosen(2, [1, 3, 4, 5])).value).toBe('after');
 
-  rmSync(join(await person.runFolder(), 'n2'));
-  await person.choose(2, /erased disk/);
+  await person.restart(2);
   await person.expectUp(2, true);
-  await person.app.advance(10);
-  // n2 has lost its promise, and the violation pauses the run.
-  await app.leavePanel();
-  await expect(page.getByRole('alert').filter({ hasText: 'an acceptor keeps its promise' })).toBeVisible();
-  await page.getByRole('button', { name: 'Continue' }).click();
+  expect(JSON.stringify(await app.request('node:inspect', { node: 2 }))).toContain('before');
   await app.advanceToChosen(2, [1, 2, 3, 4, 5]);
 });
 
