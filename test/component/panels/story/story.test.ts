@@ -181,7 +181,9 @@ describe('the headline', () => {
         return shownStatus(on.run.world!, on.run.actors).verdict;
       }
       expect(await captionAfter([first, second], [node, first], [node, second])).toMatch(/^can (choose|commit)/);
-      expect(await captionAfter([node, third])).toBe(`n${node} leads, but hears no quorum`);
+      expect(await captionAfter([node, third], [first, third], [second, third])).toBe(
+        `n${node} leads, but hears no quorum`,
+      );
     });
 
     it('the headline does not lower the count of decided slots after a change of leader', SLOW, async () => {
