@@ -29,14 +29,14 @@ export function tellsConflict({ ledger, header }: AuditScene, harm: string, slot
   const real = [...ledger.decided.map(({ entry }) => entry), ...ledger.learnings]
     .filter((one) => one.slot === slot)
     .map(({ value }) => `"${value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ').replaceAll(/@\d+/g, ' (new disk)')}"`);
-  const values = [...harm.matchAll(/("[^"]*")( \(another request\))?/g)];
+  const values = [...harm.matchAll(/("(?:[^"\\]|\\.)*")( \(another request\))?/g)];
   const slots = [...harm.replaceAll(/"[^"]*"/g, '').matchAll(/\b(?:instance|slot|index) (\d+)/g)];
   return (
     // The two outcomes of a transaction name it by its value.
     (slots.length > 0 || header.protocol === 'twophase') &&
     slots.every(([, named]) => Number(named) === slot) &&
     new Set(values.map(([text]) => text)).size === 2 &&
-    values.every(([, value]) => real.includes(value!))
+    values.every(([, value]) => real.includes(value!.replaceAll('\\"', '"')))
   );
 }
 
