@@ -17,6 +17,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { nextStep } from '#test/support/random-trace.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
+import { directionKey, directionsWhere } from '#cluster/network/topology.ts';
 
 const SECOND = 1_000_000;
 
@@ -92,6 +93,10 @@ describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (proto
       for (const node of cluster.scheduler.servers)
         if (!cluster.scheduler.stateOf(node).up) played.command({ type: 'restart', node, disk: 'kept' });
       played.command({ type: 'partition', groups: [[...cluster.scheduler.actors]] });
+      const links = directionsWhere(cluster.scheduler.actors, (from, to) =>
+        played.world.cuts.has(directionKey(from, to)),
+      );
+      if (links.length > 0) played.command({ type: 'mend', links });
       const { chosenCount } = played.world;
       for (let tries = 0; tries < 30 && played.world.chosenCount === chosenCount; tries++)
         cluster.runUntil(cluster.now + 10 * SECOND);
