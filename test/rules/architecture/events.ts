@@ -33,7 +33,7 @@ export const events: RuleTable = {
   'src/cluster/world/world.ts': [
     {
       rule: 'a vote on a lying disk counts',
-      edit: ['if (world.votes === null) return chosen;', 'if (world.votes === null || lies) return chosen;'],
+      edit: ['records, lies);', 'records, lies); if (lies) return NOTHING;'],
       test: [
         'unit/cluster/world/world.test.ts',
         'a chosen value counts a vote on a slow disk after the sync, and on a lying disk at once',
@@ -128,7 +128,7 @@ export const events: RuleTable = {
       edit: ['run.engine < ENGINE_LOG_RULES ?', 'true ?'],
       test: [
         'unit/scenario/textbook-questions.test.ts',
-        'a vote that came after a promise is not blamed on that promise',
+        'the first violation of a vote that raises no promise says so',
       ],
     },
     {
