@@ -4,7 +4,8 @@ import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import type { Action, ActionContext } from './action.ts';
 
-function whyNotByHand({ run, lesson, byHand }: ActionContext): string | null {
+function whyNotByHand({ run, ui, lesson, byHand }: ActionContext): string | null {
+  if (ui.compared) return 'By hand needs a single run. Open a cluster alone, with the arrows above its stage.';
   if (lesson.shown && !byHand.active) return 'A lesson cannot follow a run By hand. Leave the lesson first.';
   return run.session === null || allowsByHand(run.session.header) ? null : 'This challenge is not played By hand.';
 }

@@ -362,3 +362,21 @@ describe('toasts', () => {
     expect(on.ui.toasts).toEqual([]);
   });
 });
+
+it('a compared cluster does not offer By hand, and its key says why without sending a command', async () => {
+  let bind: ReturnType<typeof useActions>['bind'];
+  show(
+    defineComponent(() => {
+      ({ bind } = useActions());
+      return () => null;
+    }),
+  );
+  const allowed = () => ['by-hand', 'start-by-hand'].map((id) => bind(id).isAllowed);
+  expect(allowed()).toEqual([true, true]);
+  on.ui.compared = true;
+  expect(allowed()).toEqual([false, false]);
+  press('h');
+  await settled();
+  expect(on.run.world.byHand).toBe(false);
+  expect(document.body.textContent).toContain('By hand needs a single run');
+});
