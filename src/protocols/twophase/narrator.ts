@@ -38,7 +38,7 @@ function sendText(step: Step, to: string, { type, value }: TwoPhaseMessage): str
     commit: `tells ${to}${again} to commit`,
     abort: `tells ${to}${again} to abort`,
     done: `confirms the outcome to ${to}`,
-    ask: `is still blocked; asks ${to} for the outcome`,
+    ask: `still waits; asks ${to} for the outcome`,
   }[type];
 }
 

@@ -20,14 +20,14 @@ const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'data-explai
 /** The ways in which the window says what is decided, who can decide, or what is broken. */
 const VERDICT =
   /\b(?:is|are|be|not|stays) (?:not )?(?:chosen|committed)\b|\bcan(?:not)? (?:choose|commit|decide|elect|reach)|would do|\bneeded\b|\bmajority\b|no quorum|\bunsafe\b|\bviolat|rule is broken|\bblocked\b|\boutdated\b|\bdeposed\b|\bstale\b/i;
-/** What a node knows or says is a fact, and so is a definition, or the name of the quorum system. */
+/** What a node knows or says is a fact, and so is a definition. */
 const FACT =
-  /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later|^Majority$/;
-/** In its log, a node also says what it learns, which votes it has counted, and why it asks. */
-const LOGGED_FACT = /\blearns (?:from|that) |\bhas (?:a vote|votes) |^is still blocked; asks /;
+  /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later/;
+/** In its log, a node also says what it learns, and which votes it has counted. */
+const LOGGED_FACT = /\blearns (?:from|that) |\bhas (?:a vote|votes) /;
 const LOG_LINE = '.line > .summary';
-/** The lesson's own words, and the legend's definitions of the messages. */
-const EXEMPT = '.lesson-panel, #stage .legend';
+/** The lesson's own words, the legend's definitions of the messages, and the name of the quorum system. */
+const EXEMPT = '.lesson-panel, #stage .legend, [data-setting="Quorums"] [role="combobox"]';
 const MARKS =
   '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, li.chosen, li.aborted, li.broken';
 
