@@ -31,7 +31,7 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
 /** Like `islandStatus`, but allows for the other side of a bridge, which the shared nodes reach too. */
 export function shownStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
   const partner = partnerOf(shownIslands(world), nodes);
-  if (partner === undefined) return withLeaderInMind(world, nodes, islandStatus(world, nodes));
+  if (partner === undefined) return islandStatus(world, nodes);
   const shared = serversAmong(nodes).filter((node) => partner.includes(node) && world.nodes.get(node)?.up);
   const both = quorumStatus(world, [...new Set([...nodes, ...partner])]);
   if (!both.able || shared.length === 0 || faceIn(world).isOpaque) return islandStatus(world, nodes);
@@ -43,18 +43,6 @@ export function shownStatus(world: World, nodes: readonly NodeId[]): IslandStatu
   const verb = /^can (choose|commit|decide|elect a leader)/.exec(both.verdict)?.[1] ?? 'decide';
   if (other.able) return { ...own, verdict: own.verdict.replace(/^cannot \w+$/, '$& alone') };
   return { ...own, able: true, needed: '', missing: 0, verdict: `can ${verb} only through ${nodeList(shared)}` };
-}
-
-/** Cuts may leave a quorum to another server, but none to the leader. Nothing is decided while it keeps the lead. */
-function withLeaderInMind(world: World, nodes: readonly NodeId[], status: IslandStatus): IslandStatus {
-  const leader = leaderOf(world)?.node;
-  if (!status.able || status.leaderless || faceIn(world).isOpaque || leader === undefined || !nodes.includes(leader))
-    return status;
-  return quorumStatus(world, reachableVoters(world, leader, nodes).answering).able ? status : stalledBy(leader, status);
-}
-
-function stalledBy(leader: NodeId, status: IslandStatus): IslandStatus {
-  return { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum`, isStalled: true };
 }
 
 /** Says what can still be decided although none of these islands is able; `null` if nothing can. */
@@ -73,11 +61,13 @@ export function quorumStatus(world: World, nodes: readonly NodeId[]): IslandStat
   const status = statusOf(nodes);
   const leader = leaderOf(world)?.node;
   if (!status.able || faceIn(world).isOpaque || leader === undefined || !nodes.includes(leader)) return status;
-  // A leader may reach a quorum but get no replies. The island is then stuck, because nodes that still hear from a
-  // leader do not elect another.
   const { heard, answering } = reachableVoters(world, leader, nodes);
-  const isDeaf = answering.length < heard.length && statusOf(heard).able && !statusOf(answering).able;
-  return isDeaf ? stalledBy(leader, status) : status;
+  if (answering.length === nodes.length || statusOf(answering).able) return status;
+  // Cuts leave a quorum to another server, but none to the leader, and those who still hear it elect no other.
+  // Across a bridge, `shownStatus` judges each side.
+  const hasBridge = nodes.some((node) => isShared(shownIslands(world), node));
+  const isStalled = statusOf(heard).able || (!status.leaderless && !hasBridge);
+  return isStalled ? { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum`, isStalled } : status;
 }
 
 /** Returns alternative texts for an island's voter count, from longest to shortest. */

@@ -67,7 +67,7 @@ export function captionOf(status: IslandStatus, size: number, room: number) {
     [verdict, share],
     [verdict, share.replace(/ [a-z]+s$/, '')],
     [verdict, ''],
-    [verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
+    [verdict.replace(/ leads, but .*/, ' is stuck').split(/:|,| without |(?<=finish) /)[0]!, ''],
     ['', share],
     ['', countShort.split(',')[0]!],
   ] as const;

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { latestVotes } from '#renderer/features/experiments/latest-votes.ts';
 import { capital } from '#util/format.ts';
 import { headlineOf } from '#view/model/headline.ts';
+import { captionOf } from '#view/stage/captions.ts';
 import { countTexts, islandStatus, shownStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
@@ -184,6 +185,7 @@ describe('the headline', () => {
       expect(await captionAfter([node, third], [first, third], [second, third])).toBe(
         `n${node} leads, but hears no quorum`,
       );
+      expect(captionOf(islandStatus(on.run.world!, on.run.actors), 12, 100).verdict).toBe(`n${node} is stuck`);
     });
 
     it('the headline does not lower the count of decided slots after a change of leader', SLOW, async () => {
