@@ -18,6 +18,7 @@ import {
   SPAN_US,
   ticksFrom,
   type LeaderSpan,
+  type LeaderTimeline,
 } from './leader-timeline.ts';
 import { pointIn } from '#renderer/lib/scale.ts';
 
@@ -95,6 +96,13 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
   const letters = ((right - left) * room.value - 14) / LETTER;
   return letters >= full.length ? full : letters >= 2 ? nameOf(node) : '';
 }
+
+function gapLabel({ us, open, left, right }: LeaderTimeline['gaps'][number]): string {
+  const time = latencyText(Math.round(us / 100_000) * 100_000);
+  const soFar = open ? ', so far' : '';
+  const labels = [`${time} without a working leader${soFar}`, `${time} stalled${soFar}`];
+  return labels.find(({ length }) => length * LETTER <= (right - left) * room.value) ?? '';
+}
 </script>
 
 <template>
@@ -147,18 +155,15 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
               <text class="inside" :x="x(reign.left) + 10" :y="BAR / 2 + 1">{{ label(face, reign) }}</text>
             </template>
           </g>
-          <template v-for="gap in line.gaps" :key="gap.left">
-            <text
-              v-if="(gap.right - gap.left) * room > 210"
-              class="gap"
-              :x="x((gap.left + gap.right) / 2)"
-              :y="BAR / 2 + 1"
-            >
-              {{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a working leader{{
-                gap.open ? ', so far' : ''
-              }}
-            </text>
-          </template>
+          <text
+            v-for="gap in line.gaps"
+            :key="gap.left"
+            class="gap"
+            :x="x((gap.left + gap.right) / 2)"
+            :y="BAR / 2 + 1"
+          >
+            {{ gapLabel(gap) }}
+          </text>
           <g v-if="line.forgotten > 0" class="forgotten">
             <path :d="`M${x(0)} ${BAR + 8}H${x(line.forgotten)}`" />
             <text v-if="line.forgotten * room > 190" class="gap" :x="x(line.forgotten / 2)" :y="BAR + 8">
