@@ -23,9 +23,9 @@ export interface WindowFeature {
 export interface FeatureAction extends Action {
   /** The action that it follows in lists. By default, it comes after those about the run. */
   readonly after?: string;
-  /** The menu that ends with it. */
+  /** Adds the action to the end of this menu. */
   readonly menu?: 'run' | 'stage';
-  /** The action whose place it takes in the run's menu or among the playback buttons, while it is offered. */
+  /** The ID of a menu entry or playback button. While this action is offered, it is shown there instead. */
   readonly replaces?: string;
 }
 

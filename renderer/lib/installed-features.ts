@@ -22,7 +22,7 @@ export function featureMenuEntries(menu: NonNullable<FeatureAction['menu']>): st
 
 /** Returns the ID of the action that takes this one's place in the run, or else its own. */
 export function actionInPlaceOf(id: string, run: ActionContext['run']): string {
-  return featureActions().find(({ replaces, offered }) => replaces === id && offered?.(run))?.id ?? id;
+  return featureActions().find(({ replaces, offered }) => replaces === id && (offered?.(run) ?? true))?.id ?? id;
 }
 
 export function useFeatureStores(): FeatureStores {

@@ -41,10 +41,8 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>) {
   }
 
   const updateSoon = throttledTogether<null>(() => run.updateInterval(0, FAST_THROTTLE_MS), update);
-  // Views can change without an event, so this follows every trigger of the world.
-  watch(
-    () => [run.world?.seq ?? 0],
-    ([seq], [before]) => (seq! < before! ? release() : updateSoon(null)),
+  watch([() => run.world?.seq ?? 0, () => run.worldVersion], ([seq], [before]) =>
+    seq < before ? release() : updateSoon(null),
   );
   watch([() => run.frameRun, () => run.changes, isMoving], release, { immediate: true });
   onUnmounted(() => clearTimeout(hold));

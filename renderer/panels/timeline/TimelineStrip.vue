@@ -19,8 +19,7 @@ import PlaybackControls from './PlaybackControls.vue';
 import { usePlaces } from '../../stores/places.ts';
 import QuickControls from '../quick/QuickControls.vue';
 import { useUi } from '../../stores/ui.ts';
-import { featureParts } from '../../lib/installed-features.ts';
-import { actionInPlaceOf } from '../../lib/installed-features.ts';
+import { actionInPlaceOf, featureParts } from '../../lib/installed-features.ts';
 
 /** The timeline's update interval while the run plays, wall ms. */
 const FOLLOW_EVERY_MS = 600;
