@@ -96,8 +96,8 @@ if (!process.cwd().includes('probe-')) writeFileSync(new URL(process.argv[2], im
 ${readFileSync(join(folder, 'node.mjs'), 'utf8')}`,
   );
   const running = () => processesWith(`${absolute}\\stubborn.mjs`);
-  const { code, output } = await synod('run', '--program', 'node stubborn.mjs short', ...SHORT);
-  expect(code, output).toBe(0);
+  const { code, errors } = await synod('run', '--program', 'node stubborn.mjs short', ...SHORT);
+  expect(code, errors).toBe(0);
   await expect.poll(running).toBe(0);
 
   const { child } = start('run', '--program', 'node stubborn.mjs long', '--nodes', '1', '--until', '100000');
