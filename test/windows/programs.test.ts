@@ -91,7 +91,7 @@ test('a program that ignores the end of its input is killed when its run ends, a
   write(
     'stubborn.mjs',
     `import { writeFileSync } from 'node:fs';
-setInterval(() => {}, 1000);
+process.stdin.on('end', () => setInterval(() => {}, 1000));
 if (!process.cwd().includes('probe-')) writeFileSync(new URL(process.argv[2], import.meta.url), '');
 ${readFileSync(join(folder, 'node.mjs'), 'utf8')}`,
   );
