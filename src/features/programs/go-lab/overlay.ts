@@ -48,7 +48,7 @@ function remnantOf({ code }: GoFile): string {
 }
 
 function mainOf({ root, raft, persister, prefix, year, usesCondInstall }: LabLayout, notice: string): string {
-  const path = (name: string): string => JSON.stringify(`${prefix === '..' ? '../../..' : prefix}/${name}`);
+  const path = (name: string): string => JSON.stringify(`${prefix === '..' ? '../..' : prefix}/${name}`);
   return `package main
 
 import labrpc ${path('labrpc')}

@@ -5,6 +5,8 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { buildGoLab } from '#features/programs/go-lab/build.ts';
 import { executableOf } from '#features/programs/go-lab/executable.ts';
+import { layoutOf } from '#features/programs/go-lab/layout.ts';
+import { labOverlay, MAIN_PACKAGE } from '#features/programs/go-lab/overlay.ts';
 import { runtimeOverlay } from '#features/programs/go-lab/runtime.ts';
 import { probeProgram } from '#features/programs/processes/probe.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
@@ -75,4 +77,14 @@ test.runIf(POSIX)('a lab runs in wall-clock time, with a warning, if one edit do
 test('the probe builds a lab', async () => {
   const options = { command: 'go-lab typo', cwd: folder, folder, worker: join(folder, 'none.cjs') };
   await expect(probeProgram({ ...options, nodes: 3, firstName: 1 })).rejects.toThrow('typo does not exist');
+});
+
+test('the relative imports of a lab of 2020 lead to its packages', () => {
+  writeLab(join(folder, 'lab'), 2020, 'elects');
+  const layout = layoutOf(join(folder, 'lab'));
+  const main = join(layout.root, MAIN_PACKAGE);
+  const imports = labOverlay(layout, '')[join(main, 'main.go')]!.matchAll(/^import \w+ "(.+)"/gm);
+  expect([...imports].map(([, path]) => join(main, path!))).toEqual(
+    ['labrpc', 'raft', 'raft'].map((name) => join(folder, 'lab', 'src', name)),
+  );
 });
