@@ -13,16 +13,16 @@ test('a stale read is reported as not linearizable, and Enter seeks to it @slow'
   await expect(page.getByText('The client history is not linearizable')).toBeVisible();
   await page.getByRole('button', { name: 'Show the history' }).click();
   await expect(page.getByRole('tab', { name: 'History' })).toHaveAttribute('aria-selected', 'true');
-  await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
+  await expect(panel(person).getByRole('status').first()).toHaveText('Not linearizable');
   await expect(panel(person)).toContainText('c1 get x → old fits nowhere: after numbers 1 to 2 it would return new');
   // The focus starts on the offending operation.
   await panel(person).getByRole('grid').focus();
   await expect(page.locator('#operation-in-focus')).toContainText('c1: get x, answered old, fits nowhere');
   await page.keyboard.press('Enter');
-  await expect(panel(person).getByRole('status')).toHaveText('Linearizable');
+  await expect(panel(person).getByRole('status').first()).toHaveText('Linearizable');
   await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
   await page.keyboard.press('Shift+Enter');
-  await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
+  await expect(panel(person).getByRole('status').first()).toHaveText('Not linearizable');
 });
 
 test('a Jepsen history opens with its verdict, and a truncated one is refused @long', async ({ person, folder }) => {
@@ -39,10 +39,10 @@ test('a Jepsen history opens with its verdict, and a truncated one is refused @l
   await expect(dialog).toContainText('p0 get x → 0 fits nowhere');
   await dialog.getByLabel('Initial value').fill('0');
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('status')).toHaveText('Linearizable');
+  await expect(dialog.getByRole('status').first()).toHaveText('Linearizable');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await open(text.replace(':ok', ':info'));
-  await expect(dialog.getByRole('status')).toHaveText('Nothing to judge');
+  await expect(dialog.getByRole('status').first()).toHaveText('Nothing to judge');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await open(text.slice(0, -1));
   await expect(page.getByText('line 2: the file ends inside this entry').first()).toBeVisible();
