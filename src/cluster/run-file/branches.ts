@@ -82,7 +82,8 @@ export function branchInfoOf({
   chosen,
   written = {},
 }: SessionBranch): z.output<typeof branchInfoSchema> {
-  return { id, name, parent, forkedAt, chosen, ...(Object.keys(written).length > 0 && { written }) };
+  const hasWritten = Object.values(written).some((part) => part !== undefined);
+  return { id, name, parent, forkedAt, chosen, ...(hasWritten && { written }) };
 }
 
 export function otherBranchesOf({ branches, front }: BranchTree): (SplitJournal & { readonly head: object })[] {

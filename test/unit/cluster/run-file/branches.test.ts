@@ -68,6 +68,11 @@ test('selectBranch selects a branch by name', () => {
   );
 });
 
+test('a discarded draft leaves no trace in the file', () => {
+  const branches = forked.tree.branches.map((one) => ({ ...one, written: { draft: undefined } }));
+  expect(runFileText({ ...forked, tree: { ...forked.tree, branches } })).toBe(runFileText(forked));
+});
+
 test('a selected branch has the notes at its own steps', () => {
   const read = parseRunFile(runFileText(forked), 'a.synod');
   const note = { at: 0, seq: 0, text: 'Why?', step: 2 };
