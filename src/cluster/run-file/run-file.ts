@@ -221,7 +221,7 @@ function treeFields(tree: BranchTree, split: ReturnType<typeof otherBranchesOf>)
     const packed = output.length === 0 ? '' : `,"output":${nested(output)}`;
     return `    ${JSON.stringify(head).slice(0, -1)},"commands":${nested(commands)}${packed}}`;
   });
-  if (others.length === 0 && front.name === lone.name && front.written === undefined) return [];
+  if (others.length === 0 && front.name === lone.name && branchInfoOf(front).written === undefined) return [];
   return [
     `"branch": ${JSON.stringify(branchInfoOf(front))}`,
     ...(others.length === 0 ? [] : [`"branches": [\n${others.join(',\n')}\n  ]`]),

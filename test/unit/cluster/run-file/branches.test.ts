@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { noteStepsOf } from '#cluster/run-file/written.ts';
 import { selectBranch } from '#session/terminal/files/branch.ts';
-import type { SessionBranch } from '#cluster/run-file/branches.ts';
+import { singleBranchTree, type SessionBranch } from '#cluster/run-file/branches.ts';
 import { parseRunFile, runFileText, type RunFile } from '#cluster/run-file/run-file.ts';
 import { shortRunFile } from '#test/support/run-files.ts';
 
@@ -71,6 +71,8 @@ test('selectBranch selects a branch by name', () => {
 test('a discarded draft leaves no trace in the file', () => {
   const branches = forked.tree.branches.map((one) => ({ ...one, written: { draft: undefined } }));
   expect(runFileText({ ...forked, tree: { ...forked.tree, branches } })).toBe(runFileText(forked));
+  const tree = singleBranchTree(run, end, digest, { draft: undefined });
+  expect(runFileText({ ...file, tree })).toBe(runFileText(file));
 });
 
 test('a selected branch has the notes at its own steps', () => {
