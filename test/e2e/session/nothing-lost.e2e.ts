@@ -39,7 +39,7 @@ test('a comparison survives a kill and a quit, with its notes and single-cluster
     await expect(app.page.getByRole('status', { name: 'Note' })).toContainText('Only Raft lost n1');
     await app.chooseFile(join(folder, name));
     await new Person(app).menu('save');
-    await expect(app.page.getByRole('region', { name: 'Messages' })).toContainText(name);
+    await expect(app.page.getByRole('region', { name: 'Messages' }).last()).toContainText(name);
     return readFileSync(join(folder, name), 'utf8');
   };
   const before = await saved(synod, 'before.synod');
