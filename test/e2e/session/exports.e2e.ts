@@ -81,7 +81,9 @@ for (const story of breadth(['joint-consensus'], everyFifth)) {
     await expect(reader.page.locator('#lines .ahead')).toHaveCount(0);
     const groups = events.findLast((event) => 'groups' in event)?.groups;
     expect(end.nodes).toHaveLength((groups?.flat() ?? names).length);
-    expect(end.islands).toHaveLength(groups?.length ?? 1);
+    // This story cuts only the link between n1 and n3, which is drawn as a bridge over n2.
+    if (story === 'deposed-leader-commits') expect(end.islands).toEqual(['1,2,16', '2,3,16']);
+    else expect(end.islands).toHaveLength(groups?.length ?? 1);
     expect(end.headline).not.toBe('');
 
     const animation = printed(...as('animation'));
@@ -153,6 +155,8 @@ for (const [story, seconds] of Object.entries(moments).slice(0, breadth(1, Infin
     await reader.open(readFileSync(file, 'utf8'));
     const { headline, ...seen } = await reader.seek(1);
     const stage = app.page.locator('section.stage');
+    // While new servers catch up, the window tells of an entry only if it is selected.
+    if (story === 'joint-consensus') for (const key of ['Home', 'Enter']) await app.page.getByRole('grid').press(key);
     // The window spreads these sentences over two lines, and names the leader more briefly.
     for (const sentence of headline.replace(/leads (with|in) /, 'leads ').split(/\.(?: |$)/))
       await expect(stage.locator('.headline')).toContainText(sentence);
