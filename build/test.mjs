@@ -5,7 +5,7 @@
 // --changed runs the tests of files that differ from the last commit, --watch does so again at every save. The last
 // three choose among quick and slow tests alike.
 import { parseArgs } from 'node:util';
-import { build } from './build.mjs';
+import { build, PACKAGE_TARGETS } from './build.mjs';
 import { budgetReport, timeWorkload } from './check/budget.mjs';
 import { checkFormat, lint } from './check/lint.mjs';
 import { STAGES } from './check/stages.mjs';
@@ -113,6 +113,7 @@ async function runTests({ runs, electron, grep, changed, long }, tally) {
   }
   if (!runs(PACKAGING)) return;
   await times.stage(PACKAGING, async () => {
+    await build(PACKAGE_TARGETS);
     const { testProgram, deb } = await makeDistribution(electron, { deb: long });
     env.SYNOD_PACKAGED_PATH = testProgram;
     env.SYNOD_TIER = 'both';
