@@ -51,15 +51,19 @@ const asides = computed(() => {
   return byStep;
 });
 
+// Follows the current step, but otherwise stays where the user has scrolled. Every source is a getter: with a shallow ref
+// among them, Vue would call back even if no value has changed.
 watch(
   [
+    () => run.session?.run,
     () => byHand.count,
     () => byHand.steps[byHand.count - 1]?.outcome,
-    () => editor.written,
+    () => JSON.stringify([editor.written.asides, editor.written.unplayed]),
+    () => run.withholds,
     () => ui.tab,
     () => editor.draft === null,
-    list,
-    size,
+    () => list.value,
+    () => size.value,
     () => isLow.value || listSize.value,
   ],
   async () => {

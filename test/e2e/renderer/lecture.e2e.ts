@@ -43,12 +43,19 @@ test('a lecturer steps with a remote, leaves the script by click and drag, and r
   });
 });
 
-test('a long trace draws its steps as they come into sight @slow', async ({ person }, info) => {
+test('a long trace draws its steps as they come into sight, and stays where it is scrolled @slow', async ({
+  person,
+}, info) => {
   const { app, page } = person;
   const trace = Array.from({ length: 280 }, (_, at) => (at % 2 === 0 ? 'n3 is cut off' : 'heal'));
   const file = info.outputPath('long.yaml');
   writeFileSync(file, JSON.stringify({ synod: 1, title: 'Long', protocol: 'paxos', nodes: 3, trace }));
   await person.begin({ seed: 1 });
+  // On a busy computer, the text of the steps comes after their list.
+  await app.inMain(() => {
+    const released = new Promise((done) => (global.releaseText = done));
+    global.aroundRequest = (channel, _, answer) => (channel === 'steps:text' ? released.then(answer) : answer());
+  });
   await app.chooseFile(file);
   await app.request('run:open', undefined);
   const list = page.getByRole('list', { name: 'Steps', exact: true });
@@ -58,6 +65,15 @@ test('a long trace draws its steps as they come into sight @slow', async ({ pers
 
   await list.hover();
   await page.mouse.wheel(0, -(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
+  await expect(step(140)).toHaveCount(1);
+  await app.inMain(() => {
+    global.aroundRequest = undefined;
+    global.releaseText();
+  });
+  await app.request('steps:text', undefined);
+  await app.waitForPaint();
+  await expect(step(280)).not.toBeInViewport();
+
   await step(140).click();
   await expect(page.getByRole('timer')).toHaveText('step 140');
   await expect(step(140)).toBeInViewport();
