@@ -104,7 +104,7 @@ export default defineConfig({
       // These need a package, Wine or Go, which their stages set up. So they run only if their folder is named.
       ...[
         project('packaging'),
-        project('windows', { globalSetup: ['test/released/build.ts'] }),
+        project('windows', { globalSetup: ['test/released/build.ts', 'test/windows/keep-server.ts'] }),
         project('go', { env: OFFLINE, globalSetup: ['test/released/build.ts'] }),
       ].filter(({ test }) => process.argv.some((one) => one.replaceAll('\\', '/').includes(`test/${test.name}`))),
       project(
