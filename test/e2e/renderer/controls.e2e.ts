@@ -103,7 +103,7 @@ test('the log follows new events, stops when scrolled up, and follows again on a
   await expect.poll(() => person.logCount()).toBeGreaterThan(60);
   await expect(latest).toHaveCount(0);
   await page.getByRole('list', { name: 'Events', exact: true }).hover();
-  await page.mouse.wheel(0, -400);
+  await app.turnWheel(-400);
   await expect(latest).toBeVisible();
   await waitForScrollEnd(person);
   const held = await app.log();

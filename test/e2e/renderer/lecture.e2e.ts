@@ -64,7 +64,7 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await expect(step(140)).toHaveCount(0);
 
   await list.hover();
-  await page.mouse.wheel(0, -(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
+  await app.turnWheel(-(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
   await expect(step(140)).toHaveCount(1);
   await app.inMain(() => {
     global.aroundRequest = undefined;
@@ -77,6 +77,6 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await step(140).click();
   await expect(page.getByRole('timer')).toHaveText('step 140');
   await expect(step(140)).toBeInViewport();
-  await page.mouse.wheel(0, -100_000);
+  await app.turnWheel(-100_000);
   await expect(step(1)).toBeInViewport();
 });

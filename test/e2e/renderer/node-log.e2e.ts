@@ -18,6 +18,7 @@ test('a node’s log fills the column, follows the run, stays put when scrolled,
   await log.hover();
   await expect(async () => {
     await page.mouse.wheel(0, -2000);
+    await app.waitForPaint();
     await expect(lines.first()).toContainText('starts', { timeout: 500 });
     await expect(lines.first()).toBeInViewport({ timeout: 500 });
   }).toPass();
