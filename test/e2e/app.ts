@@ -226,21 +226,6 @@ export class SynodApp {
     );
   }
 
-  /**
-   * Turns the wheel, and asks for frames until the page has seen the scroll. Chromium reports a scroll with the next
-   * frame, and on a busy computer it sometimes draws none unasked.
-   */
-  async turnWheel(pixels: number): Promise<void> {
-    await this.waitForPaint();
-    const seen = await this.page.evaluateHandle(() => {
-      const state = { hasScrolled: false };
-      addEventListener('scroll', () => (state.hasScrolled = true), { capture: true, once: true });
-      return state;
-    });
-    await this.page.mouse.wheel(0, pixels);
-    await this.page.waitForFunction(({ hasScrolled }) => hasScrolled, seen, { polling: 'raf' });
-  }
-
   /** Waits, with a timeout, for work in the page that needs animation frames. */
   withFrameTimeout<T>(work: Promise<T>): Promise<T> {
     return awaitFrames(work, () => this.wake());

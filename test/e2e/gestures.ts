@@ -61,3 +61,18 @@ export async function clickHere({ page }: Person): Promise<void> {
   await page.mouse.down();
   await page.mouse.up();
 }
+
+/**
+ * Turns the wheel, and asks for frames until the page has seen the scroll. Chromium reports a scroll with the next
+ * frame, and on a busy computer it sometimes draws none unasked.
+ */
+export async function turnWheel({ app, page }: Person, pixels: number): Promise<void> {
+  await app.waitForPaint();
+  const seen = await page.evaluateHandle(() => {
+    const state = { hasScrolled: false };
+    addEventListener('scroll', () => (state.hasScrolled = true), { capture: true, once: true });
+    return state;
+  });
+  await page.mouse.wheel(0, pixels);
+  await page.waitForFunction(({ hasScrolled }) => hasScrolled, seen, { polling: 'raf' });
+}

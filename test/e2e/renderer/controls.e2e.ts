@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures.ts';
+import { turnWheel } from '../gestures.ts';
 import type { Person } from '../person.ts';
 
 test('pausing stops the clock and the packets, and each press of One step says something new @slow', async ({
@@ -103,7 +104,7 @@ test('the log follows new events, stops when scrolled up, and follows again on a
   await expect.poll(() => person.logCount()).toBeGreaterThan(60);
   await expect(latest).toHaveCount(0);
   await page.getByRole('list', { name: 'Events', exact: true }).hover();
-  await app.turnWheel(-400);
+  await turnWheel(person, -400);
   await expect(latest).toBeVisible();
   await waitForScrollEnd(person);
   const held = await app.log();

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { expectAccessible } from '../accessible.ts';
 import { expect, test } from '../fixtures.ts';
+import { turnWheel } from '../gestures.ts';
 
 test('a lecturer steps with a remote, leaves the script by click and drag, and returns @page @slow', async ({
   person,
@@ -64,7 +65,7 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await expect(step(140)).toHaveCount(0);
 
   await list.hover();
-  await app.turnWheel(-(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
+  await turnWheel(person, -(await list.evaluate(({ scrollHeight }) => scrollHeight / 2)));
   await expect(step(140)).toHaveCount(1);
   await app.inMain(() => {
     global.aroundRequest = undefined;
@@ -77,6 +78,6 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await step(140).click();
   await expect(page.getByRole('timer')).toHaveText('step 140');
   await expect(step(140)).toBeInViewport();
-  await app.turnWheel(-100_000);
+  await turnWheel(person, -100_000);
   await expect(step(1)).toBeInViewport();
 });
