@@ -1,4 +1,4 @@
-/** What the desktop app supplies to each feature. */
+/** The desktop app's features: what it supplies to each, and their entries in its menu bar. */
 import { join } from 'node:path';
 import { app, type BrowserWindow } from 'electron';
 import { workerPath } from '#util/system/worker-path.ts';
@@ -16,6 +16,7 @@ import type { FeaturesHost } from '#entry/window/features.ts';
 import { pickPath, showQuestion } from './dialogs.ts';
 import { logError } from './failures.ts';
 import { launchName } from './launch/data-folder.ts';
+import type { FeatureMenus } from './menu.ts';
 import { APP_ORIGIN } from './security/asset.ts';
 
 interface Desktop {
@@ -56,3 +57,14 @@ export function desktopFeatures({ bundles, dataFolder, window, showProblem }: De
     }),
   } satisfies Partial<FeaturesHost<UserPrograms>>;
 }
+
+export const featureMenus: FeatureMenus = {
+  file: [
+    { label: 'Compare Protocols…', action: 'compare-protocols' },
+    { label: 'Library…', action: 'library', accelerator: 'CmdOrCtrl+L' },
+  ],
+  run: [
+    { label: 'Fuzz and Search…', action: 'lab', accelerator: 'CmdOrCtrl+E' },
+    { label: 'Explore from Here…', action: 'explore-here', accelerator: 'CmdOrCtrl+Shift+E' },
+  ],
+};

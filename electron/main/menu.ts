@@ -1,11 +1,22 @@
 /** The application menu. Actions are forwarded to the page, which handles them like its own buttons. */
 import type { MenuItemConstructorOptions } from 'electron';
 import type { MenuAction } from '#entry/window/contract.ts';
+import type { CoreMenuAction } from '#session/contract/menu-actions.ts';
 import { dateText, recentText } from '#util/format.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 
+interface MenuEntry {
+  readonly label: string;
+  readonly action: MenuAction;
+  readonly accelerator?: string | undefined;
+}
+
+/** What the features add: to *File*, after the ways to start a run, and to the end of *Run*. */
+export type FeatureMenus = Readonly<Record<'file' | 'run', readonly MenuEntry[]>>;
+
 interface MenuOptions {
   act(action: MenuAction): void;
+  readonly features: FeatureMenus;
   readonly recent: readonly RecentRun[];
   openRecent(id: string): void;
   /** Adds Reload and Developer Tools. */
@@ -13,17 +24,18 @@ interface MenuOptions {
 }
 
 export function menuTemplate(
-  { act, recent, openRecent, developer }: MenuOptions,
+  { act, features, recent, openRecent, developer }: MenuOptions,
   mac: boolean,
 ): MenuItemConstructorOptions[] {
   // Keys without a modifier are only displayed. The page handles them, because it knows when the user is typing.
-  const item = (label: string, action: MenuAction, accelerator?: string): MenuItemConstructorOptions => ({
+  const itemOf = ({ label, action, accelerator }: MenuEntry): MenuItemConstructorOptions => ({
     label,
     click: () => act(action),
     // macOS would take such keys from text fields, so they are omitted there.
     ...(accelerator !== undefined &&
       (!mac || accelerator.includes('+')) && { accelerator, registerAccelerator: accelerator.includes('+') }),
   });
+  const item = (label: string, action: CoreMenuAction, accelerator?: string) => itemOf({ label, action, accelerator });
   const separator: MenuItemConstructorOptions = { type: 'separator' };
   return [
     ...(mac ? [{ role: 'appMenu' } as const] : []),
@@ -32,8 +44,7 @@ export function menuTemplate(
       submenu: [
         item('New Run…', 'new-run', 'CmdOrCtrl+N'),
         item('Start from a Given State…', 'given'),
-        item('Compare Protocols…', 'compare-protocols'),
-        item('Library…', 'library', 'CmdOrCtrl+L'),
+        ...features.file.map(itemOf),
         item('Open…', 'open', 'CmdOrCtrl+O'),
         {
           label: 'Recent Runs',
@@ -84,8 +95,7 @@ export function menuTemplate(
         separator,
         item('Fork Here', 'fork', 'F'),
         separator,
-        item('Fuzz and Search…', 'lab', 'CmdOrCtrl+E'),
-        item('Explore from Here…', 'explore-here', 'CmdOrCtrl+Shift+E'),
+        ...features.run.map(itemOf),
       ],
     },
     {

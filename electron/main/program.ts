@@ -32,7 +32,7 @@ import { createApp, type App } from '#entry/window/app.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { diskAccess } from './files/disk-access.ts';
 import { journalsIn } from './files/journal-folder.ts';
-import { desktopFeatures } from './features.ts';
+import { desktopFeatures, featureMenus } from './features.ts';
 
 const CLEANUP_DELAY_MS = 2000;
 
@@ -177,6 +177,7 @@ function showMenu({ service, recent }: App, runs: readonly RecentRun[]): void {
   const template = menuTemplate(
     {
       act: (action) => webContents.send('menu', action),
+      features: featureMenus,
       recent: runs,
       openRecent: (id) => void showingErrors(service, 'This run cannot be opened', () => recent.open(id)),
       developer: !app.isPackaged,

@@ -82,9 +82,8 @@ describe('import layers', () => {
     ];
     expect(names).toEqual(expect.arrayContaining(['program:start', 'explore-here']));
     const quoted = new RegExp(`['"](?:${names.join('|')})['"]`);
-    // The types of the window's contract hold these two lists.
-    const lists = [...FEATURE_LISTS, 'electron/preload/index.ts', 'electron/main/menu.ts'];
-    expect(files.filter((file) => !isIn(file, ['*/features', ...lists]) && quoted.test(read(file)))).toEqual([]);
+    const core = files.filter((file) => !isIn(file, ['*/features', ...FEATURE_LISTS]));
+    expect(core.filter((file) => quoted.test(read(file)))).toEqual([]);
   });
 
   it('the window, its handlers and the live page load nothing of Node, even through other modules', () => {

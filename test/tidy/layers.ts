@@ -40,7 +40,7 @@ export const FEATURE_LISTS = [
   'src/entry/{cli,library,page,window,workers}/features.ts',
   'src/entry/window/contract.ts',
   'src/entry/workers/*-worker.ts',
-  'electron/main/features.ts',
+  'electron/{main,preload}/features.ts',
   'renderer/features.ts',
 ];
 

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import { coreMessages, coreRequests, type CoreResults, type IpcResult } from '#session/contract/contract.ts';
+import { coreMenuActions } from '#session/contract/menu-actions.ts';
 import { programRequests, type ProgramResults } from '#features/programs/window/contract.ts';
 import {
   compareMessages,
@@ -28,35 +29,7 @@ export const windowRequests = {
 export interface WindowResults
   extends CoreResults, ProgramResults, CompareResults, ExperimentResults, FutureResults, LabResults, LearnResults {}
 
-export const menuActions = [
-  'new-run',
-  'given',
-  'library',
-  'open',
-  'save',
-  'save-as',
-  'save-scenario',
-  'lab',
-  'explore-here',
-  'compare-protocols',
-  'undo',
-  'redo',
-  'play-pause',
-  'step',
-  'step-phase',
-  'step-back',
-  'previous-mark',
-  'next-mark',
-  'go-live',
-  'fork',
-  'by-hand',
-  'toggle-theme',
-  'manual',
-  'show-shortcuts',
-  'reset-layout',
-  'report-problem',
-  'about',
-] as const;
+export const menuActions = [...coreMenuActions, 'compare-protocols', 'lab', 'explore-here', 'library'] as const;
 export type MenuAction = (typeof menuActions)[number];
 
 export const mainMessages = { menu: z.enum(menuActions), ...coreMessages, ...compareMessages, ...labMessages };
