@@ -19,7 +19,7 @@ const nativePart = {
 };
 
 /** `import text from './story.yaml?raw'`, as in Vite. */
-export const rawText = {
+const rawText = {
   name: 'raw-text',
   load: {
     filter: { id: /\?raw$/ },

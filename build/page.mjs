@@ -3,36 +3,20 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { deflateRawSync } from 'node:zlib';
 import { build as rolldown } from 'rolldown';
 import { build as vite } from 'vite';
-import { rawText } from './bundle.mjs';
 import { bundleLicences, pageNotices } from './notices.mjs';
+import { packedTexts, withPacks } from './packed-texts.mjs';
 import { root } from './setup/paths.mjs';
 import { rendererConfig } from './vite.renderer.mjs';
 
 const BROWSERS = ['chrome120', 'firefox128', 'safari17.4'];
 
-/** Halves the room that the manual takes, since a page has a size limit. */
-const packedManual = {
-  name: 'packed-manual',
-  enforce: 'pre',
-  load: {
-    filter: { id: /\.md\?raw$/ },
-    handler(id) {
-      const packed = deflateRawSync(readFileSync(id.replace(/\?raw$/, ''))).toString('base64');
-      const code = `import { inflateSync, strFromU8, strToU8 } from 'fflate/browser';
-        export default strFromU8(inflateSync(strToU8(atob('${packed}'), true)));`;
-      return { code, moduleType: 'js' };
-    },
-  },
-};
-
 /** @param {string} file */
 export async function writePageTemplate(file) {
   // Two bundles, as on the desktop: the window's state, such as the names that it shows, must not reach the handlers.
   const bundles = await Promise.all([hostBundle(), windowBundle()]);
-  const [host, view] = bundles.map((files) => inlineScript(files.find(({ type }) => type === 'chunk').code));
+  const [host, view] = bundles.map((files) => inlineScript(withPacks(files.find(({ type }) => type === 'chunk').code)));
   const assets = (ending) => bundles.flat().filter(({ fileName }) => fileName.endsWith(ending)).map(({ source }) => String(source));
   const policy = [
     "default-src 'none'",
@@ -70,7 +54,7 @@ async function hostBundle() {
     write: false,
     transform: { target: BROWSERS },
     experimental: { lazyBarrel: true },
-    plugins: [rawText, bundleLicences('licenses.md')],
+    plugins: [packedTexts, bundleLicences('licenses.md')],
     onLog: (level, log, print) => print(log.code === 'UNRESOLVED_IMPORT' ? 'error' : level, log),
     output: { format: 'iife', strict: true, codeSplitting: false, minify: true, topLevelVar: true },
   });
@@ -81,7 +65,7 @@ async function windowBundle() {
   const config = rendererConfig();
   const [{ output }] = await vite({
     ...config,
-    plugins: [packedManual, ...config.plugins],
+    plugins: [packedTexts, ...config.plugins],
     define: { ...config.define, 'process.env.NODE_ENV': '"production"' },
     build: {
       ...config.build,

@@ -1,4 +1,5 @@
 /** What only the live page does. The journeys marked `@page` in the other files also run on it. */
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -54,6 +55,17 @@ test('a challenge is solved in a page, outlasts a reload, and its download is gr
   await expect(page.getByText('the file is empty').first()).toBeVisible();
   await app.openFile(solution);
   await expect(card).toContainText('Solved, at par');
+});
+
+test('a page has room for the largest file that fitted in 1.2.0 @page', ({ folder }) => {
+  // Hashes do not shrink when packed. These fill the 433 kB that 1.2.0 left.
+  const hashes = Array.from({ length: 4800 }, (_, at) => createHash('sha512').update(`${at}`).digest('base64'));
+  const file = join(folder, 'large.yaml');
+  writeFileSync(file, `synod: 1\ntitle: Large\nprotocol: paxos\n${hashes.map((hash) => `# ${hash}\n`).join('')}`);
+  exportPage(folder, 'large.html', file);
+  expect(/id="file">([^<]*)/.exec(readFileSync(join(folder, 'large.html'), 'utf8'))![1]!.length).toBeGreaterThan(
+    433_619,
+  );
 });
 
 test('two pages, and two tabs of one, each get their own work back @page', async ({ visit, folder }) => {
