@@ -1,4 +1,3 @@
-import { discardVerb } from '#cluster/results/period-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
@@ -23,7 +22,9 @@ export function discardEntries(protocol: AnyProtocol, periods: readonly Period[]
       at,
       node,
       tone: 'node',
-      title: `${nameOf(node)} ${discardVerb(protocol)} ${face.entries ? '' : 'what it had accepted in '}${slots}`,
+      title: face.entries
+        ? `${nameOf(node)} ${face.entries.replacedVerb} ${slots}`
+        : `What ${nameOf(node)} had accepted in ${slots} was superseded`,
       detail: lacks,
     };
   });

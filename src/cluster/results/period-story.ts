@@ -100,7 +100,10 @@ export function discardSentences({ discards }: IslandRow, protocol: AnyProtocol)
     const noun = `${wasChosen ? '' : `un${face.words.chosen} `}${face.entries ? slotWord(face, protocol) : 'value'}`;
     const isNamed = operations.count <= NAMED_MAX || operations.some.some(({ isOwn }) => isOwn);
     const held = operations.count > 0 && isNamed ? `, which held ${valuesText(operations, 'command', quoted)}` : '';
-    return `${nodeList(alike.map(({ node }) => node))} ${discardVerb(protocol)} ${plural(count, noun)}${held}.`;
+    const who = nodeList(alike.map(({ node }) => node));
+    if (face.entries) return `${who} ${face.entries.replacedVerb} ${plural(count, noun)}${held}.`;
+    // An acceptor that only learns of the winner keeps its vote on its disk, so it is not told to have dropped it.
+    return `At ${who}, ${plural(count, noun)}${held && `${held},`} ${was(count)} superseded.`;
   });
 }
 
@@ -113,10 +116,6 @@ export function givenUpSentences({ givenUp }: IslandRow, isCurrent: boolean): st
     const reader = `${fate === 'read' ? 'but a' : 'and no'} client ${isCurrent ? 'has ' : ''}read`;
     return `${writes} ${was(count)} given up without a majority, ${reader} ${count === 1 ? 'its value' : 'their values'}.`;
   });
-}
-
-export function discardVerb(protocol: AnyProtocol): string {
-  return faceOf(protocol).entries?.replacedVerb ?? 'dropped';
 }
 
 /** `Saffron and umber lost to pebble.` Empty if no value lost. */

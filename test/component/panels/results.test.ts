@@ -288,11 +288,16 @@ describe('the headline after a heal', () => {
         show(StoryPanel);
         const told: string[] = [];
         for (let step = 0; step < 6; step++) told.push((await play(on, 2 * SECOND), one('.headline').textContent));
-        const loss = new RegExp(`n${leader} (overwrote|removed|dropped) \\d un[^.]*“put x = red”`);
+        const verb = { raft: 'overwrote', zab: 'removed' }[protocol];
+        const loss = new RegExp(
+          verb
+            ? `n${leader} ${verb} \\d un[^.]*“put x = red”`
+            : `At n${leader}, \\d un[^.]*“put x = red”[^.]* superseded`,
+        );
         expect(told.join()).toMatch(loss);
         expect(one('.current .sentences').textContent).toMatch(loss);
         await unfoldStory();
-        expect(texts('.title').join()).toMatch(new RegExp(`n${leader} (overwrote|removed|dropped) `));
+        expect(texts('.title').join()).toMatch(verb ? `n${leader} ${verb} ` : `What n${leader} had accepted in `);
       },
     );
 

@@ -311,7 +311,7 @@ describe.each(LOGS)('%s: a leader that is cut off with a write', (name) => {
     const periods = replayer.periods(end, 0);
     expectTrueStory(protocol, periods, events);
     expect(periodStory(periods[2], protocol).join(' ')).toMatch(
-      new RegExp(`n${leader}[^.]* (overwrote|removed|dropped) \\d un\\w+ \\w+, which held [^.]*“put x = red”`),
+      new RegExp(`n${leader}[^.]*( overwrote| removed|,) \\d un\\w+ \\w+, which held [^.]*“put x = red”`),
     );
   }
 
