@@ -103,7 +103,11 @@ function sendText(node: NodeId, to: string, message: ServiceMessage, whyAnswered
   }
 }
 
-const whyText = (why: string): string => plainText(why).replace(/^this server/, 'it');
+/** A server cannot tell that nobody leads: a leader may be out of its reach. */
+const whyText = (why: string): string =>
+  plainText(why)
+    .replace(/^this server/, 'it')
+    .replace(/^(?:no server|nobody) leads$/, 'it knows of no leader');
 
 function resultText(result: Parameters<typeof describeResult>[0]): string {
   if (result.type === 'refused') return `refused: ${plainText(result.why)}`;

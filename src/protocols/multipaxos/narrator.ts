@@ -103,7 +103,8 @@ function sendText(step: Step, to: string, message: MultiPaxosMessage, before: st
       return `asks ${to} for pre-votes for ${formatBallot(message.ballot)}`;
     case 'prevoted': {
       const what = `${to} a pre-vote for ${formatBallot(message.ballot)}`;
-      const why = { leader: 'it leads', candidate: 'it campaigns itself' }[before] ?? 'it still waits for a leader';
+      const why =
+        { leader: 'it leads', candidate: 'it campaigns itself' }[before] ?? 'it has not given up on a leader yet';
       return message.granted ? `grants ${what}` : `refuses ${what}: ${why}`;
     }
     case 'prepare':

@@ -200,6 +200,16 @@ describe.each(['raft', 'zab'])('the leader of %s is cut off with a request', (pr
   });
 });
 
+it('a Multi-Paxos server does not say that nobody leads, while another does', SLOW, () => {
+  const lines = linesOf(`protocol: multipaxos, nodes: 3, clients: 1, seed: 7, until: 60 s,
+    commands: [{ at: 0 s, type: request, node: n1, request: { type: campaign } },
+    { at: 8 s, type: partition, groups: [[n3, c1], [n1, n2]] }]`);
+  const reasons = lines.flatMap(({ text }) => /turn(?:s c1 away|ed away by n3): ([^;]*)/.exec(text)?.[1] ?? []);
+  expect(lines.some(({ text }) => text.includes('stops leading'))).toBe(false);
+  expect(reasons).toContain('it knows of no leader');
+  expect(reasons).not.toContain('no server leads');
+});
+
 it('a line that names what its events lack fails the law', () => {
   const printed = reportedJson(played(scenario('paxos', 1, { until: '5 s', commands: [] })), ['all', 'steps']).events;
   const line = printed.find(({ type, text }) => type === 'line' && /^promises \S+ to n\d$/.test(text));

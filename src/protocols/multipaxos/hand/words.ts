@@ -58,7 +58,8 @@ function refusalText(reaction: Reaction): string | null {
   if (voter.isLeased || reply === undefined || !voter.trusts)
     return `it has granted a lease, which runs until it fires ${GRANT}`;
   return (
-    { leader: 'it leads', candidate: 'it is a candidate itself' }[voter.role as string] ?? 'it still waits for a leader'
+    { leader: 'it leads', candidate: 'it is a candidate itself' }[voter.role as string] ??
+    'it has not given up on a leader yet'
   );
 }
 

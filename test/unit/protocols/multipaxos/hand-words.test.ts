@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { headerWith, Played } from '#test/support/trace.ts';
 
 it.each([
-  [9, 'n2 refuses n1, because it still waits for a leader.'],
+  [9, 'n2 refuses n1, because it has not given up on a leader yet.'],
   [8, 'n2 refuses n1.'],
 ])('a refused pre-vote has a reason only if servers report their state (engine %i)', (engine, sentence) => {
   const played = new Played({ ...headerWith({ protocol: 'multipaxos' }), engine });
