@@ -20,6 +20,8 @@ const BOOKKEEPING: Rewordings = [
   [/ for operation \d+ of session \d+: no answer by way of /, ' again: no answer by way of '],
   [/\boperation \d+ of this session was over before operation \d+/, 'the client has already made a later request'],
   [/\ba disk (?:of incarnation|from start) \d+(?:, a member’s|, of a member)?/, 'the record of its new disk'],
+  // A follower that is cut off cannot tell whether the other has led.
+  [/\b(n\d+) did not lead in time/, 'it could not join $1 in time'],
 ];
 
 function plainValue(quoted: string): string {

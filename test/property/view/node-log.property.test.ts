@@ -210,6 +210,14 @@ it('a Multi-Paxos server does not say that nobody leads, while another does', SL
   expect(reasons).not.toContain('no server leads');
 });
 
+it('a ZAB follower that is cut off while it joins does not say that the other failed to lead', SLOW, () => {
+  const lines = linesOf(`protocol: zab, nodes: 3, seed: 7, transport: tcp, until: 20 s,
+    commands: [{ at: 2400 ms, type: partition, groups: [[n1], [n2, n3, c1, c2]] }]`);
+  expect(lines.find(({ node, text }) => node === 'n1' && text.includes('in time'))?.text).toContain(
+    'it could not join n3 in time',
+  );
+});
+
 it('a line that names what its events lack fails the law', () => {
   const printed = reportedJson(played(scenario('paxos', 1, { until: '5 s', commands: [] })), ['all', 'steps']).events;
   const line = printed.find(({ type, text }) => type === 'line' && /^promises \S+ to n\d$/.test(text));
