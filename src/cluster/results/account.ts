@@ -25,7 +25,7 @@ interface OpenPeriod {
   readonly changes: Map<string, Change>;
   last: Act;
   tallies: IslandTally[];
-  /** Whether a request, campaign or decision has happened in it. */
+  /** Whether a request, answer, campaign or decision has happened in it. */
   isBusy: boolean;
   askedSinceAct: number;
   /** What was counted before the period got busy. Until then, another act may redraw its islands. */
@@ -78,6 +78,7 @@ export class Account {
       case 'decided':
         return record.origin !== 'votes' ? undefined : this.#addChosen(record.node, record.count, record.value);
       case 'conflict':
+        if (record.isAbort) return void this.#busyAt(record.node).counts.aborts++;
         return this.#addChosen(record.node, 1, record.value);
       case 'aborted':
         this.#busyAt(record.node).counts.aborts += record.count;
@@ -146,6 +147,8 @@ export class Account {
     const period = this.#waiting.get(record.request);
     if (period === undefined) return;
     const isEarlier = period !== this.#closed.length;
+    // Otherwise the next act could move the answer to an island that could not have given it.
+    if (record.type === 'answered') this.#open.isBusy = true;
     this.#countAt(record.request.node, (tally) => tally.addEnd(record, isEarlier));
     this.#waiting.delete(record.request);
     this.#givenUp.addEnd(record);

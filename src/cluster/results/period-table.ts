@@ -112,7 +112,7 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
     : 'Pre-votes do not count.';
   return {
     title: 'Elections',
-    meaning: `Campaigns begun on this island in this period, and elections won. ${remark}`,
+    meaning: `Campaigns begun on this island in this period, and elections won, whenever they began. ${remark}`,
     cell: ({ campaigns, won }) => (campaigns + won === 0 ? '0' : `${campaigns} (${won} won)`),
   };
 }
@@ -130,6 +130,7 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
     down.length > 0 && `${nodeList(down)} down`,
     blocked.nodes.length > 0 && `${nodeList(blocked.nodes)} blocked`,
     rejected > 0 && answered > 0 && !isByHand && `times omit ${rejected} aborted`,
+    row.won > row.campaigns && faceOf(protocol).elections && 'the winning campaign began earlier',
     lost > 0 && `${lost} lost to another value`,
     slowestRead > 2 * (latency?.worst.us ?? 0) && `a read took ${latencyText(slowestRead)}`,
     earlier.answered > 0 && `${earlier.answered} earlier answered${slowest}`,

@@ -53,8 +53,8 @@ export type RecordBody =
   | ({ readonly request: ServiceRequest } & ({ readonly type: 'asked' } | RequestEnd))
   | ({ readonly type: 'decided' } & Decision)
   | ({ readonly type: 'aborted' } & Decision)
-  /** A second value was chosen in a slot. */
-  | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined }
+  /** A second value was chosen in a slot, or a transaction got a second outcome. */
+  | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined; readonly isAbort?: boolean }
   /** A change of the leader that can reach a quorum. */
   | { readonly type: 'leader'; readonly leader: NodeId | null }
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */

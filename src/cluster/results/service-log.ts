@@ -111,6 +111,7 @@ export class ServiceLog {
     if (event.type === 'start' && event.disk === 'erased' && this.protocol.membership)
       this.erased = new Map(this.erased).set(event.node, world.members?.slot ?? 0);
     if (world.chosenCount > this.chosenCount || chosen.length > 0) this.followDecisions(event, world, chosen);
+    else if (event.type === 'decided') this.followSecondOutcome(event, world);
     this.catchUps.take(event, world);
     // The act comes first, so that older requests that a crash loses are told in the crash's period.
     if (mayBeAct(event)) this.followActs(event, world);
@@ -138,6 +139,15 @@ export class ServiceLog {
       if (conflict !== null) this.record({ type: 'conflict', node, value: told });
       else this.record({ type: isAborted(face, value) ? 'aborted' : 'decided', count: 1, node, value: told, origin });
     }
+  }
+
+  /** Each node decides a transaction for itself, so a broken protocol can both commit and abort it. Both count. */
+  private followSecondOutcome({ node, slot, value }: Extract<RunEvent, { type: 'decided' }>, world: World): void {
+    const conflict = world.chosen.get(slot)?.conflict;
+    if (conflict?.value !== value || conflict.nodes.length > 1) return;
+    const face = faceOf(this.protocol);
+    if (face.outcome)
+      this.record({ type: 'conflict', node, value: face.outcome(value).value, isAbort: isAborted(face, value) });
   }
 
   /** A client's retry can enter the log again. It takes no effect, and is no new decision. */

@@ -63,6 +63,24 @@ it('a transaction is answered by its commit, and fails by its abort', () => {
   ]);
 });
 
+it('a transaction that a mutant both commits and aborts counts once as each', () => {
+  const fields = { protocol: 'twophase', mutant: 'no-taken-for-yes', config: { refuses: 3 } };
+  const [{ islands }] = periodsOf([[0, propose(1, 'a')]], fields);
+  expect(islands).toMatchObject([{ answered: 1, decisions: 1, aborts: 1 }]);
+});
+
+it('an answer between two quick drags stays on the island that gave it', () => {
+  // The value is chosen at 1.2 s, and n2 hears of that at 1.6 s.
+  const commands = [
+    [0, propose(2, 'a')],
+    [1.4, split('1|2345')],
+    [3, split('12|345')],
+  ];
+  const [, first, second] = periodsOf(commands, { network: { latency: '400 ms' } });
+  expect(first.islands[0]).toMatchObject({ nodes: [2, 3, 4, 5], earlier: { answered: 1 } });
+  expect(second.islands[1]).toMatchObject({ nodes: [1, 2], earlier: { answered: 0 } });
+});
+
 // prettier-ignore
 it.each([
   ['two quick drags are one', [[3, split('1|2345')], [5, split('12|345')]], ['n1 n2 | n3 n4 n5']],

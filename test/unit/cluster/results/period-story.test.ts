@@ -191,3 +191,19 @@ until: ${until}`,
   expect(storyAt('30001 ms')).not.toContain('believes');
   expect(storyAt('40 s')).toMatch(/n1 stepped down.* n[23] kept the lead\./);
 });
+
+it('a row with a won election and no campaign says that the campaign began earlier', () => {
+  // The candidate has asked for votes by 0.9 s, and has them at 1.6 s.
+  const { row, table } = told(
+    'raft',
+    `nodes: 3
+network: { latency: 800 ms }
+config: { preVote: false }
+commands:
+  - { at: 0 s, type: request, node: n1, request: { type: campaign } }
+  - { at: 900 ms, type: partition, groups: [[n1, n2, c1, c2], [n3]] }
+until: 2 s`,
+  );
+  expect(row).toMatchObject({ campaigns: 0, won: 1 });
+  expect(table.match(/the winning campaign began earlier/g)).toHaveLength(1);
+});
