@@ -65,7 +65,7 @@ describe('the bars of a client history', () => {
     expect(to).toBe(900);
   });
 
-  it('history bars can be looked up by position', () => {
+  it('a position within a bar gives that bar, and one in a gap gives none', () => {
     const { lanes } = layOut(historyFromNotation('c1 1-4 put x = 1: done; c1 6-9 get x: 1'));
     expect([0, 1, 3, 5, 6, 9, 10].map((place) => barAt(lanes[0]!, place, 0.5)?.index ?? null)).toEqual([
       null,
