@@ -17,19 +17,21 @@ function announce(): void {
   if (news.length > 0) text.value = news.join(' ');
 }
 
+/** Takes the shown moment as given: how it differs from the one shown before is nothing that happened. */
+function startOver(): void {
+  announcer = new Announcer();
+  text.value = '';
+  if (run.world !== null) announcer.changes(run.world, run.protocol.slotName);
+}
+
 watch(
-  () => run.world?.seq,
-  () => (timer ??= setTimeout(announce, PAUSE_MS)),
-);
-watch(
-  () => run.frameRun,
-  () => {
-    announcer = new Announcer();
-    text.value = '';
-    if (run.world !== null) announcer.changes(run.world, run.protocol.slotName);
+  () => run.world?.seq ?? 0,
+  (seq, before) => {
+    if (seq < before) startOver();
+    else timer ??= setTimeout(announce, PAUSE_MS);
   },
-  { immediate: true },
 );
+watch([() => run.session?.run, () => run.frameRun, () => run.jumps], startOver, { immediate: true });
 watch(
   () => run.withholds,
   () => (text.value = ''),

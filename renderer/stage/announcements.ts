@@ -9,7 +9,7 @@ import { nodeList } from '#protocols/kit/face/listing.ts';
 import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { chosenStatement, isDecided } from '#view/model/chosen.ts';
+import { chosenStatement, conflictOf, isDecided } from '#view/model/chosen.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
@@ -82,6 +82,10 @@ export class Announcer {
     if (fresh <= 0) return [];
     if (fresh > DECISIONS_MAX) return [`${fresh} more ${slotWord({ name: world.protocol, slotName }, fresh)} decided.`];
     return [...world.chosen.values()].slice(-fresh).map((one) => {
+      if (one.conflict !== null) {
+        const { title, detail } = conflictOf(world, one);
+        return `${title}: ${detail.text}.`;
+      }
       const { value, fate } = fateOf(faceIn(world), readable(faceIn(world), one.value));
       return `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${value} is ${fate}.` : chosenStatement(world, one).text}`;
     });

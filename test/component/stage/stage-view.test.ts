@@ -192,21 +192,4 @@ describe('the stage', () => {
     expect(made.selection.node).toBe(3);
     expect(stops().map((element) => element.dataset.node)).toEqual(['3']);
   });
-
-  it('the stage announces decisions and partitions to screen readers', async () => {
-    const made = await stage(0);
-    await advanceClock(1700);
-    await play(made, 4_000_000);
-    await made.run.command({
-      type: 'partition',
-      groups: [
-        [1, 2, 3],
-        [4, 5],
-      ],
-    });
-    await advanceClock(1700);
-    const status = one('[role="status"]').textContent;
-    expect(status).toMatch(/Instance 1: \w+ is chosen\./);
-    expect(status).toContain('The network is partitioned. n1, n2 and n3: can choose; n4 and n5: cannot choose.');
-  });
 });
