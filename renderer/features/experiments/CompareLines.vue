@@ -11,6 +11,7 @@ import { shortened } from '#util/graphemes.ts';
 import { plural } from '#util/plural.ts';
 import { useSize } from '#renderer/lib/use-size.ts';
 import {
+  gapLabel,
   spanStartFor,
   liveSpanStart,
   leaderTimelineOf,
@@ -18,7 +19,6 @@ import {
   SPAN_US,
   ticksFrom,
   type LeaderSpan,
-  type LeaderTimeline,
 } from './leader-timeline.ts';
 import { pointIn } from '#renderer/lib/scale.ts';
 
@@ -96,13 +96,6 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
   const letters = ((right - left) * room.value - 14) / LETTER;
   return letters >= full.length ? full : letters >= 2 ? nameOf(node) : '';
 }
-
-function gapLabel({ us, open, left, right }: LeaderTimeline['gaps'][number]): string {
-  const time = latencyText(Math.round(us / 100_000) * 100_000);
-  const soFar = open ? ', so far' : '';
-  const labels = [`${time} without a working leader${soFar}`, `${time} stalled${soFar}`];
-  return labels.find(({ length }) => length * LETTER <= (right - left) * room.value) ?? '';
-}
 </script>
 
 <template>
@@ -162,7 +155,7 @@ function gapLabel({ us, open, left, right }: LeaderTimeline['gaps'][number]): st
             :x="x((gap.left + gap.right) / 2)"
             :y="BAR / 2 + 1"
           >
-            {{ gapLabel(gap) }}
+            {{ gapLabel(gap, room / LETTER) }}
           </text>
           <g v-if="line.forgotten > 0" class="forgotten">
             <path :d="`M${x(0)} ${BAR + 8}H${x(line.forgotten)}`" />

@@ -1,4 +1,4 @@
-import { momentText } from '#util/format.ts';
+import { latencyText, momentText } from '#util/format.ts';
 import type { ComparisonStatus } from '#features/experiments/compare/live.ts';
 import type { LeaderlessGap } from '#features/experiments/compare/measured.ts';
 import type { Term, World } from '#cluster/world/world.ts';
@@ -91,6 +91,18 @@ export function leaderTimelineOf(
   const kept = [...chosen.values()].filter(({ slot }) => slot > forgottenUpTo);
   const forgotten = forgottenUpTo === 0 ? 0 : share(Math.min(now, ...kept.map(({ at }) => at)));
   return { reigns, gaps: lacking.filter(isSeen), decisions: marks(false), aborts: marks(true), forgotten };
+}
+
+/**
+ * Returns the longest label that fits into a gap. None says that the cluster stood still: votes that were under way can
+ * still decide.
+ * @param letters how many characters fit into the whole width
+ */
+export function gapLabel({ us, open, left, right }: LeaderTimeline['gaps'][number], letters: number): string {
+  const time = latencyText(Math.round(us / 100_000) * 100_000);
+  const soFar = open ? ', so far' : '';
+  const labels = [`${time} without a working leader${soFar}`, `${time}${soFar}`];
+  return labels.find(({ length }) => length <= (right - left) * letters) ?? '';
 }
 
 function subtractGaps(

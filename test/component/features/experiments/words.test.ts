@@ -12,6 +12,7 @@ import { tableCell } from '#renderer/features/experiments/table.ts';
 import { latestVotes } from '#renderer/features/experiments/latest-votes.ts';
 import { firstViolationIn, latestFaultText, headline, canDecideAt } from '#renderer/features/experiments/headline.ts';
 import {
+  gapLabel,
   spanStartFor,
   liveSpanStart,
   leaderTimelineOf,
@@ -166,6 +167,16 @@ test('the timeline marks the time whose decisions were forgotten, which is no ou
   expect(leaderTimelineOf({ ...world, forgottenUpTo: first!.slot }, [], 20_000_000).forgotten).toBe(
     second!.at / SPAN_US,
   );
+});
+
+test.each([
+  [false, 120, '2.1 s without a working leader'],
+  [true, 120, '2.1 s without a working leader, so far'],
+  [false, 60, '2.1 s'],
+  [true, 60, '2.1 s, so far'],
+  [false, 10, ''],
+])('a gap (open: %s) in a timeline of %i letters says “%s”', (open, letters, label) => {
+  expect(gapLabel({ us: 2_130_000, open, left: 0.1, right: 0.5 }, letters)).toBe(label);
 });
 
 test("the timeline interrupts a leader's span while it is cut off", () => {
