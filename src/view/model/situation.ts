@@ -58,7 +58,7 @@ const thinksItLeads = phrase('status', ({ nodes }, isBrief: boolean) =>
 const isSplit = phrase('split', ({ count }) => `The servers are split in ${numberText(count)}.`);
 const linksCut = phrase('cuts', ({ links }) => {
   const pairs = new Set(links.map(({ from, to }) => `${nameOf(Math.min(from, to))}–${nameOf(Math.max(from, to))}`));
-  if (pairs.size > 1) return `${pairs.size} links are cut.`;
+  if (pairs.size > 1) return `${capital(numberText(pairs.size))} links are cut.`;
   return `Link ${links.length === 1 ? `${nameOf(links[0]!.from)} → ${nameOf(links[0]!.to)}` : [...pairs][0]} is cut.`;
 });
 const onlyReach = phrase(

@@ -28,7 +28,7 @@ it.each([
   [5, [split([1, 2, 3], [4, 5])], 'n4 and n5 are cut off. The other three can still choose.'],
   [5, [split([1, 2], [3, 4], [5])], 'No island can choose. The servers are split in three.'],
   [5, [cut([5, 1], [1, 5])], 'Link n1–n5 is cut.'],
-  [5, [cut([5, 1], [1, 5], [2, 3])], '2 links are cut.'],
+  [5, [cut([5, 1], [1, 5], [2, 3])], 'Two links are cut.'],
   [3, [crash(1), crash(2)], 'No island can choose. n1 and n2 are down.'],
   [
     15,
