@@ -95,7 +95,7 @@ it.each([
   expect(drawHeading(column!, 300, 20, (value) => value)).toContain(text);
 });
 
-it('aborts and commits differ in the rows and in the story', () => {
+it('an abort has the colour of a warning in the rows, and a line of its own in the story', () => {
   const commands = [propose(1, 1), propose(2, 2), crash(3, 3), ...[3, 4, 5, 6].map((slot) => propose(3 * slot, slot))];
   const run = moment(TWO_PHASE, commands, 22);
   const { columns } = rowsTable(run.world, { width: 2000, height: 200 });
