@@ -4,6 +4,7 @@ import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import type { ComparisonInfo } from '#features/experiments/window/compare-contract.ts';
 import { initialsOf } from '#protocols/kit/face/initials.ts';
+import { outOf } from '#protocols/kit/face/phrases.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
@@ -78,7 +79,7 @@ const slotText = computed(() =>
 const tally = computed(() => {
   if (votes.value === null) return '';
   const { stage: at, given, needed } = votes.value;
-  const count = `${given.length} of ${needed} ${at === 'promised' && scope.run.face.phases ? 'promises' : 'votes'}`;
+  const count = `${outOf(given.length, needed)} ${at === 'promised' && scope.run.face.phases ? 'promises' : 'votes'}`;
   return notes.withholds ? withoutGoal(count) : at === 'chosen' ? scope.run.face.words.chosen : count;
 });
 

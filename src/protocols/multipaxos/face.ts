@@ -1,7 +1,7 @@
 import type { FaceCluster, ElectionStatus, Face, LabelledValue, FaceHeadline, FaceServer } from '../kit/face/face.ts';
 import type { Bid } from '../kit/face/chance.ts';
 import { say } from '../kit/face/claim.ts';
-import { haveStatus, isBeaten, leads, tallied } from '../kit/face/phrases.ts';
+import { haveStatus, isBeaten, leads, outOf, tallied } from '../kit/face/phrases.ts';
 import { nameOf, type ReplicaView } from '../kit/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
 import { commandOfClient } from '../log-service/command.ts';
@@ -171,7 +171,7 @@ function secondRow(replica: ReplicaView): LabelledValue {
   const asking = election(replica);
   return asking === null || asking.goal === 0
     ? progressFact('applied', replica)
-    : { what: 'promises', rank: null, text: `${asking.have} of ${asking.goal}` };
+    : { what: 'promises', rank: null, text: outOf(asking.have, asking.goal) };
 }
 
 function promisedBy(replica: ReplicaView): PaxosReplica['promised'] {

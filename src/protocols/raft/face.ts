@@ -12,7 +12,7 @@ import {
 } from '../kit/face/face.ts';
 import type { Bid } from '../kit/face/chance.ts';
 import { joined, phrase, say } from '../kit/face/claim.ts';
-import { haveStatus, isBeaten, leads, nodesWithStatus, sharesText, tallied } from '../kit/face/phrases.ts';
+import { haveStatus, isBeaten, leads, nodesWithStatus, outOf, sharesText, tallied } from '../kit/face/phrases.ts';
 import type { Rank } from '../kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
 import { majorityOf } from '../kit/votes/quorum.ts';
@@ -55,7 +55,7 @@ function logRows(view: ReplicaView): readonly [LabelledValue, LabelledValue] {
   const { leader, vote, mode, votes, preVotes, goal } = replica;
   const term = fact('term', termOf(replica));
   if (mode === 'candidate' || preVotes)
-    return [term, fact(preVotes ? 'pre-votes' : 'votes', null, `${votes.length} of ${goal}`)];
+    return [term, fact(preVotes ? 'pre-votes' : 'votes', null, outOf(votes.length, goal))];
   if (leader === null && vote !== null) return [term, fact('voted', null, nameOf(vote))];
   return [term, progressFact('committed', replica)];
 }
@@ -333,7 +333,7 @@ export const raftFace: Face = {
       { ...fact('term', termOf(replica)), more: '' },
       {
         ...fact('voted for', null, vote === null ? 'nobody' : nameOf(vote)),
-        more: votes.length > 0 ? `has ${votes.length} of ${goal} votes itself` : 'in this term',
+        more: votes.length > 0 ? `has ${outOf(votes.length, goal)} votes itself` : 'in this term',
       },
     ];
   },

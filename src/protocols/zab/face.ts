@@ -11,7 +11,7 @@ import {
   type FaceServer,
 } from '../kit/face/face.ts';
 import { say } from '../kit/face/claim.ts';
-import { leads, nodesWithStatus } from '../kit/face/phrases.ts';
+import { leads, nodesWithStatus, outOf } from '../kit/face/phrases.ts';
 import type { Rank } from '../kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
 import { commandOfClient } from '../log-service/command.ts';
@@ -238,7 +238,10 @@ export const zabFace: Face = {
     const vote =
       choice === 0
         ? { ...fact('votes for', null, 'nobody'), more: 'it has no vote' }
-        : { ...fact('votes for', null, nameOf(choice)), more: `${votes.length} of ${goal} agree, as far as it knows` };
+        : {
+            ...fact('votes for', null, nameOf(choice)),
+            more: `${outOf(votes.length, goal)} agree, as far as it knows`,
+          };
     return [
       {
         ...fact('current epoch', { round: current, node: leader ?? 0 }, current === 0 ? 'none' : ''),

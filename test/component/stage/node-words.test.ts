@@ -212,3 +212,18 @@ it.each(['raft', 'zab'])(
     expect(texts('.cast')).toEqual([]);
   },
 );
+
+it('a ZAB server that has more votes than it needs does not count them “of” the quorum', async () => {
+  const on = await scene({ protocol: 'zab', config: IDLE, us: 0 });
+  const tallies = new Set<string>();
+  while (leaderOf(on.run.world!) === null) {
+    await play(on, 50_000);
+    const world = on.run.world!;
+    for (const one of world.nodes.values()) {
+      tallies.add(cardOf(world, one, FOCUS).campaignTally);
+      for (const { more } of one.view?.replica ? on.run.face.lines!(one.view.replica, true) : []) tallies.add(more);
+    }
+  }
+  expect([...tallies]).toEqual(expect.arrayContaining(['1 of 3 votes', '4 votes', '4 agree, as far as it knows']));
+  expect([...tallies].filter((text) => /[45] of 3/.test(text))).toEqual([]);
+});

@@ -67,8 +67,15 @@ export const leads = phrase('leader', ({ rank }, face?: Pick<Face, 'words' | 'ra
   return `${nameOf(rank.node)} leads ${inRank(face, rank, face.rank(rank).name === undefined ? 'with' : 'in')}`;
 });
 
-export const tallied = phrase('tally', ({ have, goal }, one: string, several: string = pluralOf(one)) =>
-  goal === 0 ? `${have} ${have === 1 ? one : several}` : `${have} of ${goal} ${goal === 1 ? one : several}`,
+/** Returns a count towards a goal: `2 of 3`. Past the goal it is the count alone, since `4 of 3` reads as a mistake. */
+export function outOf(have: number, goal: number): string {
+  return have > goal ? `${have}` : `${have} of ${goal}`;
+}
+
+export const tallied = phrase(
+  'tally',
+  ({ have, goal }, one: string, several: string = pluralOf(one)) =>
+    `${goal === 0 ? have : outOf(have, goal)} ${Math.max(have, goal) === 1 ? one : several}`,
 );
 
 export const wantedValue = phrase('wanted', ({ value }, shown: (value: string) => string = String) => shown(value));

@@ -8,7 +8,7 @@ import type {
 } from '#protocols/kit/face/face.ts';
 import type { Chance } from '#protocols/kit/face/chance.ts';
 import { phrase, say } from '#protocols/kit/face/claim.ts';
-import { barredBy, nodesWithStatus, numberText, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
+import { barredBy, nodesWithStatus, numberText, outOf, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import type { PaxosReplica, PaxosSlot, Proposing } from '../view.ts';
 import { bidOf, tallyOf, votesCast } from './attempts.ts';
@@ -54,7 +54,7 @@ export function pendingProposalOf(cluster: FaceCluster, slot: SlotView): Pending
     phase === 'accept' &&
     (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
   return isBehind
-    ? { ...proposal, text: `heard ${text}`, brief: `heard ${have} of ${goal}` }
+    ? { ...proposal, text: `heard ${text}`, brief: `heard ${outOf(have, goal)}` }
     : { ...proposal, text, brief: text };
 }
 

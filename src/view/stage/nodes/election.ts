@@ -2,6 +2,7 @@
 import type { NodeWorld, World } from '#cluster/world/world.ts';
 import { connected } from '#cluster/network/topology.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
+import { outOf } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { leadingOf } from '../../model/leader.ts';
 import { rolesOf } from '../../model/voters.ts';
@@ -49,7 +50,7 @@ export function campaignOf(
   // A user's program reports its role, but no votes.
   if (!up || (goal === 0 && role !== 'candidate') || leadingOf(world, node) !== null)
     return { campaign: '', campaignTally: '' };
-  const count = `${have} of ${goal}`;
+  const count = outOf(have, goal);
   return {
     campaign: trial ? 'pre-candidate' : (role ?? 'candidate'),
     campaignTally: fact.value === count ? `${count} ${fact.label}` : stands ? `${count} votes` : '',

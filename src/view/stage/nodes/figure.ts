@@ -1,4 +1,5 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
+import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf, nodeCalled } from '#protocols/kit/protocol.ts';
 import { shortened } from '#util/graphemes.ts';
 import { initialsOf } from '#protocols/kit/face/initials.ts';
@@ -115,7 +116,7 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
   const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
-  const count = `${card.have} of ${card.goal}`;
+  const count = outOf(card.have, card.goal);
   const held = `${card.voteVerb} ${short(vote)}`;
   const holding: Remark =
     chosenBrief === ''
@@ -154,7 +155,7 @@ function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null
     fittedValue(value, card.values ?? '', (text) => widthOf(text, SIZE_MIN, true) <= 2 * radius + 16);
   if (card.rival !== '') return { text: short(card.chosenBrief), tone: 'danger' };
   if (card.proposal !== '') return { text: short(card.instead || card.proposal), tone: 'proposal' };
-  if (card.campaignTally !== '') return { text: `${card.have} of ${card.goal}`, tone: 'quiet' };
+  if (card.campaignTally !== '') return { text: outOf(card.have, card.goal), tone: 'quiet' };
   if (!card.up && !card.starting) return { text: 'down', tone: 'quiet' };
   return standalone && !card.counts && card.chosen !== '' ? { text: '✓', tone: 'chosen' } : null;
 }
