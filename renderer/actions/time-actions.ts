@@ -21,6 +21,12 @@ function stopAfter({ timeline, notes }: ActionContext): number | null {
   return stops.length === 0 ? null : Math.min(...stops);
 }
 
+/** A note shows only at its own moment, even if that lies within a step. */
+function goToStop({ timeline, notes }: ActionContext, seq: number): void {
+  if (notes.moments().includes(seq)) timeline.seek(seq);
+  else timeline.seekStep(seq);
+}
+
 export const timeActions: readonly Action[] = [
   {
     id: 'step-back',
@@ -42,7 +48,7 @@ export const timeActions: readonly Action[] = [
     chords: ['<'],
     repeats: true,
     blocked: (context) => (stopBefore(context) === null ? 'There is no earlier mark.' : null),
-    perform: (context) => context.timeline.seek(stopBefore(context)!),
+    perform: (context) => goToStop(context, stopBefore(context)!),
   },
   {
     id: 'next-mark',
@@ -53,7 +59,7 @@ export const timeActions: readonly Action[] = [
     chords: ['>'],
     repeats: true,
     blocked: (context) => (stopAfter(context) === null ? 'There is no later mark.' : null),
-    perform: (context) => context.timeline.seek(stopAfter(context)!),
+    perform: (context) => goToStop(context, stopAfter(context)!),
   },
   {
     id: 'go-live',

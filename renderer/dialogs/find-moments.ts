@@ -33,7 +33,7 @@ function markEntries(run: RunStore, timeline: TimelineStore): PaletteEntry[] {
       id: `moment ${mark.seq} ${mark.kind}`,
       title: titleOf(mark),
       kind: whenText(run, mark),
-      perform: () => timeline.seek(mark.seq + 1),
+      perform: () => timeline.seekStep(mark.seq + 1),
     }));
 }
 
@@ -65,7 +65,7 @@ export function sentenceEntries(
       id: `sentence ${i}`,
       title: detail ? `${title}: ${detail}` : title,
       kind: whenText(run, { at, seq }),
-      perform: () => timeline.seek(seq + 1),
+      perform: () => timeline.seekStep(seq + 1),
     }));
 }
 

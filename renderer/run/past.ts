@@ -1,5 +1,8 @@
 /** A past moment of the run, built by folding the events around it as for the live run. */
 import { lossIn, type LogRow } from '#view/text/log.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
+import { readEvents } from '#cluster/events/packed-events.ts';
+import { isEffect } from '#cluster/events/news.ts';
 import type { TimelineMoment } from '#cluster/replay/timeline.ts';
 import { applyView, forkWorld, type World } from '#cluster/world/world.ts';
 import { partitionPoint } from '#util/bisect.ts';
@@ -70,6 +73,25 @@ export function withArrivals(past: PastMoment, since: number, at: number): PastM
 export function eventsUpTo(rows: RetainedList<LogRow>, at: number): number | null {
   const next = partitionPoint(rows.start, rows.end, (position) => rows.at(position)!.event.at <= at);
   return next === rows.start ? null : rows.at(next - 1)!.event.seq + 1;
+}
+
+/** Whether an event belongs to the same step as the one before it, which happened at `at`. */
+function continuesStep(event: RunEvent, at: number): boolean {
+  return event.at === at && isEffect(event);
+}
+
+/** Returns the event count at which the moment's step is over. */
+export function stepEndOf({ seq, at, ahead }: TimelineMoment): number {
+  for (const event of readEvents(ahead)) if (!continuesStep(event, at)) return event.seq;
+  return seq + ahead.count;
+}
+
+/** Returns the first event of the step that contains event `seq`, or `seq` itself if the rows lack it. */
+export function stepStartIn(rows: RetainedList<LogRow>, seq: number): number {
+  let position = partitionPoint(rows.start, rows.end, (one) => rows.at(one)!.event.seq < seq);
+  if (rows.at(position)?.event.seq !== seq) return seq;
+  while (position > rows.start && continuesStep(rows.at(position)!.event, rows.at(position - 1)!.event.at)) position--;
+  return rows.at(position)!.event.seq;
 }
 
 export function rowsBefore(rows: RetainedList<LogRow>, seq: number): RetainedList<LogRow> {

@@ -15,7 +15,7 @@ import { withMoments } from '#util/format.ts';
 import { hostHas } from '../lib/host.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
-import { eventsUpTo, pastOf } from '../run/past.ts';
+import { eventsUpTo, pastOf, stepEndOf, stepStartIn } from '../run/past.ts';
 import { AROUND, AROUND_SETTLED, PastWorlds } from '../run/past-worlds.ts';
 import { TimeScale } from '../run/time-scale.ts';
 import { createReplaying } from './replaying.ts';
@@ -66,6 +66,8 @@ export const useTimeline = defineStore('timeline', () => {
   let early: TimelineUpdate[] = [];
   const worlds = new PastWorlds();
   let asking = false;
+  /** Whether the pending seek goes on to the end of the step in which its target lies. */
+  let endsStep = false;
   /** Incremented for each run, so that a late or missing reply for an old run cannot block requests for the new one. */
   let generation = 0;
   /** Incremented to cancel the pending seek. */
@@ -224,6 +226,18 @@ export const useTimeline = defineStore('timeline', () => {
 
   /** Shows the run after its first `seq` events. Seeking to the end goes live. */
   function seek(seq: number): void {
+    moveTo(seq, false);
+  }
+
+  /**
+   * Like `seek`, but never stops within a node's step. There, some messages of a broadcast are sent and others are not,
+   * so the views would seem to contradict each other.
+   */
+  function seekStep(seq: number): void {
+    moveTo(seq, true);
+  }
+
+  function moveTo(seq: number, toStepEnd: boolean): void {
     if (host !== null) return host.seek(seq);
     halt();
     const wanted = Math.max(0, Math.round(seq));
@@ -232,7 +246,8 @@ export const useTimeline = defineStore('timeline', () => {
       run.goLive(held);
       return;
     }
-    if (wanted === (seekTarget.value ?? run.past?.seq)) return;
+    endsStep = toStepEnd;
+    if (wanted === (seekTarget.value ?? run.past?.seq) && !toStepEnd) return;
     seekTarget.value = wanted;
     run.leaveLive();
     void fetchMoment(AROUND);
@@ -273,6 +288,10 @@ export const useTimeline = defineStore('timeline', () => {
     asking = false;
     const answer =
       begun === seekGeneration ? await run.withErrorToast('Show that moment', request) : { ok: false as const };
+    if (answer.ok && endsStep && seekTarget.value === seq) {
+      const end = stepEndOf(answer.value);
+      if (end > seq) return seekStep(end);
+    }
     if (begun === seekGeneration) {
       if (answer.ok) run.showPast(pastOf(answer.value, performance.now(), run.past, worlds));
       if (!answer.ok || seekTarget.value === seq) seekTarget.value = null;
@@ -310,7 +329,8 @@ export const useTimeline = defineStore('timeline', () => {
   function markBefore(): TimelineMark | null {
     void version.value;
     const all = allMarks();
-    return all[countUpTo(all, position.value - 2, (mark) => mark.seq) - 1] ?? null;
+    // A mark of the step on screen would lead back to this moment.
+    return all[countUpTo(all, stepStartIn(run.rows, position.value - 1) - 1, (mark) => mark.seq) - 1] ?? null;
   }
 
   function markAfter(): TimelineMark | null {
@@ -356,6 +376,7 @@ export const useTimeline = defineStore('timeline', () => {
         : allMarks(),
     scale: (): TimeScale => scale,
     seek,
+    seekStep,
     seekTime,
     grab,
     release,

@@ -27,7 +27,7 @@ function spanText(span: readonly RunPlace[]): string {
       :class="tone"
       :style="node === null ? undefined : { '--of': `var(--node-${node})` }"
     >
-      <button type="button" class="entry" aria-description="Shows this moment" @click="timeline.seek(seq + 1)">
+      <button type="button" class="entry" aria-description="Shows this moment" @click="timeline.seekStep(seq + 1)">
         <NodeText class="title" :text="title" /><time>{{ spanText(span ?? [{ at, seq }]) }}</time>
         <NodeText v-if="detail" class="detail" :text="detail" />
       </button>

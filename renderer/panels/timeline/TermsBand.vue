@@ -139,7 +139,7 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
     :style="{ height: `${HEIGHT}px` }"
     @pointermove="move"
     @pointerleave="pointer = null"
-    @click="pointed !== null && timeline.seek(pointed.seq + 1)"
+    @click="pointed !== null && timeline.seekStep(pointed.seq + 1)"
   >
     <canvas ref="canvas" class="overlay" aria-hidden="true" />
     <p class="sr-only">Leaders: {{ spoken === '' ? 'none yet' : spoken }}</p>

@@ -27,6 +27,8 @@ interface TrackTimeline {
   /** Maps positions that count events to times. Without it, positions are virtual times, µs. */
   scale?(): TimeScale;
   seek(position: number): void;
+  /** Takes the place of `seek` for the pointer, which cannot aim at one event. */
+  seekStep?(position: number): void;
   grab?(): void;
   release(): void;
   goLive(): void;
@@ -143,19 +145,24 @@ function positionAt(x: number): number {
   return props.snap(momentAt(x, props.total, width.value));
 }
 
+function pointAt(position: number): void {
+  if (timeline.seekStep === undefined) timeline.seek(position);
+  else timeline.seekStep(position);
+}
+
 function press(event: PointerEvent): void {
   if (event.button !== 0) return;
   track.value?.setPointerCapture(event.pointerId);
   timeline.grab?.();
   // Snap to a nearby mark, because one pixel can cover a thousand events.
   const cluster = clusterNear(clusters.value, along(event));
-  timeline.seek(cluster === null ? positionAt(along(event)) : marksOf(cluster)[0]!.seq + 1);
+  pointAt(cluster === null ? positionAt(along(event)) : marksOf(cluster)[0]!.seq + 1);
   dragging.value = true;
 }
 
 function move(event: PointerEvent): void {
   pointer.value = along(event);
-  if (dragging.value) timeline.seek(positionAt(pointer.value));
+  if (dragging.value) pointAt(positionAt(pointer.value));
 }
 
 function release(): void {

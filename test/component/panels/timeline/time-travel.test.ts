@@ -5,6 +5,7 @@ import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
+import { isStep } from '#cluster/events/events.ts';
 import { pastOf } from '#renderer/run/past.ts';
 import { eventually } from '#test/support/eventually.ts';
 import {
@@ -268,16 +269,18 @@ describe('seeking', () => {
   it('seeking moves from one timeline mark to the next', async () => {
     const { perform, bind } = useActions();
     const marks = on.timeline.marks();
+    const events = [...readEvents(eventsOf(on.bridge.cluster))];
+    const stepEndOf = (mark: number) => events.find(({ seq, type }) => seq > marks.at(mark)!.seq && isStep(type))!.seq;
     expect(marks.some(({ kind }) => kind === 'chosen')).toBe(true);
     perform('previous-mark');
     await settled();
-    expect(on.run.past!.seq).toBe(marks.at(-1)!.seq + 1);
+    expect(on.run.past!.seq).toBe(stepEndOf(-1));
     perform('previous-mark');
     await settled();
-    expect(on.run.past!.seq).toBe(marks.at(-2)!.seq + 1);
+    expect(on.run.past!.seq).toBe(stepEndOf(-2));
     perform('next-mark');
     await settled();
-    expect(on.run.past!.seq).toBe(marks.at(-1)!.seq + 1);
+    expect(on.run.past!.seq).toBe(stepEndOf(-1));
     expect(bind('next-mark').blocked).toBe('There is no later mark.');
   });
 });
