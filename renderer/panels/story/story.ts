@@ -250,7 +250,7 @@ export class Story {
       const preemption = this.retract(preemptionTopic(event.node, this.face.phases!.isShared ? 0 : request.slot));
       const cause =
         preemption?.detail &&
-        `${capital(preemption.title.replace(/^.*gave up /, ''))} was ${preemption.detail.toLowerCase()}`;
+        `${capital(preemption.title.replace(/^.*gave up /, ''))} was ${preemption.detail.replace('Overtaken', 'overtaken')}`;
       this.ranks!.addRank(request, event, this.wins, cause);
     } else if (request !== null) {
       const forced = this.ranks!.forced(world, request);

@@ -39,6 +39,7 @@ export const VALUE_MAX = 24;
 const brief = (value: string): string => abridged(value, VALUE_MAX);
 
 const isChosenIn = phrase('chosen', (_, fate: string, place: string) => `is ${fate} in ${place}`);
+const hasFate = phrase('chosen', ({ value }, face: Face) => fateOf(face, value).fate);
 const lostTo = phrase('chosen', ({ value }, face: Face, place: string) => {
   return `lost ${place} to ${brief(fateOf(face, value).value)}`;
 });
@@ -70,7 +71,11 @@ export function proposalEnding(world: World, own: UserRequest): Ending {
   // The world may have evicted the slot before the request. Then only the node's reply tells its value.
   const told = slot <= world.forgottenUpTo && reply?.value !== undefined ? [reply.value] : [];
   const values = chosen === null ? told : chosenValues(chosen);
-  const won = values.find((value) => fateOf(face, value).value === wanted);
+  const [won, alsoWon] = values.filter((value) => fateOf(face, value).value === wanted);
+  if (alsoWon !== undefined) {
+    const [first, second] = [won!, alsoWon].map((value) => hasFate({ slot, value }, face));
+    return { fate: 'lost', slot, predicate: say`is both ${first!} and ${second!} in ${place}` };
+  }
   if (won !== undefined) {
     const { fate } = fateOf(face, won);
     const isOver = fate === 'aborted';
@@ -147,7 +152,7 @@ export function awaited(world: World, node: NodeId, slot: number, wanted: string
   const name = pursues({ node, value: wanted });
   const subject = proposal?.instead ? ` for ${brief(proposal.instead)}, not for ${brief(wanted)}` : '';
   const place = face.phases === undefined ? '' : slotSuffix(world, slot);
-  return say`${name} ${attempt.tally ? say`has ${attempt.tally}${subject}` : attempt}${place}${obstacle(world, node)}.`;
+  return say`${name} ${attempt.tally ? say`has ${attempt.isBehind ? 'heard ' : ''}${attempt.tally}${subject}` : attempt}${place}${obstacle(world, node)}.`;
 }
 
 function obstacle(world: World, node: NodeId): Statement {

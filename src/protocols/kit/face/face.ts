@@ -114,6 +114,8 @@ export interface ReplyTally extends Statement {
 export interface SlotAttempt extends Statement {
   readonly rank: ShownRank | null;
   readonly tally?: ReplyTally;
+  /** Whether more votes are cast than the node has heard of. */
+  readonly isBehind?: boolean;
   /** The quorum that it seeks, if any. */
   readonly bid?: Bid | undefined;
   /** Whether the reply that ends its wait is on its way. */

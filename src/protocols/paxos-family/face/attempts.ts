@@ -20,7 +20,7 @@ export function attemptOf(cluster: FaceCluster, slot: SlotView): SlotAttempt | n
   // The headline of an instance counts the votes that are cast, so a lower count here must say what it is.
   const isLog = cluster.servers.some(({ view }) => view?.replica !== undefined);
   const isBehind = !isLog && votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length;
-  return { ...say`has ${isBehind ? 'heard ' : ''}${tally} for "${value ?? wanted}"`, rank, tally, bid };
+  return { ...say`has ${isBehind ? 'heard ' : ''}${tally} for "${value ?? wanted}"`, rank, tally, isBehind, bid };
 }
 
 export function bidOf(slot: number, { ballot, phase, promises }: Proposing): Bid {

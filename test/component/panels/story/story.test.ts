@@ -234,7 +234,7 @@ describe('the story', () => {
         `n4 must propose ${value}`,
         `n2 reported its vote for ${value} in ballot 1.1. n4 wanted blue.`,
       ]);
-      expect(told()).toContainEqual(['You ask n4 for blue', `n4 has 1 of 3 votes for ${value}, not for blue.`]);
+      expect(told()).toContainEqual(['You ask n4 for blue', `n4 has heard 1 of 3 votes for ${value}, not for blue.`]);
     },
   );
 

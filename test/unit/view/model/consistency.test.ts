@@ -9,6 +9,8 @@ import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { FIRST_LOG_MARK } from '#features/search/explore/replay-path.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
+import { withNames } from '#util/names.ts';
+import { ownValueOf } from '#view/model/own-value.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyStuck } from '#view/model/why/stuck.ts';
@@ -139,4 +141,42 @@ it('a snapshot’s band says where the log begins, and breaks at an outlined col
     drawRows(rowsTable(world, { width: 9000, height: 200, own: { slot, text: 'x' } })).ground[0]![2]();
   expect(band(null)).toContain('snapshot; log from 6');
   expect([null, 3].map((slot) => band(slot).match(/<rect/g)!.length)).toEqual([1, 3]);
+});
+
+it('a value whose transaction has two outcomes is not said to have one', () => {
+  const setup = `${TWO_PHASE}, mutant: no-taken-for-yes, config: { refuses: 3 }`;
+  const endingAt = (seconds: number) => {
+    const { world } = moment(setup, [propose(1, 1)], seconds);
+    return ownValueOf(world, world.userRequests[0]!);
+  };
+  expect(endingAt(1.15).sentence).toBe('v1 is aborted in transaction 1');
+  expect(endingAt(2)).toMatchObject({
+    sentence: 'v1 is both aborted and committed in transaction 1',
+    canRepeat: false,
+  });
+});
+
+it('a proposer that knows of fewer votes than are cast has “heard” them', () => {
+  const reasonAt = (seconds: number) => {
+    const { world } = moment(
+      'protocol: paxos, nodes: 5',
+      [propose(1, 1), crash(1.21, 3), crash(1.21, 4), crash(1.21, 5)],
+      seconds,
+    );
+    return ownValueOf(world, world.userRequests[0]!).reason;
+  };
+  expect(reasonAt(1.35)).toMatch(/^n1 has heard 1 of 3 votes/);
+  expect(reasonAt(1.45)).toMatch(/^n1 has 2 of 3 votes/);
+});
+
+it('the story keeps the spelling of a name in the ballot that overtook another', () => {
+  const names = ['Oslo', 'Lima', 'Perth'];
+  const rivals = [
+    'at: 1 s, type: propose, node: Oslo, value: a, slot: 1',
+    'at: 1.05 s, type: propose, node: Perth, value: b, slot: 1',
+    crash(1.24, 3),
+  ];
+  const run = moment(`protocol: paxos, names: [${names.join(', ')}]`, rivals, 12);
+  const details = withNames(names, () => run.told().map(({ detail }) => detail));
+  expect(details).toContain('Ballot 1.Oslo was overtaken by 1.Perth.');
 });
