@@ -33,12 +33,14 @@ test('a run at full speed and its replay set no timer, unlike a paced run', asyn
     expect(await replayInline({ run, end, enough: () => false, listener })).toMatchObject({ digest });
   });
   expect(timers).toBe(0);
-  expect(await timersOf(() => driveInline({ ...request, until: Infinity, speed: 1, ...aborting() }))).toBe(1);
+  // The abort comes within the first turn: from the event loop, it would race with that turn's timer.
+  const paced = { ...request, until: Infinity, speed: 1, ...aborting((abort) => abort()) };
+  expect(await timersOf(() => driveInline(paced))).toBe(1);
 });
 
-function aborting() {
+function aborting(schedule: (abort: () => void) => unknown = setImmediate) {
   const controller = new AbortController();
-  const ready = async () => void setImmediate(() => controller.abort());
+  const ready = async () => void schedule(() => controller.abort());
   return { signal: controller.signal, listener: { ...listener, ready } };
 }
 
