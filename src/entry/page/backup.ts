@@ -6,7 +6,9 @@ import * as z from 'zod';
 
 const CHANGES = 'changes';
 /** Some browsers never answer, and the page must open all the same. */
-const OPEN_TIMEOUT_MS = 10_000;
+const ANSWER_TIMEOUT_MS = 10_000;
+/** How long writes wait once the page starts to leave. A page that stays, or comes back, then makes them. */
+const LEAVING_MS = 1000;
 const REMOVAL_KEPT_MS = 24 * 3600 * 1000;
 
 const changeSchema = z.object({
@@ -28,10 +30,17 @@ export interface StoreBackup {
 /** Never rejects. Where IndexedDB is not available, the backup is empty and its writes fail. */
 export function openBackup(scope: string): Promise<StoreBackup> {
   const opened = connect(`synod.page.${scope}`);
+  // WebKit freezes a page for its Back button, and a write under way then locks the database for every other page.
+  let staying = Promise.resolve();
+  for (const type of ['beforeunload', 'pagehide'])
+    addEventListener(type, () => {
+      staying = new Promise((resolve) => setTimeout(resolve, LEAVING_MS));
+    });
   const write: StoreBackup['write'] = async (changes) => {
+    await staying;
     const transaction = (await opened).transaction(CHANGES, 'readwrite', { durability: 'strict' });
     for (const change of changes) transaction.objectStore(CHANGES).put(change);
-    await new Promise((resolve, reject) => {
+    await answer((resolve, reject) => {
       transaction.addEventListener('complete', resolve);
       transaction.addEventListener('abort', () => reject(transaction.error));
     });
@@ -57,9 +66,15 @@ async function readChanges(database: IDBDatabase): Promise<StoreChange[]> {
 }
 
 function resultOf<T>(request: IDBRequest<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
+  return answer((resolve, reject) => {
     request.addEventListener('success', () => resolve(request.result));
     request.addEventListener('error', () => reject(request.error));
-    setTimeout(() => reject(new Error('IndexedDB does not answer')), OPEN_TIMEOUT_MS);
+  });
+}
+
+function answer<T>(listen: (resolve: (value: T) => void, reject: (error: unknown) => void) => void): Promise<T> {
+  return new Promise((resolve, reject) => {
+    listen(resolve, reject);
+    setTimeout(() => reject(new Error('IndexedDB does not answer')), ANSWER_TIMEOUT_MS);
   });
 }

@@ -2,9 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test as base } from '../fixtures.ts';
 import { browsers, type Tab } from './browsers.ts';
-import { expectSolvedAndExact, exportPage } from './live-page.ts';
+import { expectSolvedAndExact, exportPage, readBackup } from './live-page.ts';
 
 const shows = (tab: Tab, text: string) =>
   expect
@@ -62,6 +63,22 @@ for (const [browser, launch] of Object.entries(browsers)) {
     const solution = join(folder, 'mine.synod');
     writeFileSync(solution, await saved(tab));
     expectSolvedAndExact(solution);
+  });
+
+  test(`in ${browser}, a page that was left does not lock the backup of its next visit @page @long`, async ({
+    tab,
+    folder,
+  }) => {
+    const address = exportPage(folder, 'flaw.html', 'find-the-flaw');
+    const elsewhere = join(folder, 'elsewhere.html');
+    writeFileSync(elsewhere, '<p>Another page</p>');
+    for (const moves of [1, 2]) {
+      await tab.goto(address);
+      await shows(tab, `Moves ${moves - 1}`);
+      await tab.type(`${moves}c`);
+      await expect.poll(() => tab.evaluate(readBackup)).toContain(`"commands":${moves}`);
+      await tab.goto(pathToFileURL(elsewhere).href);
+    }
   });
 
   test(`in ${browser}, the page’s replayer gives every released run its digest @page @long`, async ({

@@ -29,6 +29,18 @@ export function exportPage(folder: string, name: string, ...file: string[]): str
   return pathToFileURL(join(folder, name)).href;
 }
 
+/** Runs in the page, and returns all text in its backup. A read waits for the writes before it. */
+export async function readBackup(): Promise<string> {
+  const done = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
+  const rows = [];
+  for (const { name } of await indexedDB.databases()) {
+    const database = await done(indexedDB.open(name!));
+    rows.push(...(await done(database.transaction('changes').objectStore('changes').getAll())));
+  }
+  return rows.map(({ text }) => text).join();
+}
+
 export class LivePage extends SynodApp {
   /** Any request but that for the page itself counts as an error. */
   static async open(page: Page, address: string): Promise<LivePage> {

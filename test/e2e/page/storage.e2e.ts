@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { chromium, type Page } from '@playwright/test';
+import { chromium } from '@playwright/test';
 import { expect, test as base } from '../fixtures.ts';
-import { exportPage, LivePage } from './live-page.ts';
+import { exportPage, LivePage, readBackup } from './live-page.ts';
 
 const RELEASED = 'test/released/engine-9';
 
@@ -22,16 +22,6 @@ const test = base.extend<{ site: string }>({
     server.close().closeAllConnections();
   },
 });
-
-/** A read waits for the writes before it. */
-function waitForBackup(page: Page): Promise<void> {
-  return page.evaluate(async () => {
-    const done = <T>(request: IDBRequest<T>) =>
-      new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
-    for (const { name } of await indexedDB.databases())
-      await done((await done(indexedDB.open(name!))).transaction('changes').objectStore('changes').count());
-  });
-}
 
 test('a page keeps every move when its browser is killed @page', async ({ folder, launchOptions }) => {
   const address = exportPage(folder, 'flaw.html', 'find-the-flaw');
@@ -49,7 +39,7 @@ test('a page keeps every move when its browser is killed @page', async ({ folder
         (text) => Object.values(localStorage).join().includes(text),
         `"commands":${round + 1}`,
       );
-      await waitForBackup(page);
+      await page.evaluate(readBackup);
       const session = await context.browser()!.newBrowserCDPSession();
       const { processInfo } = await session.send('SystemInfo.getProcessInfo');
       const closed = context.waitForEvent('close');
@@ -60,6 +50,25 @@ test('a page keeps every move when its browser is killed @page', async ({ folder
       await context.close();
     }
   }
+});
+
+test('a page warns while its backup does not answer @page @long', async ({ visit, folder }) => {
+  const { page } = await visit(exportPage(folder, 'flaw.html', 'find-the-flaw'));
+  const lock = await page.evaluateHandle(async () => {
+    const request = indexedDB.open((await indexedDB.databases())[0]!.name!);
+    await new Promise((resolve) => request.addEventListener('success', resolve));
+    const table = request.result.transaction('changes', 'readwrite').objectStore('changes');
+    const state = { isHeld: true };
+    const hold = () => state.isHeld && table.count().addEventListener('success', hold);
+    hold();
+    return state;
+  });
+  const warning = page.getByText('A crash of this browser can lose your last moves');
+  await page.keyboard.type('1c');
+  await expect(warning).toBeVisible();
+  await lock.evaluate((state) => void (state.isHeld = false));
+  await page.keyboard.type('2c');
+  await expect(warning).toBeHidden();
 });
 
 test.describe('at the address of a page of 1.2.0', () => {
