@@ -1,4 +1,5 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { markRepeats } from './repeats.ts';
 import { takeSlotPackets } from './slot-packets.ts';
 import { readerOf } from './votes.ts';
 import { keepDecision } from './user-request.ts';
@@ -184,7 +185,8 @@ function add(world: World, chosen: ChosenWorld): ChosenWorld | null {
   evictChosen(world);
   if (chosen.sort !== 'command') keepLatest(world.special, chosen.slot, chosen.sort, SPECIAL_KEPT_MAX);
   world.chosen.set(chosen.slot, chosen);
-  return chosen;
+  markRepeats(world, chosen);
+  return world.chosen.get(chosen.slot)!;
 }
 
 function conflictWith({ value: chosen, conflict }: ChosenWorld, value: string, node: NodeId): ChosenWorld['conflict'] {

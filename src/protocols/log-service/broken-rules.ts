@@ -1,11 +1,16 @@
 import type { BrokenRules } from '../kit/mutants/mutant.ts';
 
+const FORGETFUL = ['no-client-deduplication', 'snapshot-without-sessions'];
+
+/** Whether a mutant can apply a client's retry a second time. */
+export const forgetsSessions = (mutant = ''): boolean => FORGETFUL.includes(mutant);
+
 /** The rules of the service that mutants of any replicated log break. */
 export const serviceRules: BrokenRules = [
   {
     rule: 'an operation takes effect once, however often it is sent',
     risk: 'a client’s retry can take effect a second time',
-    mutants: ['no-client-deduplication', 'snapshot-without-sessions'],
+    mutants: FORGETFUL,
   },
   {
     rule: 'a read is answered only once a quorum has confirmed the leader',
