@@ -68,27 +68,31 @@ it('the data folder keeps its practice answers', async () => {
   });
 });
 
-it.each([7, 8, 9])('code that was written against the types of engine %i still compiles', SLOW, (engine) => {
-  const released = (name: string) =>
-    JSON.stringify(join(import.meta.dirname, `engine-${engine}`, 'library', `${name}.cjs`));
-  const results = ['Cluster', 'Command', 'HistoryResult', 'RunEvent', 'RunResult', 'TestResult'];
-  const options = ['ClusterOptions', 'RunOptions', 'HistoryOptions', 'TestOptions'];
-  // Assignment alone would not notice that an optional field is gone.
-  const keeps = (name: string, now: string) =>
-    `export const keys${name}: keyof ${now}.${name} = null! as keyof oldTypes.${name};`;
-  const lines = [
-    `import type * as old from ${released('index')}; import type * as oldTypes from ${released('types')};`,
-    `import type * as now from './index.cjs'; import type * as nowTypes from './types.cjs';`,
-    'export const library: typeof old = null! as typeof now;',
-    'export const command: now.Command = null! as old.Command;',
-    ...results.map((name) => keeps(name, 'now')),
-    ...results
-      .filter((name) => name !== 'Command')
-      .map((name) => `export const a${name}: old.${name} = null! as now.${name};`),
-    ...options.map((name) => keeps(name, 'nowTypes')),
-  ];
-  expect(typeErrors(lines.join('\n'))).toEqual([]);
-});
+it.each([7, 8, 9, 10, '10/release'])(
+  'code that was written against the types of engine %s still compiles',
+  SLOW,
+  (engine) => {
+    const released = (name: string) =>
+      JSON.stringify(join(import.meta.dirname, `engine-${engine}`, 'library', `${name}.cjs`));
+    const results = ['Cluster', 'Command', 'HistoryResult', 'RunEvent', 'RunResult', 'TestResult'];
+    const options = ['ClusterOptions', 'RunOptions', 'HistoryOptions', 'TestOptions'];
+    // Assignment alone would not notice that an optional field is gone.
+    const keeps = (name: string, now: string) =>
+      `export const keys${name}: keyof ${now}.${name} = null! as keyof oldTypes.${name};`;
+    const lines = [
+      `import type * as old from ${released('index')}; import type * as oldTypes from ${released('types')};`,
+      `import type * as now from './index.cjs'; import type * as nowTypes from './types.cjs';`,
+      'export const library: typeof old = null! as typeof now;',
+      'export const command: now.Command = null! as old.Command;',
+      ...results.map((name) => keeps(name, 'now')),
+      ...results
+        .filter((name) => name !== 'Command')
+        .map((name) => `export const a${name}: old.${name} = null! as now.${name};`),
+      ...options.map((name) => keeps(name, 'nowTypes')),
+    ];
+    expect(typeErrors(lines.join('\n'))).toEqual([]);
+  },
+);
 
 it('a script that uses every export of the library prints its released output', SLOW, async () => {
   const cwd = copy('library');

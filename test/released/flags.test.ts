@@ -19,23 +19,26 @@ it.each(['cli.txt', 'engine-4/help.txt'])('the help still lists every flag of %s
   expect(flags.filter(([owner, flag]) => !helpText(owner).includes(`\n  ${flag} `))).toEqual([]);
 });
 
-it.each([5, 6, 7, 8, 9, 10])('every command of engine %i keeps its arguments, flags and choices', (engine) => {
-  const pages = readFileSync(join(import.meta.dirname, `engine-${engine}/help.txt`), 'utf8')
-    .split(/^(?=Usage: synod [a-z])/m)
-    .filter((page) => /^Usage: synod [a-z]/.test(page));
-  expect(pages.length).toBeGreaterThan(15);
-  for (const page of pages) {
-    const command = page.split(/\s/)[2]!;
-    expect(findCommand(command)?.name).toBe(command);
-    const today = helpText(command);
-    // An argument may become optional, but not the other way round.
-    const usage = page.split('\n')[0]!;
-    expect([usage, usage.replace(/<(\w+)>/, '[$1]')]).toContain(today.split('\n')[0]);
-    const options = optionsIn(today);
-    for (const [flag, choices] of optionsIn(page))
-      expect(options.get(flag), `${command} ${flag}`).toEqual(expect.arrayContaining(choices));
-  }
-});
+it.each([5, 6, 7, 8, 9, 10, '10/release'])(
+  'every command of engine %s keeps its arguments, flags and choices',
+  (engine) => {
+    const pages = readFileSync(join(import.meta.dirname, `engine-${engine}/help.txt`), 'utf8')
+      .split(/^(?=Usage: synod [a-z])/m)
+      .filter((page) => /^Usage: synod [a-z]/.test(page));
+    expect(pages.length).toBeGreaterThan(15);
+    for (const page of pages) {
+      const command = page.split(/\s/)[2]!;
+      expect(findCommand(command)?.name).toBe(command);
+      const today = helpText(command);
+      // An argument may become optional, but not the other way round.
+      const usage = page.split('\n')[0]!;
+      expect([usage, usage.replace(/<(\w+)>/, '[$1]')]).toContain(today.split('\n')[0]);
+      const options = optionsIn(today);
+      for (const [flag, choices] of optionsIn(page))
+        expect(options.get(flag), `${command} ${flag}`).toEqual(expect.arrayContaining(choices));
+    }
+  },
+);
 
 /** Maps each option, marked with `=` if it takes a value, to the choices that its help lists in brackets. */
 function optionsIn(help: string): Map<string, string[]> {

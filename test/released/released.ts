@@ -11,6 +11,8 @@ export const ENGINE_7 = join(root, 'test', 'released', 'engine-7');
 export const ENGINE_8 = join(root, 'test', 'released', 'engine-8');
 export const ENGINE_9 = join(root, 'test', 'released', 'engine-9');
 export const ENGINE_10 = join(root, 'test', 'released', 'engine-10');
+/** What the packaged 1.3.0 saved. */
+export const RELEASE_10 = join(ENGINE_10, 'release');
 export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Returns the names of the files with this suffix, without the suffix. */

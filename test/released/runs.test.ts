@@ -18,6 +18,7 @@ import {
   FILES,
   jsonLines,
   readJson,
+  RELEASE_10,
   synod,
   withoutWording,
   type CliResult,
@@ -36,9 +37,10 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10].flatMap((folder) =>
+const SINCE_9 = [ENGINE_9, ENGINE_10, RELEASE_10];
+const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ...SINCE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
-    .filter((name) => folder === ENGINE_9 || !/-restored$|^comparison-|^solution$/.test(name))
+    .filter((name) => SINCE_9.includes(folder) || !/-restored$|^comparison-|^solution$/.test(name))
     .map((name) => [name, folder]),
 );
 
@@ -65,7 +67,8 @@ const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
   // A program's servers are processes, not threads.
   runs.filter(
-    ([name, folder]) => !['lock-step', 'labels', 'labels-broken', 'term-falls'].includes(name) && folder !== FINDING,
+    ([name, folder]) =>
+      !['lock-step', 'labels', 'labels-broken', 'term-falls', 'program-trace'].includes(name) && folder !== FINDING,
   ),
 );
 
@@ -86,7 +89,7 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   });
   // Nothing else since engine 5 has been corrected, so those summaries must match in full.
   if (folder !== FILES && folder !== ENGINE_4)
-    expect(summary).toMatchObject([ENGINE_8, ENGINE_9, ENGINE_10].includes(folder) ? withoutWording(saved) : saved);
+    expect(summary).toMatchObject([ENGINE_8, ...SINCE_9].includes(folder) ? withoutWording(saved) : saved);
   expect(folder === FINDING || name === 'raft-violation' ? [6] : [0, 5, 6, 7], name).toContain(code);
 }
 

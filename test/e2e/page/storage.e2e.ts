@@ -9,6 +9,7 @@ import { expect, test as base } from '../fixtures.ts';
 import { exportPage, LivePage, readBackup } from './live-page.ts';
 
 const RELEASED = 'test/released/engine-9';
+const RELEASE_10 = 'test/released/engine-10/release';
 
 /** `site` is an address that serves the pages in `folder`. */
 const test = base.extend<{ site: string }>({
@@ -106,4 +107,42 @@ test.describe('at the address of a page of 1.2.0', () => {
     const again = await visit(`${site}/homework.html`);
     await expect(again.page.getByRole('region', { name: 'Challenge' })).toContainText(/Your best 4.*Save solution/);
   });
+});
+
+test.describe('at the address of a page of 1.3.0', () => {
+  const RESTORE = {
+    'local-storage': (json: string) => void Object.assign(localStorage, JSON.parse(json)),
+    'indexed-db': async (json: string) => {
+      const [name, { version, changes }] = Object.entries<{ version: number; changes: object[] }>(JSON.parse(json))[0]!;
+      const request = indexedDB.open(name, version);
+      request.addEventListener('upgradeneeded', () => {
+        const table = request.result.createObjectStore('changes', { keyPath: 'key' });
+        for (const change of changes) table.put(change);
+      });
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+      request.result.close();
+    },
+  };
+
+  for (const [store, restore] of Object.entries(RESTORE))
+    test(`the run and the best solution return from ${store} alone @page @long`, async ({
+      page,
+      visit,
+      folder,
+      site,
+    }) => {
+      exportPage(folder, 'challenge.html', `${RELEASE_10}/challenge.yaml`);
+      await page.goto(site);
+      await page.evaluate(restore, readFileSync(`${RELEASE_10}/page/${store}.json`, 'utf8'));
+
+      const { app } = await visit(`${site}/challenge.html`);
+      const card = app.page.getByRole('region', { name: 'Challenge' });
+      await expect(card).toContainText(/Moves 4.*Your best 4/);
+      await card.getByRole('button', { name: 'Start again' }).click();
+      await app.pick(app.runMenu, 'Reopen the original');
+      await app.download(join(folder, 'best.synod'), card.getByRole('button', { name: 'Save best…' }));
+      const stored = JSON.parse(readFileSync(`${RELEASE_10}/page/local-storage.json`, 'utf8'));
+      const [{ solution }] = JSON.parse(stored['synod.page.08daad84.progress']).entries;
+      expect(readFileSync(join(folder, 'best.synod'), 'utf8')).toBe(solution.text);
+    });
 });
