@@ -10,7 +10,7 @@ defineProps<{ node: NodeId; hollow?: boolean; small?: boolean; unnamed?: boolean
 </script>
 
 <template>
-  <span class="dot" :class="{ hollow, small, client: isClient(node) }" :style="{ '--node': `var(--node-${node})` }">{{
+  <span class="dot" :class="{ hollow, small, client: isClient(node) }">{{
     isClient(node) ? nameOf(node) : (!unnamed && initialsOf(node)) || node
   }}</span>
 </template>
@@ -23,9 +23,9 @@ defineProps<{ node: NodeId; hollow?: boolean; small?: boolean; unnamed?: boolean
   justify-content: center;
   min-width: 18px;
   height: 18px;
-  border: 1.5px solid var(--node);
+  border: 1.5px solid var(--text-2);
   border-radius: 9px;
-  background: var(--node);
+  background: var(--text-2);
   color: var(--on-node);
   font-size: var(--size-s);
   font-weight: 650;

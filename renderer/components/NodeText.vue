@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Renders a sentence with node names in their colours, and tooltips on ranks and slots. */
+/** Renders a sentence with tooltips on its ranks and slots. A node's name is never taken for one. */
 import { namedParts } from '#view/model/named-parts.ts';
 import { useRun } from '../stores/run.ts';
 
@@ -23,7 +23,7 @@ function partsOf(text: string): TextSegment[] {
 <template>
   <span
     ><template v-for="(part, i) in partsOf(text)" :key="i"
-      ><b v-if="part.node !== null" class="name" :style="{ color: `var(--node-${part.node})` }">{{ part.text }}</b
+      ><b v-if="part.node !== null" class="name">{{ part.text }}</b
       ><span v-else-if="part.meaning !== undefined" class="explained" :data-explain="part.meaning">{{ part.text }}</span
       ><template v-else>{{ part.text }}</template></template
     ></span

@@ -3,7 +3,8 @@ import { computed } from 'vue';
 import { givenKitOf } from '#cluster/setup/given.ts';
 import type { GivenState } from '#protocols/kit/given.ts';
 import { idOf } from '#protocols/kit/protocol.ts';
-import { rankColours } from '#view/stage/rows/rank-colour.ts';
+import { NEUTRAL_INK } from '#view/picture/inks.ts';
+import { hueOfRound } from '#view/picture/term-palette.ts';
 import { rivalInks } from '#view/picture/value-palette.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import type { GivenDraft, GivenDraftProblem } from './draft.ts';
@@ -17,7 +18,6 @@ const props = defineProps<{
 const emit = defineEmits<{ edit: [row: number, column: number, text: string] }>();
 
 const form = computed(() => givenKitOf(props.protocol).form);
-const colourOf = rankColours([]);
 const rows = computed(() =>
   props.draft.rows.slice(0, props.draft.count).map((texts, at) => ({
     texts,
@@ -67,7 +67,7 @@ function edit(row: number, column: number, event: Event): void {
           v-for="({ text, rank }, at) in cells.slice(0, cellsMax)"
           :key="at"
           class="cell"
-          :style="{ '--rank': `var(${inks.get(text) ?? colourOf(rank).hue})` }"
+          :style="{ '--rank': `var(${inks.get(text) ?? (rank === null ? NEUTRAL_INK : hueOfRound(rank.round))})` }"
           >{{ text }}</span
         >
         <span v-if="cells.length > cellsMax" class="index more">+{{ cells.length - cellsMax }}</span>

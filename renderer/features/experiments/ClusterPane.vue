@@ -13,6 +13,7 @@ import IconButton from '#renderer/components/IconButton.vue';
 import { withoutGoal } from '#view/model/withheld.ts';
 import { slotWord } from '#view/model/words.ts';
 import { asSentences } from '#view/model/moment-text.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 import { throttled } from '#renderer/lib/throttle.ts';
 import { latestVotes, type LatestVotes } from './latest-votes.ts';
@@ -177,6 +178,11 @@ onMounted(() => {
   void scope.run.attach();
 });
 onUnmounted(scope.close);
+
+function seatColours(ink: string): Record<string, string> {
+  const { fill, text } = solidOf(ink);
+  return { '--ink': `var(${ink})`, '--fill': `var(${fill})`, '--on-fill': `var(${text})` };
+}
 </script>
 
 <template>
@@ -188,11 +194,8 @@ onUnmounted(scope.close);
         class="truncate"
         :title="leader?.node ? `${nameOf(leader.node)} ${leader.text} ${leader.rank ?? ''}` : undefined"
       >
-        <b v-if="leader?.node != null" class="semibold" :style="{ color: `var(--node-${leader.node})` }">{{
-          nameOf(leader.node)
-        }}</b
-        >{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' '
-        }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
+        <b v-if="leader?.node != null" class="semibold">{{ nameOf(leader.node) }}</b>{{ ' '
+        }}<span>{{ leader?.text }}</span>{{ ' ' }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
       </p>
       <!-- v-memo keeps these buttons from re-rendering when the leader changes. -->
       <IconButton
@@ -213,12 +216,11 @@ onUnmounted(scope.close);
     </header>
     <div class="votes">
       <template v-if="votes !== null">
-        <ul class="seats" :class="votes.stage" :aria-label="`Votes: ${tally}`">
+        <ul class="seats" :class="votes.stage" :style="seatColours(votes.ink)" :aria-label="`Votes: ${tally}`">
           <li
             v-for="node in votes.voters"
             :key="node"
             :class="absent?.nodes.includes(node) ? 'absent' : { given: votes.given.includes(node) }"
-            :style="{ '--node': `var(${votes.ink ?? `--node-${node}`})` }"
           >
             {{ initialsOf(node) ?? node }}
           </li>
@@ -332,10 +334,6 @@ header p {
   font-weight: 600;
 }
 
-.votes b.chosen {
-  color: var(--chosen-text);
-}
-
 .seats {
   display: flex;
   flex: none;
@@ -362,20 +360,19 @@ header p {
 }
 
 .seats .given {
-  border: 1.5px solid var(--node);
-  background: var(--node);
-  color: var(--on-node);
-}
-
-.promised .given {
+  border: 1.5px solid var(--ink);
   background: var(--island);
-  color: var(--node);
+  color: var(--ink);
 }
 
-.seats.chosen .given {
-  border-color: var(--chosen);
-  background: var(--chosen);
-  color: var(--on-chosen);
+/* As on the discs, a vote is a ring. */
+.accepted .given {
+  border-width: 2.5px;
+}
+
+.chosen .given {
+  background: var(--fill);
+  color: var(--on-fill);
 }
 
 /* Hide the stage's headline, because the pane's header already names the leader. */

@@ -118,7 +118,7 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
           <g
             v-for="reign in line.reigns"
             :key="`${reign.term.seq} ${reign.vain} ${reign.left}`"
-            :style="{ '--node': `var(--node-${reign.node})` }"
+            :style="{ '--term': `var(${reign.ink})` }"
           >
             <rect
               v-if="reign.vain"
@@ -205,15 +205,15 @@ text {
 }
 
 .term {
-  fill: color-mix(in srgb, var(--node) 20%, var(--surface));
+  fill: color-mix(in srgb, var(--term) 20%, var(--surface));
 }
 
 .edge {
-  fill: var(--node);
+  fill: var(--term);
 }
 
 .vain {
-  fill: var(--node);
+  fill: var(--term);
   opacity: 0.3;
 }
 

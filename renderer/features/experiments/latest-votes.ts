@@ -10,7 +10,7 @@ import { compareRanks, type Rank } from '#protocols/kit/votes/rank.ts';
 import { clusterOf, faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';
-import { valueInk } from '#view/picture/inks.ts';
+import { entryInk, NEUTRAL_INK, termInk } from '#view/picture/inks.ts';
 import { highestTally } from '#cluster/world/votes.ts';
 import { latestAttempt } from '#cluster/world/attempt-log.ts';
 
@@ -23,8 +23,8 @@ export interface LatestVotes {
   readonly rank: string;
   readonly slot: number;
   readonly needed: number;
-  /** The design token of the colour of the value voted for, in a protocol whose votes wear one. */
-  readonly ink?: string;
+  /** The colour of the value or term voted for, as a design token. */
+  readonly ink: string;
 }
 
 interface SlotTally {
@@ -42,7 +42,7 @@ export function latestVotes(world: World, withholds = false): LatestVotes | null
   const quorums = quorumsOf(world);
   const needed = smallestQuorum(quorums, 2, voters, voters)?.length ?? voters.length;
   const asked = candidacy(world);
-  if (asked !== null) return { ...asked, voters, stage: 'promised', slot: 0, needed };
+  if (asked !== null) return { ...asked, voters, stage: 'promised', slot: 0, needed, ink: NEUTRAL_INK };
   const votes = votesIn(world);
   if (votes === null) return null;
   const given = voters.filter((node) => (votes.mask & (1 << node)) !== 0);
@@ -56,7 +56,7 @@ export function latestVotes(world: World, withholds = false): LatestVotes | null
     rank: rankText(face, rank),
     slot,
     needed,
-    ...(value !== undefined && { ink: valueInk(world, { slot, value }) }),
+    ink: value === undefined ? termInk(world, rank) : entryInk(world, { slot, value, rank }),
   };
 }
 

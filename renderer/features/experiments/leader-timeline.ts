@@ -6,6 +6,7 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { compareRanks } from '#protocols/kit/votes/rank.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { isAborted } from '#view/model/words.ts';
+import { termInk } from '#view/picture/inks.ts';
 
 export const SPAN_US = 30_000_000;
 
@@ -18,6 +19,8 @@ interface TimelineSpan {
 export interface LeaderSpan extends TimelineSpan {
   readonly node: NodeId;
   readonly term: Term;
+  /** The term's colour, as a design token. */
+  readonly ink: string;
   /**
    * Whether this is the thin bar that spans the whole term, including times when the node only believes that it leads.
    */
@@ -66,16 +69,17 @@ export function leaderTimelineOf(
   const stretch = (begin: number, until: number): TimelineSpan => ({ left: share(begin), right: share(until) });
   const isSeen = ({ left, right }: TimelineSpan): boolean => right - left > 0.0005;
   const reigns = terms.flatMap((term): LeaderSpan[] => {
-    const { node } = term;
+    const [node, ink] = [term.node, termInk(world, term.rank)];
     const end = term.until ?? now;
     const successor = terms.find(({ rank, from: begun }) => compareRanks(rank, term.rank) > 0 && begun < end);
     const led = subtractGaps(gaps, term.from, successor?.from ?? end).map(([begin, until]) => ({
       ...stretch(begin, until),
       node,
       term,
+      ink,
       vain: false,
     }));
-    return [{ ...stretch(term.from, end), node, term, vain: true }, ...led].filter(isSeen);
+    return [{ ...stretch(term.from, end), node, term, ink, vain: true }, ...led].filter(isSeen);
   });
   const lacking = gaps.map((gap: LeaderlessGap) => ({
     ...stretch(gap.from, gap.until ?? now),

@@ -52,7 +52,7 @@ onMounted(follow);
     </p>
     <p v-for="({ node, at, text }, i) in shown" :key="i" class="line">
       <span class="time small-print no-shrink">{{ momentText(at, 3) }}</span>
-      <b v-if="named" :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
+      <b v-if="named">{{ nameOf(node) }}</b>
       <span class="text mono">{{ text }}</span>
     </p>
   </div>

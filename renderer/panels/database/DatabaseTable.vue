@@ -96,7 +96,7 @@ function stateText({ up, seen, lag, memberStatus, leads, deposed }: ReplicaStatu
                 :aria-pressed="selection.node === server.node"
                 @click="selection.selectNode(server.node)"
               >
-                <b :style="{ color: `var(--node-${server.node})` }">{{ nameOf(server.node) }}</b>
+                <b>{{ nameOf(server.node) }}</b>
                 <span class="state">{{ stateText(server) }}</span>
               </button>
             </th>

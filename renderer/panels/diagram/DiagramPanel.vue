@@ -199,7 +199,7 @@ function shapes() {
     messages: run.protocol.messages,
     hidden: kinds.hidden,
     chosen: run.withholds ? [] : [...(run.world?.chosen.values() ?? [])],
-    rivals: run.liveWorld(),
+    world: run.liveWorld()!,
     hidesAlarms: run.withholds,
     chosenWord: run.face.words.chosen,
     readable: run.face.readableValue,

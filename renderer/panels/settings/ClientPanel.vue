@@ -63,7 +63,6 @@ function toggle(node: NodeId): void {
             class="proposer"
             :aria-label="nameOf(node)"
             :aria-pressed="asked.includes(node)"
-            :style="{ '--node': `var(--node-${node})` }"
             @click="toggle(node)"
           >
             {{ nameOf(node) }}
@@ -97,7 +96,7 @@ function toggle(node: NodeId): void {
 }
 
 .proposer[aria-pressed='true'] {
-  border-color: var(--node);
-  color: var(--node);
+  border-color: var(--text);
+  color: var(--text);
 }
 </style>

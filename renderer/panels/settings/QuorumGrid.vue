@@ -74,7 +74,7 @@ const nameOf = ({ rows, columns }: GridQuorums) => `${rows} × ${columns}`;
         :height="grid.rows * CELL - 2 * column.at"
         :rx="column.length / 2"
       />
-      <g v-for="{ node, x, y } in places" :key="node" :style="{ color: `var(--node-${node})` }">
+      <g v-for="{ node, x, y } in places" :key="node">
         <circle :cx="x" :cy="y" :r="RADIUS" />
         <text :x="x" :y="y">{{ initialsOf(node) ?? node }}</text>
       </g>
@@ -91,14 +91,12 @@ svg {
 }
 
 rect {
-  fill: color-mix(in srgb, var(--family-phase1) 10%, transparent);
-  stroke: var(--family-phase1);
+  fill: color-mix(in srgb, var(--text-2) 10%, transparent);
+  stroke: var(--text-2);
   stroke-width: 1.5;
 }
 
 .column {
-  fill: color-mix(in srgb, var(--family-phase2) 10%, transparent);
-  stroke: var(--family-phase2);
   stroke-dasharray: 3.5 3;
 }
 

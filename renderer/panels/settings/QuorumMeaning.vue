@@ -61,13 +61,12 @@ svg:not(.icon) {
 
 path {
   fill: none;
-  stroke: var(--family-phase1);
+  stroke: var(--text-2);
   stroke-width: 2;
   stroke-linecap: round;
 }
 
 .phase2 path {
-  stroke: var(--family-phase2);
   stroke-dasharray: 3.5 4;
 }
 

@@ -151,7 +151,6 @@ async function submit(): Promise<void> {
           v-for="one in run.nodes"
           :key="one"
           type="button"
-          :style="{ '--node': `var(--node-${one})` }"
           :aria-pressed="one === node"
           @click="pick(one, $event)"
         >
@@ -181,7 +180,7 @@ async function submit(): Promise<void> {
       </template>
     </div>
     <div v-if="nodeSteps.length > 0" class="row others" role="group" :aria-label="`Other steps of ${nameOf(node)}`">
-      <b :style="{ color: `var(--node-${node})` }">{{ nameOf(node) }}</b>
+      <b>{{ nameOf(node) }}</b>
       <button v-for="[label, step] in nodeSteps" :key="label" type="button" class="button" @click="take(step)">
         {{ label }}
       </button>
@@ -232,14 +231,14 @@ async function submit(): Promise<void> {
   border: 1px solid var(--line-strong);
   border-radius: var(--control);
   background: none;
-  color: var(--node);
+  color: var(--text);
   font-size: var(--size-m);
   font-weight: 600;
 }
 
 .nodes [aria-pressed='true'] {
-  border-color: var(--node);
-  background: var(--node);
+  border-color: var(--text);
+  background: var(--text);
   color: var(--on-node);
 }
 

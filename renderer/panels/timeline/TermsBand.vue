@@ -2,7 +2,7 @@
 /** A bar for each leader's term, above the timeline. Overlapping terms use a second lane. */
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '#protocols/kit/protocol.ts';
-import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
+import { termInk } from '#view/picture/inks.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
@@ -35,7 +35,6 @@ const canvas = ref<HTMLCanvasElement | null>(null);
 const width = ref(0);
 const pointer = ref<{ readonly x: number; readonly y: number } | null>(null);
 const spans = shallowRef<readonly TermSpan[]>([]);
-let colourOf = rankColours([]);
 let request: number | null = null;
 
 const colour = useTokens(band, paintSoon);
@@ -51,8 +50,6 @@ function collect(): void {
     .spans(run.face, timeline.marks())
     .filter(({ seq }) => seq < run.horizon)
     .map((span) => ((span.untilSeq ?? 0) < run.horizon ? span : { ...span, until: null, untilSeq: undefined }));
-  const later = spans.value.flatMap(({ rank, seq }) => (rank && seq >= (run.world?.terms[0]?.seq ?? 0) ? rank : []));
-  colourOf = rankColours([...(run.world === null ? [] : ledRanks(run.world)), ...later]);
   paintSoon();
 }
 
@@ -60,7 +57,8 @@ function paint(): void {
   if (request !== null) cancelAnimationFrame(request);
   request = null;
   const context = scaledContextOf(canvas.value, width.value, HEIGHT);
-  if (context === null) return;
+  const world = run.liveWorld();
+  if (context === null || world === null) return;
   context.clearRect(0, 0, width.value, HEIGHT);
   context.font = `600 12px ${colour('--font-sans')}`;
   context.textBaseline = 'middle';
@@ -68,14 +66,10 @@ function paint(): void {
     const { left, right } = ends(span);
     const top = span.lane === 0 ? LANE : 0;
     context.globalAlpha = span.seq >= props.position ? 0.35 : 1;
-    context.fillStyle = colour(`--node-${span.node}`);
+    context.fillStyle = colour(termInk(world, span.rank ?? null));
     context.beginPath();
     context.roundRect(left, top, right - left - 1, LANE - 1, 2.5);
     context.fill();
-    if (colourOf(span.rank ?? null).isDeep) {
-      context.fillStyle = `color-mix(in srgb, ${colour('--text')} 40%, transparent)`;
-      context.fill();
-    }
     if (right - left < LABELLED_LENGTH_MIN) continue;
     context.fillStyle = colour('--on-node');
     const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find(

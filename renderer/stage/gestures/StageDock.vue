@@ -56,7 +56,6 @@ const membersTip = computed(() => {
         :data-spare="members.spare"
         :aria-label="add.title"
         :aria-disabled="add.blocked !== null"
-        :style="{ '--node': `var(--node-${members.spare ?? 10})` }"
         @click="$event.detail === 0 && add.perform()"
       >
         <span class="disc">{{
@@ -130,10 +129,10 @@ const membersTip = computed(() => {
   place-items: center;
   width: 36px;
   height: 36px;
-  border: 1.5px dashed var(--node);
+  border: 1.5px dashed var(--text-2);
   border-radius: 50%;
   background: var(--island);
-  color: var(--node);
+  color: var(--text-2);
   font-size: 13px;
   font-weight: 650;
   transition:
@@ -143,7 +142,7 @@ const membersTip = computed(() => {
 }
 
 .spare:hover .disc {
-  background: color-mix(in srgb, var(--node) 14%, var(--island));
+  background: color-mix(in srgb, var(--text-2) 14%, var(--island));
 }
 
 .spare.empty .disc,

@@ -7,7 +7,7 @@ defineProps<{ node: NodeId }>();
 </script>
 
 <template>
-  <div class="ghost" :style="{ '--node': `var(--node-${node})` }" aria-hidden="true">
+  <div class="ghost" aria-hidden="true">
     {{ initialsOf(node) ?? nameOf(node) }}
   </div>
 </template>
@@ -23,11 +23,11 @@ defineProps<{ node: NodeId }>();
   width: calc(2 * var(--r));
   height: calc(2 * var(--r));
   margin: calc(-1 * var(--r)) 0 0 calc(-1 * var(--r));
-  border: 2px dashed var(--node);
+  border: 2px dashed var(--text-2);
   border-radius: 50%;
   background: var(--island);
   box-shadow: var(--shadow-3);
-  color: var(--node);
+  color: var(--text-2);
   font-size: clamp(12px, calc(var(--r) * 0.46), 18px);
   font-weight: 650;
   letter-spacing: -0.02em;

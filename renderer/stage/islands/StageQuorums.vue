@@ -139,7 +139,7 @@ function placeText({ index, count, more }: PhaseShown): string {
 
 svg path {
   fill: none;
-  stroke: var(--family-phase1);
+  stroke: var(--text-2);
   stroke-width: 2;
   stroke-linecap: round;
 }
@@ -151,7 +151,6 @@ svg path {
 }
 
 .phase2 > svg path {
-  stroke: var(--family-phase2);
   stroke-dasharray: 3.5 4;
 }
 

@@ -64,12 +64,13 @@ svg {
   stroke-width: 1;
 }
 
-path.phase1 {
-  stroke: var(--family-phase1);
+.phase1,
+.phase2 {
+  stroke: var(--text-2);
 }
 
-path.phase2 {
-  stroke: var(--family-phase2);
+.phase2 {
+  stroke-dasharray: 3 2.5;
 }
 
 dl div {
@@ -78,12 +79,14 @@ dl div {
   justify-content: space-between;
 }
 
-dt.phase1 {
-  color: var(--family-phase1);
+/* The underline is the key to the sketch. */
+dt {
+  text-decoration: underline;
+  text-underline-offset: 3px;
 }
 
 dt.phase2 {
-  color: var(--family-phase2);
+  text-decoration-style: dashed;
 }
 
 p {

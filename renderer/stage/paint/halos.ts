@@ -85,7 +85,7 @@ export class Halos {
       arcs.push({
         out: small ? 1.75 : 4.5,
         share,
-        colour: palette.nodes[node.node]!,
+        colour: palette.quiet,
         width: small ? 1.5 : 2,
         opacity: 0.55,
         round: true,

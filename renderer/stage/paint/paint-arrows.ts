@@ -6,13 +6,11 @@ import type { Lanes } from '#view/stage/layout/flight.ts';
 import { clamp } from '#view/stage/layout/geometry.ts';
 import type { SvgContext } from '#view/stage/paint/svg-context.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
-import { valueInk } from '#view/picture/inks.ts';
+import { cargoInk } from '#view/picture/inks.ts';
 
-/** An arrow has the colour of the value that it carries, or else of the node `of`, which is 0 if there is none. */
-export interface Arrow extends Pick<Flight, 'carried'> {
+export interface Arrow extends Pick<Flight, 'cargo'> {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly of: NodeId;
   /** The fraction of the path at which the packet was lost; `null` if it arrived. */
   readonly lostAt: number | null;
 }
@@ -29,10 +27,10 @@ const LOST = { min: 0.25, max: 0.8 } as const;
 /** Returns one arrow per distinct path, latest first. Skips packets still in flight after `seq` events. */
 export function arrowsOf(flights: Iterable<Flight>, seq = Infinity): readonly Arrow[] {
   const ways = new Map<string, Arrow>();
-  for (const { from, to, owner, carried, fate, gone, endSeq } of [...flights].sort((a, b) => b.sentAt - a.sentAt)) {
+  for (const { from, to, owner, cargo, fate, gone, endSeq } of [...flights].sort((a, b) => b.sentAt - a.sentAt)) {
     const isLost = fate === 'lost';
     if (from !== to && fate !== 'flying' && (endSeq ?? -1) < seq)
-      ways.set(`${from} ${to} ${owner} ${isLost}`, { from, to, of: owner, carried, lostAt: isLost ? gone : null });
+      ways.set(`${from} ${to} ${owner} ${isLost}`, { from, to, cargo, lostAt: isLost ? gone : null });
   }
   return [...ways.values()].slice(0, ARROWS_MAX);
 }
@@ -48,14 +46,10 @@ export function paintArrows(
   c.save();
   c.globalAlpha = 0.6;
   c.lineWidth = 3;
-  for (const { from, to, of, carried, lostAt } of arrows) {
+  for (const { from, to, cargo, lostAt } of arrows) {
     // A server that has since been removed has no lane.
     if (!world.nodes.has(from) || !world.nodes.has(to)) continue;
-    c.strokeStyle = c.fillStyle = carried
-      ? palette.colour(valueInk(world, carried))
-      : of === 0
-        ? palette.text
-        : palette.nodes[of]!;
+    c.strokeStyle = c.fillStyle = palette.colour(cargoInk(world, cargo));
     const spot = { x: 0, y: 0 };
     const end = lostAt === null ? Math.max(0, 1 - HEAD / lanes.lengthOf(from, to)) : clamp(lostAt, LOST.min, LOST.max);
     c.beginPath();

@@ -1,3 +1,4 @@
+import type { Cargo } from '#protocols/kit/face/cargo.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { SlotPacket } from '#protocols/kit/face/face.ts';
@@ -20,7 +21,6 @@ import type { VoteCounts } from './votes.ts';
 import type { Region } from '../network/regions.ts';
 import type { ServerLog, VoteCast } from '#protocols/kit/log-steps.ts';
 import type { Answers, Reaction, TraceStep, VoterState, WaitingMessage } from '#protocols/kit/trace.ts';
-import type { SlotValue } from '#protocols/kit/face/phases.ts';
 import type { Standings } from '../by-hand/standings.ts';
 import type { Exposure } from './exposure-types.ts';
 
@@ -210,9 +210,7 @@ export interface StepMessage {
   readonly packet: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** It wears the colour of the value that it carries, or else that of this node. */
-  readonly owner: NodeId;
-  readonly carried: SlotValue | null;
+  readonly cargo: Cargo;
   /** The name of its kind. */
   readonly label: string;
   /** Its kind, rank and gist: `promise 3.4: red in 1.4`. */

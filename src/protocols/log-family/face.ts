@@ -17,7 +17,7 @@ import type { Rank } from '../kit/votes/rank.ts';
 /**
  * Returns formatters for terms or epochs, which are plain numbers.
  * @param title `Term` or `Epoch`
- * @param owns a verb phrase for the node whose colour the term or epoch takes
+ * @param owns a verb phrase for the node that a term or epoch belongs to
  */
 export function numberedRanks(title: string, owns: string) {
   const word = title.toLowerCase();
@@ -36,7 +36,7 @@ export function numberedRanks(title: string, owns: string) {
   return { rankOf, fact };
 }
 
-/** Colours each packet like the leader or candidate that sends the request or receives the reply. */
+/** A message belongs to the leader or candidate that sends the request or receives the reply. */
 export function ownerBy<Kind extends string>(requests: readonly Kind[], replies: readonly Kind[]): Face['owner'] {
   return (message, from, to) => {
     const { type } = message as { readonly type: Kind };

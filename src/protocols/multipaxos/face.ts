@@ -55,6 +55,7 @@ export const multipaxosFace: Face = {
   },
   readableValue: commandOfClient,
   owner: ownerOf,
+  cargo: (message: MultiPaxosMessage) => (message.type === 'decide' ? { term: message.ballot } : null),
   pill,
   now,
   phaseNow(cluster) {

@@ -50,6 +50,10 @@ export const paxosFace: Face = {
   },
   rewordNote,
   owner: ownerOf,
+  cargo(message: PaxosMessage) {
+    const [item, ...others] = message.type === 'learned' ? message.items : [];
+    return item && others.length === 0 ? { carried: { slot: item.instance, value: item.value } } : null;
+  },
   pill,
   pendingProposal: pendingProposalOf,
   now: instanceHeadline,

@@ -1,6 +1,7 @@
 /**
  * The face of a user's program. Its rules are unknown, so captions describe only the network and the program's reports.
  */
+import { ofTerm } from '../kit/face/cargo.ts';
 import { phrase, say } from '../kit/face/claim.ts';
 import {
   withoutRanks,
@@ -17,6 +18,7 @@ import type { Rank } from '../kit/votes/rank.ts';
 import { leadersIn, progressFact } from '../log-service/log-face.ts';
 import { entryCells } from '../log-family/face.ts';
 import { readableEntry } from './lin-kv.ts';
+import { parsed } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
 import { labelBreaches } from './labels/unchecked.ts';
@@ -145,6 +147,11 @@ export const programFace: Face = {
     if ('ofClients' in kind || isClient(to)) return null;
     const proposer = (message as ProgramMessage).labels?.[0]?.rank.node;
     return proposer ?? (('within' in kind ? kind.within : kind.name).endsWith('reply') ? to : from);
+  },
+  cargo({ kind, labels, body }: ProgramMessage) {
+    if (messageKinds[kind]!.family !== 'phase2') return null;
+    const term: unknown = labels?.[0]?.rank.round ?? (parsed(body) as { term?: unknown } | undefined)?.term;
+    return typeof term === 'number' && Number.isSafeInteger(term) ? ofTerm(term) : null;
   },
   pill: (message: ProgramMessage) => paxosPill(message, messageKinds[message.kind]!.name),
   logRows: (replica) => [

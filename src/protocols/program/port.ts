@@ -8,7 +8,7 @@ import { createSharedLabels, type SharedLabels } from './labels/state.ts';
 /** State that belongs to no single actor. Sharing it is deterministic because such a run advances in single steps. */
 export interface SharedProgramState {
   readonly services: Services;
-  /** By term, the server that first reported leading it. Gives terms their colour. */
+  /** By term, the server that first reported leading it. */
   readonly leaders: Paged<NodeId>;
   /** The running servers that have not answered `init`, with the time of their start, µs. */
   readonly starting: Map<NodeId, number>;

@@ -1,3 +1,4 @@
+import { ofTerm } from '../kit/face/cargo.ts';
 import {
   explainMatches,
   type SlotAttempt,
@@ -45,7 +46,7 @@ const { rankOf, fact } = numberedRanks('Term', 'leads or is a candidate');
 const cellOf = (entry: EntryView | null | undefined): Pick<LabelledValue, 'rank' | 'text'> =>
   fact('', entry?.rank ?? null, entry?.value);
 
-/** Returns the term, with the leader's colour or else that of the candidate that this server voted for. */
+/** Returns the term, with its leader or else the candidate that this server voted for. */
 function termOf({ term, leader, vote }: RaftReplica): Rank {
   return { round: term, node: leader ?? vote ?? 0 };
 }
@@ -306,6 +307,13 @@ export const raftFace: Face = {
     ['request-vote', 'append-entries', 'install-snapshot'],
     ['vote', 'appended', 'mismatch', 'refuse'],
   ),
+  cargo: (message: RaftMessage) =>
+    message.type === 'append-entries' ||
+    message.type === 'appended' ||
+    message.type === 'mismatch' ||
+    message.type === 'install-snapshot'
+      ? ofTerm(message.term)
+      : null,
   logRows,
   table: {
     title: 'Copies',

@@ -248,6 +248,8 @@ export const twophaseFace: Face = {
     ],
   },
   owner: (_, from, to) => Math.min(from, to),
+  cargo: ({ type }: TwoPhaseMessage) =>
+    type === 'yes' || type === 'commit' ? { isYes: true } : type === 'no' || type === 'abort' ? { isYes: false } : null,
   pendingProposal,
   outcome,
   doubtIn: ({ type, slot, value }: TwoPhaseMessage) =>

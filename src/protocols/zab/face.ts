@@ -1,3 +1,4 @@
+import { ofTerm } from '../kit/face/cargo.ts';
 import {
   explainMatches,
   type SlotAttempt,
@@ -48,7 +49,7 @@ const readable = (value: string): string =>
 const cellOf = (entry: EntryView | null | undefined): Pick<LabelledValue, 'rank' | 'text'> =>
   fact('', entry?.rank ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
 
-/** Returns the server's epoch, coloured like its leader: the current one during broadcast, else the accepted one. */
+/** Returns the server's epoch, with its leader: the current one during broadcast, else the accepted one. */
 function epochOf({ current, accepted, leader, phase }: ZabReplica): Rank {
   return { round: phase === 'broadcast' ? current : accepted, node: leader ?? 0 };
 }
@@ -214,6 +215,10 @@ export const zabFace: Face = {
     ['new-epoch', 'trunc', 'diff', 'snap', 'new-leader', 'propose', 'commit', 'up-to-date'],
     ['follower-info', 'ack-epoch', 'ack'],
   ),
+  cargo(message: ZabMessage) {
+    if (message.type === 'propose') return ofTerm(message.entry.epoch);
+    return 'epoch' in message && message.type !== 'ping' && message.type !== 'pong' ? ofTerm(message.epoch) : null;
+  },
   logRows,
   table: {
     title: 'Copies',

@@ -9,7 +9,7 @@ export interface ChartFrame {
 }
 
 /** Ordered so that neighbours differ in both themes. Red comes last, since it marks a violation. */
-export const COLOURS = [3, 5, 7, 6, 4, 16, 8, 9, 11, 2, 17, 1].map((node) => `--node-${node}`);
+export const COLOURS = [1, 3, 9, 5, 2, 11, 7, 8, 4, 10, 12, 6].map((hue) => `--hue-${hue}`);
 export const SYMBOLS = ['circle', 'rect', 'diamond', 'roundRect'];
 
 export const textStyle = ({ ink }: ChartFrame) => ({ fontFamily: `Inter Variable, ${FONT}`, color: ink('--text-2') });

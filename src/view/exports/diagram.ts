@@ -78,7 +78,7 @@ export const svg: Exporter = {
         readable: face.readableValue,
         now: trace.until,
         record: world,
-        rivals: world,
+        world,
         ...{ lit: null, numbers: [], node: null, moment: null, pointed: null, overview: null },
       });
       return svgOf(shapes, { width: view.width, height: view.height, title, ink: lightInk });

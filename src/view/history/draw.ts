@@ -131,7 +131,7 @@ function inkOf({ lanes }: HistoryPicture, client: string): string {
     /^c([1-8])$/.exec(client)?.[1] ??
       1 + ([...new Set(lanes.map((lane) => lane.client))].indexOf(client) % CLIENT_INKS),
   );
-  return `--node-${15 + number}`;
+  return `--hue-${number}`;
 }
 
 function laneShapes(drawn: HistoryDrawing, lane: ClientLane, index: number): Shape[] {

@@ -1,22 +1,25 @@
 /** The colours of a run's votes and packets, as design tokens. The window and every export take them from here. */
 import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isAborted, type Face } from '#protocols/kit/face/face.ts';
-import { carriedBy, type SlotValue } from '#protocols/kit/face/phases.ts';
+import { cargoOf, type Cargo } from '#protocols/kit/face/cargo.ts';
+import type { SlotValue } from '#protocols/kit/face/phases.ts';
 import { isOfPhase, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { Reader } from '#util/codec.ts';
 import { faceIn } from '../model/cluster.ts';
-import { NO_OWNER, ownersOf } from './owners.ts';
 import { termHues } from './term-palette.ts';
 import { namesColour, rivalInks } from './value-palette.ts';
 
-type Packet = Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>;
+type Packet = Pick<PacketWorld, 'kind' | 'body'>;
 /** The part of a world that knows each slot's rival values. */
 export type Rivals = Pick<World, 'attempts'> | null | undefined;
 export type PacketInks = (packet: Packet) => string;
 
-export const GOSSIP_INK = '--family-other';
+/** For packets that carry no value and belong to no term. Gossip is paler. */
+const PLAIN_INK = '--text-2';
+export const GOSSIP_INK = '--gossip';
+const NO_CARGO: Cargo = {};
 /** For what has no value and no term. */
 export const NEUTRAL_INK = '--text-3';
 
@@ -54,29 +57,28 @@ export function entryInk(world: World, { slot, value, rank }: SlotValue & { read
   return isOfTerm ? termInk(world, rank) : valueInk(world, { slot, value });
 }
 
-/** A log's messages keep their leader's colour, which tells rival leaders apart, unless their value names another. */
-export function colouringValue(phases: Face['phases'], carried: SlotValue | null): SlotValue | null {
-  return carried !== null && (!phases?.isShared || namesColour(carried.value)) ? carried : null;
+/** A packet wears the colour of what it carries. Without a value or a term it is `plain`. */
+export function cargoInk(world: World, { carried, term, isYes }: Cargo, plain = PLAIN_INK): string {
+  if (isYes !== undefined) return outcomeInk(isYes);
+  if (carried !== undefined) return entryInk(world, { ...carried, rank: term ?? null });
+  return term === undefined ? plain : termInk(world, term);
 }
 
-/** Returns a function that finds the value whose colour a packet wears, decoding each message only once. */
-export function carriedValues(protocol: AnyProtocol, { phases }: Face): (packet: Packet) => SlotValue | null {
-  const cache = new WeakMap<Uint8Array, SlotValue | null>();
+/** Returns a function that finds a packet's cargo, decoding each message only once. */
+export function cargoesOf(protocol: AnyProtocol, face: Face): (packet: Packet) => Cargo {
+  const cache = new WeakMap<Uint8Array, Cargo>();
   return ({ kind, body }) => {
-    if (phases === undefined || !isOfPhase(protocol.messages[kind])) return null;
-    if (!cache.has(body))
-      cache.set(body, colouringValue(phases, carriedBy(phases, protocol.decode(kind, new Reader(body)))));
-    return cache.get(body) ?? null;
+    if (protocol.messages[kind]?.routine) return NO_CARGO;
+    if (!cache.has(body)) cache.set(body, cargoOf(face, protocol.decode(kind, new Reader(body))));
+    return cache.get(body)!;
   };
 }
 
-/** A packet wears the colour of the value that it carries, or else that of its owner (owners.ts). */
-export function packetInks(protocol: AnyProtocol, face: Face, world: () => Rivals): PacketInks {
-  const [carriedIn, ownerOf] = [carriedValues(protocol, face), ownersOf(protocol, face)];
+export function packetInks(protocol: AnyProtocol, face: Face, world: () => World | null): PacketInks {
+  const cargoIn = cargoesOf(protocol, face);
   return (packet) => {
-    const carried = carriedIn(packet);
-    if (carried !== null) return valueInk(world(), carried);
-    const owner = ownerOf(packet);
-    return owner > 0 ? `--node-${owner}` : owner === NO_OWNER ? '--text' : GOSSIP_INK;
+    const [now, kind] = [world(), protocol.messages[packet.kind]];
+    const plain = isOfPhase(kind) || kind?.family === 'refuse' ? PLAIN_INK : GOSSIP_INK;
+    return now === null ? plain : cargoInk(now, cargoIn(packet), plain);
   };
 }

@@ -8,7 +8,7 @@ import type { Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 
 /** The owner of a packet that concerns a decision but belongs to no node's term or proposal. */
-export const NO_OWNER = -1;
+const NO_OWNER = -1;
 
 const OWNED_FAMILIES = ['phase1', 'phase2', 'refuse'];
 

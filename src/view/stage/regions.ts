@@ -14,7 +14,7 @@ export const BAND_OPACITY = 0.14;
 export const BAND_WIDTH = 2.9;
 export const LABEL_SIZE = 12;
 
-const TINTS = ['--node-3', '--node-5', '--node-4', '--node-7', '--node-6', '--frost', '--node-1', '--node-16'];
+const TINTS = ['--hue-1', '--hue-3', '--hue-2', '--hue-9', '--hue-5', '--frost', '--hue-6', '--hue-11'];
 /** Space around a disc for its badges and rings. */
 const RIM = 13;
 const DIRECTIONS = 16;

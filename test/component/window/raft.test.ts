@@ -71,7 +71,7 @@ describe('an election', () => {
       expect(thread).toEqual({
         from: expect.any(Number),
         to: candidate.node,
-        ink: `--node-${candidate.node}`,
+        ink: '--text-2',
         straight: true,
       });
     await until(

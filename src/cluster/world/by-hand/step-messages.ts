@@ -1,7 +1,7 @@
 /** The messages of a step, as the stage draws them. */
 import { namer, type WaitingMessage } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { carriedBy } from '#protocols/kit/face/phases.ts';
+import { cargoOf } from '#protocols/kit/face/cargo.ts';
 import type { OpenStep, StepMessage, World } from '../world-types.ts';
 import { rankText } from '../../step-syntax/step-text.ts';
 import { placeOf } from '../../by-hand/waiting.ts';
@@ -30,9 +30,8 @@ export function stepMessagesOf(world: World, { reactions, lost }: OpenStep): Ste
   const withFate = (fate: StepMessage['fate'], messages: readonly WaitingMessage[]): StepMessage[] =>
     messages.slice(-KEPT_MAX).map((one) => {
       const { packet, from, to, label, message } = one;
-      const owner = (message === null ? null : face.owner(message, from, to)) ?? from;
-      const carried = message === null ? null : carriedBy(face.phases, message);
-      return { packet, from, to, owner, carried, label, text: textOfMessage(world, one), fate };
+      const cargo = message === null ? {} : cargoOf(face, message);
+      return { packet, from, to, cargo, label, text: textOfMessage(world, one), fate };
     });
   const arrived = reactions.flatMap(({ input }) => input ?? []);
   const gone = lost.map(({ message }) => message);

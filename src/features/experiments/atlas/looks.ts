@@ -2,8 +2,8 @@ import { countOf, mainClass, type AtlasCell } from './atlas.ts';
 import { outcomeClasses, type OutcomeClassName } from './classes.ts';
 
 export const classInks: { readonly [name in OutcomeClassName]: { readonly fill: string; readonly text: string } } = {
-  keeps: { fill: '--chosen', text: '--on-node' },
-  recovers: { fill: '--chosen-soft', text: '--text' },
+  keeps: { fill: '--ok', text: '--on-node' },
+  recovers: { fill: '--ok-soft', text: '--text' },
   unstable: { fill: '--warn-soft', text: '--text' },
   livelock: { fill: '--danger-soft', text: '--text' },
   deadlock: { fill: '--danger', text: '--on-node' },

@@ -2,6 +2,7 @@
  * A face is a protocol's presentation layer: the vocabulary, captions and sentences that the window, the timeline and
  * the log use for it. It consists of plain data and pure functions of the nodes' views.
  */
+import type { Cargo } from './cargo.ts';
 import type { IslandStatus, Statement } from './claim.ts';
 import { formatRank, type Rank } from '../votes/rank.ts';
 import { pluralOf } from '#util/plural.ts';
@@ -17,7 +18,7 @@ export interface ShownRank {
   readonly text: string;
   /** Sort key: a higher rank has a higher number. */
   readonly order: number;
-  /** The node that started this term or epoch, and whose colour it takes. */
+  /** The node that started this term or epoch. */
   readonly node: NodeId;
   /** Tooltip that explains the term or epoch to a newcomer. */
   readonly meaning: string;
@@ -309,11 +310,10 @@ export interface Face {
   asks?(message: unknown, slot: number): boolean;
   /** Returns the rank of the earlier vote that a message reports for a slot, if any. @default none */
   reported?(message: unknown, slot: number): Rank | null;
-  /**
-   * Returns the node whose colour a packet takes, usually the node that started its term or epoch; `null` for a
-   * neutral colour.
-   */
+  /** Returns the node whose term or proposal a message belongs to; `null` if there is none. */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
+  /** Returns what a message carries, or `null` to leave that to `phases`. */
+  cargo?(message: never): Cargo | null;
   /** Returns a packet's label on the stage, such as `prepare 3.1`. If absent or empty, the name of its kind. */
   pill?(message: never): string;
   /** Returns the rows of a node's card for one slot. `slot` is undefined if the node has no state for it. */

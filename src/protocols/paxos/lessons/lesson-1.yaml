@@ -76,8 +76,8 @@ steps:
     for: 2.3 s
     expect: ['n1, n2 and n3 learn green in instance 2', never 1 prepare from n4 to n1]
     explain: >
-      Three of five are a majority. However you split five servers, at most one island has three. The column that
-      decided is teal.
+      Three of five are a majority. However you split five servers, at most one island has three. In the table, the
+      column that decided says “chosen”.
 
   - say: The network has just healed, and n4 still wants blue. What does n4 end up with in instance 2?
     point: n4

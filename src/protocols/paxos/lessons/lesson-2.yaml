@@ -86,8 +86,8 @@ steps:
     for: 500 ms
     expect: [n2 accepts red in ballot 1.1, n3 accepts red in ballot 1.1]
     explain: >
-      A value is chosen the moment a majority has accepted it in the same ballot. The table turns the ballot teal, but
-      no server can see that.
+      A value is chosen the moment a majority has accepted it in the same ballot. The table marks the ballot as
+      “chosen”, but no server can see that.
 
   - say: Each acceptor announces its vote with a message called accepted. Let those arrive.
     point: [n2, n3]

@@ -3,7 +3,8 @@ import { cutOff } from '#cluster/network/topology.ts';
 import { momentText, tickText } from '#util/format.ts';
 import { NO_STEPS, placeOfStep, type StepHistory } from '#cluster/world/place.ts';
 import { fitted, textWidth, type Shape } from '../shapes.ts';
-import { inkOf, type DiagramDrawing } from './drawn.ts';
+import { NEUTRAL_INK, termInk } from '../inks.ts';
+import type { DiagramDrawing } from './drawn.ts';
 import type { Flight } from './trace.ts';
 import { AXIS, TEXT, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
 
@@ -175,7 +176,7 @@ export function drawLanes(drawn: DiagramDrawing): Shape[] {
     }
     shapes.push(...lineOf(from, view.width, y));
   }
-  for (const { type, node, from, seq, until, untilSeq } of trace.spans) {
+  for (const { type, node, rank = null, from, seq, until, untilSeq } of trace.spans) {
     const y = yOf(view, node);
     const [start, end] = [
       Math.max(namesWidth(), xOf(view, from, seq)),
@@ -188,7 +189,7 @@ export function drawLanes(drawn: DiagramDrawing): Shape[] {
           [start, y],
           [end, y],
         ],
-        stroke: inkOf(node),
+        stroke: termInk(drawn.world, rank),
         width: 3.5,
       });
   }
@@ -237,7 +238,7 @@ export function drawOverview({ trace, view, overview }: DiagramDrawing): Shape[]
               y: yOf(view, node)! - height / 2,
               width: Math.max(0.75, right - left),
               height,
-              fill: inkOf(node),
+              fill: NEUTRAL_INK,
               opacity: 0.35,
             },
           ];
@@ -276,7 +277,7 @@ export function drawDensity({ view }: DiagramDrawing, flights: readonly Flight[]
         y: yOf(view, node)! - height / 2,
         width: width - 1,
         height,
-        fill: ink ?? inkOf(node),
+        fill: ink ?? NEUTRAL_INK,
         opacity: ink === null ? 0.5 : 0.9,
       });
     });

@@ -2,9 +2,9 @@ import { countBelow } from '#util/bisect.ts';
 import type { ChosenWorld } from '#cluster/world/world.ts';
 import { isOfPhase, type NodeId } from '#protocols/kit/protocol.ts';
 import { textWidth, type Shape } from '../shapes.ts';
-import { flightInk, inkOf, type DiagramDrawing } from './drawn.ts';
+import type { DiagramDrawing } from './drawn.ts';
 import { shortened } from '#util/graphemes.ts';
-import { valueInk } from '../inks.ts';
+import { cargoInk, entryInk } from '../inks.ts';
 import { solidOf } from '../value-palette.ts';
 import type { Flight, Sign } from './trace.ts';
 import { AXIS, TEXT, namesWidth, timesIn, xOf, yOf, type DiagramView } from './view.ts';
@@ -130,7 +130,7 @@ export function drawSigns(drawn: DiagramDrawing, small: boolean, flights: readon
 
 /** Labels each request of a phase once, at its sender, so that the ranks can be told apart. */
 function broadcastLabels(
-  { trace, view, messages, lit, rivals }: DiagramDrawing,
+  { trace, view, messages, lit, world }: DiagramDrawing,
   flights: readonly Flight[],
   labels: LabelPlacer,
 ): Shape[] {
@@ -150,7 +150,7 @@ function broadcastLabels(
       return [];
     const [x, y, text] = [xOf(view, sentAt, sentSeq), yOf(view, from), shortened(trace.labelOf(flight), 36)];
     if (y === null || text === '' || x < namesWidth() || x > view.width) return [];
-    const look = { ink: flightInk(rivals, flight), bold: true, ...(lit === null ? {} : { opacity: 0.5 }) };
+    const look = { ink: cargoInk(world, flight.cargo), bold: true, ...(lit === null ? {} : { opacity: 0.5 }) };
     const above = labels.text(x, y - 13, text, look);
     return above.length > 0 ? above : labels.text(x, y + 13, text, look);
   });
@@ -158,7 +158,7 @@ function broadcastLabels(
 
 /** Labels each promise that reports a vote, since such reports decide which value a proposer must send. */
 function reportLabels(
-  { trace, view, lit, rivals }: DiagramDrawing,
+  { trace, view, lit, world }: DiagramDrawing,
   flights: readonly Flight[],
   labels: LabelPlacer,
 ): Shape[] {
@@ -166,7 +166,7 @@ function reportLabels(
     const [x, y] = [xOf(view, flight.sentAt, flight.sentSeq), yOf(view, flight.from)];
     const text = flight.isCopy ? '' : trace.reportOf(flight);
     if (y === null || text === '' || x < namesWidth() || x > view.width) return [];
-    const look = { ink: flightInk(rivals, flight), ...(lit === null ? {} : { opacity: 0.5 }) };
+    const look = { ink: cargoInk(world, flight.cargo), ...(lit === null ? {} : { opacity: 0.5 }) };
     const above = labels.text(x, y - 13, text, look);
     return above.length > 0 ? above : labels.text(x, y + 13, text, look);
   });
@@ -201,7 +201,7 @@ function numberShapes({ view, numbers }: DiagramDrawing): Shape[] {
 }
 
 function signOf(
-  { view, pointed, rivals }: DiagramDrawing,
+  { view, pointed, world }: DiagramDrawing,
   { type, seq, at, node, rank, slot, text }: Sign,
   decides: boolean,
   small: boolean,
@@ -214,11 +214,7 @@ function signOf(
     pointed?.seq === seq ? [{ type: 'dot', x, y, radius: radius + 5, fill: '--accent-soft', stroke: '--text-2' }] : [];
   switch (type) {
     case 'voted': {
-      const ink = rivals?.attempts
-        ? valueInk(rivals, { slot, value: text })
-        : decides
-          ? '--chosen'
-          : inkOf(rank?.node ?? node);
+      const ink = entryInk(world, { slot, value: text, rank });
       const { fill } = solidOf(ink);
       if (decides)
         shapes.push({ type: 'dot', x, y, radius: radius + 4.5, fill: '--surface', stroke: '--chosen', opacity });

@@ -10,7 +10,8 @@ import { textWidth, type Shape } from '../shapes.ts';
 import { drawSigns } from './draw-signs.ts';
 import { drawDensity, drawLanes, drawOverview, drawPartitions, drawTicks } from './draw-lanes.ts';
 import { CROSS, drawWaits } from './draw-waits.ts';
-import { flightInk, inkOf, type DiagramDrawing } from './drawn.ts';
+import { cargoInk } from '../inks.ts';
+import type { DiagramDrawing } from './drawn.ts';
 import type { Flight } from './trace.ts';
 import {
   arrowOf,
@@ -150,7 +151,7 @@ function drawFlights(
     const [start, end] = ends;
     const kind = drawn.messages[flight.kind];
     const isAnswer = drawn.trace.answers.has(flight.kind);
-    const ink = flightInk(drawn.rivals, flight);
+    const ink = cargoInk(drawn.world, flight.cargo);
     const opacity = (lit ? 1 : pale) * (flight.owner === 0 ? 0.6 : 1);
     // In dense traffic, hairlines are easier to follow and several times cheaper to paint.
     const width = withSigns || lit ? (kind?.family === 'phase2' ? 2 : 1.25) + (lit && drawn.lit !== null ? 0.6 : 0) : 1;
@@ -242,20 +243,20 @@ function drawNames({ view }: DiagramDrawing): Shape[] {
           x: namesWidth() - 8,
           y,
           text: name,
-          ink: inkOf(node),
+          ink: '--text',
           size: TEXT,
           bold: true,
           align: 'end',
         },
       ];
     return [
-      { type: 'dot', x: namesWidth() / 2, y, radius, fill: inkOf(node) },
+      { type: 'dot', x: namesWidth() / 2, y, radius, fill: '--surface', stroke: '--text-3' },
       {
         type: 'text',
         x: namesWidth() / 2,
         y: y + 0.5,
         text: name,
-        ink: '--on-node',
+        ink: '--text',
         size: TEXT,
         bold: true,
         align: 'middle',

@@ -1,8 +1,7 @@
 import type { Overview } from '#cluster/events/overview.ts';
-import type { ChosenWorld } from '#cluster/world/world.ts';
+import type { ChosenWorld, World } from '#cluster/world/world.ts';
 import type { MessageKind, NodeId } from '#protocols/kit/protocol.ts';
 import type { StepHistory } from '#cluster/world/place.ts';
-import { valueInk, type Rivals } from '../inks.ts';
 import type { Flight, DiagramStep, DiagramLog } from './trace.ts';
 import type { DiagramView } from './view.ts';
 
@@ -17,8 +16,8 @@ export interface DiagramDrawing {
   readonly trace: DiagramLog;
   /** The steps to number on the axis. @default none */
   readonly record?: StepHistory;
-  /** Tells rival values apart. Without attempts, a vote wears its leader's colour. */
-  readonly rivals?: Rivals;
+  /** Gives the values and terms their colours. */
+  readonly world: World;
   readonly view: DiagramView;
   readonly messages: readonly MessageKind[];
   readonly hidden: ReadonlySet<number>;
@@ -41,13 +40,4 @@ export interface DiagramDrawing {
   readonly pointed: { readonly seq: number | null; readonly flight: Flight | null } | null;
   /** Event counts for the time before the trace; `null` if unknown. */
   readonly overview: Overview | null;
-}
-
-/** Returns the colour token for a packet's `owner` (see owners.ts). */
-export function inkOf(owner: NodeId): string {
-  return owner > 0 ? `--node-${owner}` : owner === 0 ? '--text-3' : '--text-2';
-}
-
-export function flightInk(rivals: Rivals, { carried, owner }: Flight): string {
-  return carried === null ? inkOf(owner) : valueInk(rivals, carried);
 }

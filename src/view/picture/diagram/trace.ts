@@ -14,8 +14,8 @@ import type { Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol, NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
 import { shortened } from '#util/graphemes.ts';
-import type { SlotValue } from '#protocols/kit/face/phases.ts';
-import { carriedValues } from '../inks.ts';
+import type { Cargo } from '#protocols/kit/face/cargo.ts';
+import { cargoesOf } from '../inks.ts';
 import { ownersOf } from '../owners.ts';
 import { DiagramAxis } from './axis.ts';
 import type { PhasePromise, PhaseReader } from '#protocols/kit/face/phases.ts';
@@ -28,8 +28,7 @@ export interface Flight {
   readonly kind: number;
   /** The node whose term or proposal the packet belongs to; 0 or less if there is none (owners.ts). */
   readonly owner: NodeId;
-  /** The value whose colour the packet wears, if any. */
-  readonly carried: SlotValue | null;
+  readonly cargo: Cargo;
   readonly body: Uint8Array;
   readonly sentAt: number;
   /** The number of the send event, which a slow disk delays; 0 if it precedes the trace. */
@@ -91,6 +90,8 @@ export interface Sign {
 /** A period in which a node was down or was leader. */
 interface NodeSpan {
   readonly type: 'down' | 'leads';
+  /** The term in which it led. */
+  readonly rank?: Rank;
   readonly node: NodeId;
   readonly from: number;
   readonly seq: number;
@@ -132,7 +133,7 @@ export class DiagramLog {
   /** The expected number of the next event, to detect gaps. */
   private next = Infinity;
   private readonly ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId;
-  private readonly carriedIn: ReturnType<typeof carriedValues>;
+  private readonly cargoIn: ReturnType<typeof cargoesOf>;
   /** The promises that the nodes of a user's program made to themselves, without a packet. */
   readonly ownPromises: (PhasePromise & { readonly seq: number; readonly step: DiagramStep | null })[] = [];
   private readonly labels: PhaseReader['labels'];
@@ -152,7 +153,7 @@ export class DiagramLog {
     this.outputTimer = protocol.outputTimer;
     this.labels = face.phases?.labels;
     this.ownerOf = ownersOf(protocol, face);
-    this.carriedIn = carriedValues(protocol, face);
+    this.cargoIn = cargoesOf(protocol, face);
     this.labelOf = ({ kind, body }) => face.pill?.(protocol.decode(kind, new Reader(body)) as never) ?? '';
     this.reportOf = ({ kind, body }) => {
       const read =
@@ -245,7 +246,15 @@ export class DiagramLog {
       case 'decided':
         return this.sign('knows', event, event.node, event.value, event.slot);
       case 'lead':
-        if (event.on) this.spans.push({ type: 'leads', node: event.node, from: event.at, seq: event.seq, until: null });
+        if (event.on)
+          this.spans.push({
+            type: 'leads',
+            rank: event.rank,
+            node: event.node,
+            from: event.at,
+            seq: event.seq,
+            until: null,
+          });
         else this.end('leads', event.node, event);
         return;
       case 'crash':
@@ -324,7 +333,7 @@ export class DiagramLog {
       to,
       kind,
       owner,
-      carried: this.carriedIn(packet),
+      cargo: this.cargoIn(packet),
       body,
       sentAt: at,
       sentSeq: sentBy === null ? 0 : this.next - 1,

@@ -12,7 +12,7 @@ import type { Palette } from './palette.ts';
 export interface VoteLine {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The design token of its colour: that of the value, or of the candidate. */
+  /** The design token of its colour: that of the value, if it has one. */
   readonly ink: string;
   /** True for an election vote, which is drawn straight. */
   readonly straight: boolean;
@@ -21,7 +21,7 @@ export interface VoteLine {
 export function voteLinesOf(cards: readonly NodeCard[]): readonly VoteLine[] {
   return cards.flatMap(({ node, boundBy, proposalInk, votedFor }) => [
     ...(boundBy === 0 ? [] : [{ from: boundBy, to: node, ink: proposalInk, straight: false }]),
-    ...(votedFor === 0 ? [] : [{ from: node, to: votedFor, ink: `--node-${votedFor}`, straight: true }]),
+    ...(votedFor === 0 ? [] : [{ from: node, to: votedFor, ink: '--text-2', straight: true }]),
   ]);
 }
 

@@ -1,5 +1,3 @@
-import { CLIENTS_MAX, NODES_MAX, type MessageKind } from '#protocols/kit/protocol.ts';
-
 export interface Palette {
   readonly sea: string;
   readonly island: string;
@@ -11,17 +9,12 @@ export interface Palette {
   readonly warn: string;
   readonly frost: string;
   readonly text: string;
-  /** The colour of packets without an owner. */
+  /** The colour of packets such as gossip. */
   readonly quiet: string;
-  readonly families: Readonly<Record<MessageKind['family'], string>>;
-  /** By actor number; index 0 is unused. */
-  readonly nodes: readonly string[];
   readonly font: string;
   /** Resolves any design token. */
   colour(token: string): string;
 }
-
-const families = ['phase1', 'phase2', 'learn', 'refuse', 'other'] as const;
 
 /** @param ink returns the value of a design token, such as `--text` */
 export function paletteOf(ink: (token: string) => string): Palette {
@@ -39,9 +32,7 @@ export function paletteOf(ink: (token: string) => string): Palette {
     warn: token('warn'),
     frost: token('frost'),
     text: token('text'),
-    quiet: token('family-other'),
-    families: Object.fromEntries(families.map((family) => [family, token(`family-${family}`)])) as Palette['families'],
-    nodes: Array.from({ length: NODES_MAX + CLIENTS_MAX + 1 }, (_, node) => (node === 0 ? '' : token(`node-${node}`))),
+    quiet: token('gossip'),
     font: token('font-sans'),
   };
 }

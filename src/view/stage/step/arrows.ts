@@ -4,8 +4,7 @@ import type { StepMessage, World } from '#cluster/world/world-types.ts';
 import { gossipIn, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { shortened } from '#util/graphemes.ts';
-import { valueInk, colouringValue } from '#view/picture/inks.ts';
-import { faceIn } from '../../model/cluster.ts';
+import { cargoInk } from '#view/picture/inks.ts';
 import { currentStep } from '../../model/slide.ts';
 
 export interface StepArrow extends Pick<StepMessage, 'from' | 'to' | 'fate'> {
@@ -33,15 +32,14 @@ export function stepArrows(world: World): StepArrow[] {
     bundles.set(key, [...(bundles.get(key) ?? []), message]);
   }
   return [...bundles.values()].map((bundle) => {
-    const { from, to, fate, owner, carried, text, label } = withoutGossip(world, bundle).at(-1) ?? bundle.at(-1)!;
-    const worn = colouringValue(faceIn(world).phases, carried);
+    const { from, to, fate, cargo, text, label } = withoutGossip(world, bundle).at(-1) ?? bundle.at(-1)!;
     const mark = fate === 'lost' ? 'lost: ' : '';
     const texts = bundle.map((one) => one.text).join('; ');
     return {
       from,
       to,
       fate,
-      ink: worn === null ? `--node-${owner}` : valueInk(world, worn),
+      ink: cargoInk(world, cargo),
       wordings: [shortened(text, LABEL_MAX), text === label ? label : `${label} …`].map((one) => mark + one),
       description: `${nameOf(from)} to ${nameOf(to)}: ${texts}${fate === 'arrived' ? '' : ` (${fate})`}`,
     };

@@ -1,7 +1,6 @@
 /** A step By hand as SVG: its arrows, the counts of waiting messages, and a slide's heading. */
 import type { Slide } from '../../model/slide.ts';
 import { fitted, widthBound } from '#view/picture/shapes.ts';
-import { namedParts } from '../../model/named-parts.ts';
 import { clamp, middleOf, type Point, type Rect } from '../layout/geometry.ts';
 import { wrapped } from '../nodes/fit-text.ts';
 import { angleOf, polar } from '../step/curves.ts';
@@ -78,10 +77,6 @@ export function drawSlide({ title, outcome: whole, isImpossible }: Slide, width:
   const room = width - 2 * MARGIN;
   // One step can deliver thousands of messages. What three lines of the smallest type cannot hold is left out.
   const outcome = fitted(whole, OUTCOME_SIZE_MIN, 3 * room, widthBound);
-  const coloured = (text: string): string =>
-    namedParts(text)
-      .map((part) => span(part.text, part.node === null ? undefined : { ...BOLD, fill: `--node-${part.node}` }))
-      .join('');
   const titleSize = Math.min(26, (room - PROGRESS_WIDTH) / widthBound(title, 1, true));
   // Two lines, or three small ones, with some slack for the breaks between words.
   const fitting = (count: number): number => (0.92 * count * room) / widthBound(outcome, 1);
@@ -89,9 +84,9 @@ export function drawSlide({ title, outcome: whole, isImpossible }: Slide, width:
   const lines = wrapped(outcome, (text) => widthBound(text, size) <= room) ?? [outcome];
   const fill = isImpossible ? '--danger' : '--text-2';
   const texts = lines.map((text, i) =>
-    line(MARGIN, (lines.length > 2 ? 47 : 54) + i * (size + 3), size, { fill }, coloured(text)),
+    line(MARGIN, (lines.length > 2 ? 47 : 54) + i * (size + 3), size, { fill }, span(text)),
   );
-  return element('g', { class: 'headline' }, [line(MARGIN, 25, titleSize, BOLD, coloured(title)), ...texts].join('\n'));
+  return element('g', { class: 'headline' }, [line(MARGIN, 25, titleSize, BOLD, span(title)), ...texts].join('\n'));
 }
 
 export function drawProgress(text: string, width: number): string {

@@ -64,8 +64,8 @@ function checkColumns(scene: AuditScene, slot: number, shown, about): void {
   const isErased = scene.ledger.events.some(({ type, disk }) => type === 'start' && disk === 'erased');
   if (scene.protocol.membership && scene.header.mutant !== undefined && isErased) return;
   const isTwice = ({ verdict, rank }) => verdict === 'conflict' && sameRank(rank, decision.by.rank);
-  const teal = shown.filter((one) => one.verdict === 'chosen' || isTwice(one)).map(({ rank }) => formatRank(rank));
-  scene.equal('ballot: chosen', [...new Set(teal)], decision ? [formatRank(decision.by.rank)] : [], slot);
+  const marked = shown.filter((one) => one.verdict === 'chosen' || isTwice(one)).map(({ rank }) => formatRank(rank));
+  scene.equal('ballot: chosen', [...new Set(marked)], decision ? [formatRank(decision.by.rank)] : [], slot);
 }
 
 const votesOf = ({ scene, slot, facts }, voter?: number) =>

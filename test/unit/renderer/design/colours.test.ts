@@ -94,7 +94,6 @@ function simulatedOklab(colour: string, eye: readonly Triple[]): Triple {
 const backgrounds = ['bg', 'surface', 'surface-2', 'sunken'];
 const nodes = Array.from({ length: NODES_MAX + CLIENTS_MAX }, (_, i) => `node-${i + 1}`);
 const values = Object.keys(light).filter((name) => name.startsWith('value-'));
-const families = ['phase1', 'phase2', 'learn', 'refuse', 'other'].map((family) => `family-${family}`);
 
 describe.each(themes)('%s theme', (_name, theme) => {
   it.each(['text', 'text-2', 'text-3'])('%s has enough contrast on every background', (text) => {
@@ -116,7 +115,7 @@ describe.each(themes)('%s theme', (_name, theme) => {
     expect(contrast(theme['on-accent']!, theme['accent-strong']!)).toBeGreaterThanOrEqual(4.5);
   });
 
-  it.each([...nodes, ...families])('%s has enough contrast with its label, the sea and an island', (name) => {
+  it.each([...nodes, 'gossip'])('%s has enough contrast with its label, the sea and an island', (name) => {
     expect(contrast(theme[name]!, theme['on-node']!)).toBeGreaterThanOrEqual(4.5);
     for (const ground of ['sea', 'island'])
       expect(contrast(theme[name]!, theme[ground]!), ground).toBeGreaterThanOrEqual(3);

@@ -60,10 +60,10 @@ it('a packet and a step’s arrow wear the value that they carry, whoever propos
     ink: inkOf(flight),
     ...paxos.decode(flight.kind, new Reader(flight.body)),
   }));
-  for (const { ink, ballot, acceptedValue, value = acceptedValue } of messages.filter(({ type }) =>
+  for (const { ink, acceptedValue, value = acceptedValue } of messages.filter(({ type }) =>
     /prepare|promise|accept/.test(type),
   ))
-    expect(ink).toBe(value ? `--value-${value}` : `--node-${ballot.node}`);
+    expect(ink).toBe(value ? `--value-${value}` : '--text-2');
   expect(new Set(stepArrows(world).map(({ ink }) => ink))).toEqual(new Set(['--value-blue']));
 });
 

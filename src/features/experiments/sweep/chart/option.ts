@@ -292,7 +292,7 @@ function heatMap(report: SweepReport, groups: PointGroups, frame: ChartFrame): E
       hoverLink: false,
       text: [column.text(max), `${column.title}: ${column.text(min)}`],
       textStyle: { color: ink('--text') },
-      inRange: { color: [ink('--frost-soft'), ink('--node-3')] },
+      inRange: { color: [ink('--frost-soft'), ink('--hue-1')] },
     },
     series: [
       {

@@ -3,16 +3,17 @@ import { arrowsOf } from '#renderer/stage/paint/paint-arrows.ts';
 import { traced } from '#test/support/traced.ts';
 
 describe('arrows on the stage', () => {
-  it("one arrow is drawn per sender and receiver, in the colour of the packet's owner", () => {
+  it('one arrow is drawn per sender and receiver, with the cargo of its latest packet', () => {
     const { trace } = traced({
       seed: 1,
       until: 6_000_000,
       commands: [[100_000, { type: 'propose', node: 1, value: 'red', slot: 1 }]],
     });
     const spoken = trace.flights.filter(({ owner }) => owner === 1);
+    const cargo = { carried: expect.objectContaining({ value: 'red' }) };
     const arrows = arrowsOf([...spoken, ...spoken]);
-    expect(arrows).toContainEqual({ from: 1, to: 3, of: 1, carried: null, lostAt: null });
-    expect(arrows).toContainEqual({ from: 3, to: 1, of: 1, carried: null, lostAt: null });
+    expect(arrows).toContainEqual({ from: 1, to: 3, cargo, lostAt: null });
+    expect(arrows).toContainEqual({ from: 3, to: 1, cargo, lostAt: null });
     expect(new Set(arrows.map(({ from, to }) => from * 100 + to)).size).toBe(arrows.length);
     expect(arrows.every(({ from, to }) => from !== to)).toBe(true);
     expect(arrowsOf([])).toEqual([]);

@@ -1,0 +1,26 @@
+/** What a message carries, which gives its packet a colour. */
+import type { Rank } from '../votes/rank.ts';
+import type { Face } from './face.ts';
+import { carriedBy, type SlotValue } from './phases.ts';
+
+/** Empty for a message that carries no value, and that belongs to no leader's term. */
+export interface Cargo {
+  /** The one value that the message asks a vote for, votes for, reports or announces. */
+  readonly carried?: SlotValue;
+  /** In a log: the term in which the value was proposed, or else that of the leader which asks or is answered. */
+  readonly term?: Rank;
+  /** Of a transaction: true for a yes or a commit, false for a no or an abort. */
+  readonly isYes?: boolean;
+}
+
+export function cargoOf({ cargo, phases }: Face, message: unknown): Cargo {
+  const own = cargo?.(message as never);
+  if (own) return own;
+  const [read, carried] = [phases?.read(message), carriedBy(phases, message)];
+  const hasTerm = phases?.isShared && (carried !== null || read?.type === 'vote');
+  const term = hasTerm && (read?.type === 'promise' ? read.votes[0]! : read!).rank;
+  return { ...(carried && { carried }), ...(term && { term }) };
+}
+
+/** Returns the cargo of a message of a term that is known by its number alone. */
+export const ofTerm = (round: number): Cargo => ({ term: { round, node: 0 } });
