@@ -29,8 +29,9 @@ export function arrowsOf(flights: Iterable<Flight>, seq = Infinity): readonly Ar
   const ways = new Map<string, Arrow>();
   for (const { from, to, owner, cargo, fate, gone, endSeq } of [...flights].sort((a, b) => b.sentAt - a.sentAt)) {
     const isLost = fate === 'lost';
-    if (from !== to && fate !== 'flying' && (endSeq ?? -1) < seq)
-      ways.set(`${from} ${to} ${owner} ${isLost}`, { from, to, cargo, lostAt: isLost ? gone : null });
+    const way = `${from} ${to} ${owner} ${isLost}`;
+    if (from !== to && fate !== 'flying' && (endSeq ?? -1) < seq && !ways.has(way))
+      ways.set(way, { from, to, cargo, lostAt: isLost ? gone : null });
   }
   return [...ways.values()].slice(0, ARROWS_MAX);
 }

@@ -28,8 +28,8 @@ const inksOfSlots = new WeakMap<readonly string[], ReadonlyMap<string, string>>(
 /** Returns a value's colour, which differs from those of its rivals in the slot. */
 export function valueInk(world: Rivals, { slot, value }: SlotValue): string {
   const values = world?.attempts?.slots.get(slot)?.values ?? [];
-  if (!values.includes(value)) return rivalInks([...values, value]).get(value)!;
-  if (!inksOfSlots.has(values)) inksOfSlots.set(values, rivalInks(values));
+  if (!values.includes(value)) return rivalInks([...values, value], slot).get(value)!;
+  if (!inksOfSlots.has(values)) inksOfSlots.set(values, rivalInks(values, slot));
   return inksOfSlots.get(values)!.get(value)!;
 }
 

@@ -32,14 +32,16 @@ const HUE_OF_WORD = new Map(
       .map((word) => [word, hue]),
   ),
 );
-/** For values that name no colour. They differ from each other, from the first nodes, and from red and blue. */
+/** For values that name no colour. The second list is for odd slots. */
 const SPARE: readonly Hue[] = ['purple', 'orange', 'cyan', 'lime'];
-/** Teal comes last, because it also means *chosen*. */
-const RESERVE: readonly Hue[] = ['pink', 'brown', 'blue', 'yellow', 'red', 'green', 'magenta', 'indigo', 'grey', 'black', 'white', 'teal']; // prettier-ignore
-/** The client's values of odd slots keep to these, and those of even slots to the rest, so that neighbours differ. */
-const ODD: readonly Hue[] = ['green', 'blue', 'pink', 'cyan', 'indigo', 'grey', 'white', 'teal'];
+const SPARE_ODD: readonly Hue[] = ['pink', 'green', 'cyan'];
+const RESERVE: readonly Hue[] = ['pink', 'brown', 'blue', 'yellow', 'red', 'green', 'magenta', 'indigo', 'teal'];
+/** These come last, because they also mean that something has no value. */
+const NEUTRAL: readonly Hue[] = ['grey', 'black', 'white'];
+/** The values of odd slots keep to these, and those of even slots to the rest, so that neighbours differ. */
+const ODD: readonly Hue[] = ['green', 'blue', 'pink', 'cyan', 'indigo', 'teal'];
 /** As text, these must be too dark or too light to be recognised. So areas get a paint, the same in both themes. */
-const PAINTED: readonly Hue[] = ['black', 'orange', 'yellow', 'lime', 'cyan', 'pink', 'white'];
+const PAINTED: readonly Hue[] = ['black', 'orange', 'yellow', 'lime', 'teal', 'cyan', 'pink', 'white'];
 
 const inkOf = (hue: Hue): string => `--value-${hue}`;
 const PAINTS = new Map(
@@ -49,7 +51,7 @@ const PAINTS = new Map(
   ]),
 );
 
-/** Returns the tokens for a solid area in the colour of a node or value, and for text on it. `ink` is its outline. */
+/** Returns the tokens for a solid area in the colour of a value or term, and for text on it. `ink` is its outline. */
 export function solidOf(ink: string): { readonly fill: string; readonly text: string } {
   return PAINTS.get(ink) ?? { fill: ink, text: '--on-node' };
 }
@@ -67,7 +69,7 @@ export const namesColour = (value: string): boolean => hueNamedBy(value) !== und
  * names it.
  * @param values in the order of their appearance
  */
-export function rivalInks(values: readonly string[]): ReadonlyMap<string, string> {
+export function rivalInks(values: readonly string[], slot = 1): ReadonlyMap<string, string> {
   const hues = new Map<string, Hue>();
   const take = (value: string, choices: readonly Hue[]): void => {
     const hue = choices.find((one) => ![...hues.values()].includes(one));
@@ -79,25 +81,27 @@ export function rivalInks(values: readonly string[]): ReadonlyMap<string, string
       HUES.filter((hue) => hue === value.toLowerCase()),
     );
   for (const value of values.filter(namesColour)) take(value, [hueNamedBy(value)!]);
-  for (const value of values) take(value, choicesFor(value));
-  return new Map(values.map((value) => [value, inkOf(hues.get(value) ?? choicesFor(value)[0]!)]));
+  for (const value of values) take(value, choicesFor(value, slot));
+  return new Map(values.map((value) => [value, inkOf(hues.get(value) ?? choicesFor(value, slot)[0]!)]));
 }
 
-function choicesFor(value: string): Hue[] {
-  const parity = parityOfValue(value);
-  const isNeighbours = (hue: Hue): number => Number(parity === Number(!ODD.includes(hue)));
-  return huesFor(value).sort((a, b) => isNeighbours(a) - isNeighbours(b));
+function choicesFor(value: string, slot: number): Hue[] {
+  // A word of the client was made for its slot, and a colour's name is worth more than a difference to the neighbours.
+  const isFree = parityOfValue(value) < 0 && !namesColour(value);
+  const parity = isFree ? slot % 2 : parityOfValue(value);
+  const cost = (hue: Hue): number => (NEUTRAL.includes(hue) ? 2 : Number(parity === Number(!ODD.includes(hue))));
+  return huesFor(value, isFree && parity === 1 ? SPARE_ODD : SPARE).sort((a, b) => cost(a) - cost(b));
 }
 
-function huesFor(value: string): Hue[] {
+function huesFor(value: string, spare: readonly Hue[]): Hue[] {
   const named = hueNamedBy(value);
   if (named !== undefined) {
     const distance = (hue: Hue): number => Math.abs(HUES.indexOf(hue) - HUES.indexOf(named));
     return HUES.toSorted((a, b) => distance(a) - distance(b));
   }
-  // The first choice follows from the text, so that a value looks the same in other slots, branches and clusters.
+  // The first choice follows from the text, so that a value looks the same in other branches and clusters.
   const text = withoutLap(value);
   let first = 0;
-  for (let at = 0; at < text.length; at++) first = (first + text.charCodeAt(at)) % SPARE.length;
-  return [...SPARE.slice(first), ...SPARE.slice(0, first), ...RESERVE];
+  for (let at = 0; at < text.length; at++) first = (first + text.charCodeAt(at)) % spare.length;
+  return [...spare.slice(first), ...spare.slice(0, first), ...SPARE, ...RESERVE, ...NEUTRAL];
 }

@@ -9,6 +9,7 @@ import { toScenario } from '#scenario/to-scenario.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { breadth } from '#test/support/breadth.ts';
+import { confusedPairs } from '#test/support/deuteranopia.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
@@ -51,14 +52,15 @@ it('odd and even slots share no colour, and four rivals keep theirs', () => {
     for (let i = 4; i <= inks.length; i++) expect(new Set(inks.slice(i - 4, i)).size).toBe(4);
 });
 
-it.each(SEEDS)('across a split, values are unique and chosen neighbours differ in colour: seed %i', (seed) => {
+it.each(SEEDS)('across a split, values are unique, and rivals and neighbours differ in colour: seed %i', (seed) => {
   const run = experiment(begin(seed));
   const values = asked(run).map(({ value }) => value);
   expect(values).toEqual([...new Set(values)]);
   const { world } = run;
-  const inks = [...world.chosen.values()].sort((a, b) => a.slot - b.slot).map((one) => valueInk(world, one));
-  expect(inks.length).toBeGreaterThan(3);
-  expect(inks.filter((ink, i) => ink === inks[i - 1])).toEqual([]);
+  const inksOf = (slot: number) =>
+    world.attempts!.slots.get(slot)?.values.map((value) => valueInk(world, { slot, value })) ?? [];
+  expect(world.chosen.size).toBeGreaterThan(3);
+  for (const slot of world.chosen.keys()) expect(confusedPairs([...inksOf(slot), ...inksOf(slot + 1)])).toEqual([]);
 });
 
 it.each(SEEDS)('each island is asked once within 2.5 s of a split, and then one at a time: seed %i', (seed) => {

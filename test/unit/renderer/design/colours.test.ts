@@ -1,7 +1,6 @@
 /** Checks both themes against the WCAG 2.2 contrast ratios: 4.5 for text, 3 for graphics. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { CLIENTS_MAX, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { TINT } from '#view/stage/rows/rank-colour.ts';
 import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
 import { lightInk } from '#view/picture/svg.ts';
@@ -92,7 +91,7 @@ function simulatedOklab(colour: string, eye: readonly Triple[]): Triple {
 }
 
 const backgrounds = ['bg', 'surface', 'surface-2', 'sunken'];
-const nodes = Array.from({ length: NODES_MAX + CLIENTS_MAX }, (_, i) => `node-${i + 1}`);
+const hues = Object.keys(light).filter((name) => name.startsWith('hue-'));
 const values = Object.keys(light).filter((name) => name.startsWith('value-'));
 
 describe.each(themes)('%s theme', (_name, theme) => {
@@ -115,22 +114,22 @@ describe.each(themes)('%s theme', (_name, theme) => {
     expect(contrast(theme['on-accent']!, theme['accent-strong']!)).toBeGreaterThanOrEqual(4.5);
   });
 
-  it.each([...nodes, 'gossip'])('%s has enough contrast with its label, the sea and an island', (name) => {
+  it.each([...hues, 'gossip'])('%s has enough contrast with its label, the sea and an island', (name) => {
     expect(contrast(theme[name]!, theme['on-node']!)).toBeGreaterThanOrEqual(4.5);
     for (const ground of ['sea', 'island'])
       expect(contrast(theme[name]!, theme[ground]!), ground).toBeGreaterThanOrEqual(3);
   });
 
-  it.each(nodes)('%s has enough contrast as log text', (name) => {
+  it.each(hues)('%s has enough contrast as log text', (name) => {
     for (const ground of ['surface', 'surface-2'])
       expect(contrast(theme[name]!, theme[ground]!), ground).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('server colours stay distinguishable with every type of colour blindness', () => {
-    const servers = nodes.slice(0, NODES_MAX).map((name) => theme[name]!);
+  it('the hues of terms stay distinguishable with every type of colour blindness', () => {
+    const terms = hues.slice(0, 8).map((name) => theme[name]!);
     for (const eye of visionMatrices) {
-      for (const [i, one] of servers.entries()) {
-        for (const other of servers.slice(0, i)) {
+      for (const [i, one] of terms.entries()) {
+        for (const other of terms.slice(0, i)) {
           const [a, b] = [simulatedOklab(one, eye), simulatedOklab(other, eye)];
           expect(Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]), `${one} and ${other}`).toBeGreaterThan(0.04);
         }
@@ -158,15 +157,14 @@ describe.each(themes)('%s theme', (_name, theme) => {
     }
   });
 
-  it('the theme gives every node a different colour', () =>
-    expect(new Set(nodes.map((name) => theme[name])).size).toBe(nodes.length));
+  it('the theme repeats no hue', () => expect(new Set(hues.map((name) => theme[name])).size).toBe(hues.length));
 
   it('each theme defines the same colour variables as the light theme', () =>
     expect(Object.keys(theme)).toEqual(Object.keys(light)));
 });
 
-it('exports give values the colours of the light theme', () => {
-  for (const name of Object.keys(light).filter((one) => /^(value|paint)-/.test(one)))
+it('exports give values and terms the colours of the light theme', () => {
+  for (const name of Object.keys(light).filter((one) => /^(value-|paint-|hue-|chosen)/.test(one)))
     expect(lightInk(`--${name}`)).toBe(light[name]);
 });
 
@@ -176,7 +174,7 @@ it.each(themes)('a cell of the rows is legible in every hue and shade, also on w
     const [from, to] = [a, b].map((name) => Buffer.from(theme[name]!.slice(1), 'hex')) as [Buffer, Buffer];
     return `#${Buffer.from(from.map((part, i) => Math.round(part * share + to[i]! * (1 - share)))).toString('hex')}`;
   };
-  for (const hue of Object.keys(theme).filter((name) => /^(node-\d+|value-\w+|chosen|danger|text-3)$/.test(name)))
+  for (const hue of Object.keys(theme).filter((name) => /^(hue-\d+|value-\w+|chosen|danger|text-3)$/.test(name)))
     for (const ground of ['surface', 'sea'])
       expect(contrast(mix(hue, 'text', ink), mix(hue, ground, TINT.deep)), hue).toBeGreaterThanOrEqual(4.5);
 });

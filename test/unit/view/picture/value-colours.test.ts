@@ -1,7 +1,7 @@
 import * as fc from '#test/support/properties.ts';
 import { expect, it } from 'vitest';
 import { singleBranchTree } from '#cluster/run-file/branches.ts';
-import { packetInks } from '#view/picture/inks.ts';
+import { entryInk, outcomeInk, packetInks, termInk } from '#view/picture/inks.ts';
 import { lightInk } from '#view/picture/svg.ts';
 import { demoValue } from '#cluster/client/demo-values.ts';
 import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
@@ -9,7 +9,13 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { exported } from '#test/support/exported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
-import { replayed } from '#test/support/traced.ts';
+import { replayed, traced } from '#test/support/traced.ts';
+import { headerWith, Played } from '#test/support/trace.ts';
+import { createWorld, type World } from '#cluster/world/world.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { compareRanks, rankKey, type Rank } from '#protocols/kit/votes/rank.ts';
+import type { Flight } from '#view/picture/diagram/trace.ts';
+import { defaultRun } from '#scenario/default-run.ts';
 import { Reader } from '#util/codec.ts';
 import { stepArrows } from '#view/stage/step/arrows.ts';
 import { serverRows } from '#view/model/server-rows.ts';
@@ -19,8 +25,8 @@ import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
 it.each([
   [['blue', 'Red', 'dark green', 'c1.1#1 put x = gold'], 'blue red green yellow'],
   [['ruby', 'red'], 'magenta red'],
-  [['X', 'purple'], 'orange purple'],
-  [['Fred', 'lightblue'], 'orange blue'],
+  [['X', 'green'], 'cyan green'],
+  [['Fred', 'lightblue'], 'green blue'],
 ])('the rivals %j are %s', (values, hues) => {
   expect([...rivalInks(values).values()].join(' ').replaceAll('--value-', '')).toBe(hues);
 });
@@ -37,6 +43,14 @@ it('rivals differ, and keep their colours when a value that names none joins the
     { numRuns: breadth(100, 5000) },
   );
 });
+
+const S = 1_000_000;
+
+function inksByKind(protocol: AnyProtocol, world: World, flights: readonly Flight[]): Record<string, string[]> {
+  const inkOf = packetInks(protocol, faceOf(protocol), () => world);
+  const inks = (kind: number) => [...new Set(flights.filter((one) => one.kind === kind).map(inkOf))];
+  return Object.fromEntries(protocol.messages.map(({ name }, kind) => [name, inks(kind)]));
+}
 
 /** n1 proposes the first value, and must later propose the second. */
 function duel(first: string, second: string) {
@@ -67,10 +81,72 @@ it('a packet and a step’s arrow wear the value that they carry, whoever propos
   expect(new Set(stepArrows(world).map(({ ink }) => ink))).toEqual(new Set(['--value-blue']));
 });
 
+it('a packet that announces one chosen value wears it, and a query is gossip', () => {
+  const { world, trace, protocol } = traced({
+    commands: [
+      [0, { type: 'crash', node: 5, point: 'now' }],
+      [0, { type: 'propose', node: 1, value: 'red', slot: 1 }],
+      [5 * S, { type: 'restart', node: 5, disk: 'kept' }],
+    ],
+    until: 20 * S,
+  });
+  expect(inksByKind(protocol, world, trace.flights)).toMatchObject({ learned: ['--value-red'], query: ['--gossip'] });
+});
+
+it.each([
+  ['multipaxos', ['accept', 'accepted'], 'prepare'],
+  ['raft', ['append-entries', 'appended'], 'request-vote'],
+  ['zab', ['propose', 'ack'], 'follower-info'],
+])('in %s, %j wear their term, and %s is plain', (name, kinds, plain) => {
+  const run = new Played(defaultRun({ protocol: name }, 7).header).runUntil(10 * S);
+  run.command({ type: 'crash', node: run.world.terms[0]!.node, point: 'now' }).runUntil(30 * S);
+  const { world, trace: log } = replayed(run.cluster.scheduler.header, run.cluster);
+  const terms = world.terms.map(({ rank }) => termInk(world, rank));
+  expect(new Set(terms).size).toBe(2);
+  const inks = inksByKind(protocolNamed(name), world, log.flights);
+  expect([...kinds, plain].map((kind) => inks[kind])).toEqual([terms, terms, ['--text-2']]);
+});
+
+it('terms that follow each other differ, and keep their colours as the run goes on', () => {
+  const ranks = fc.uniqueArray(
+    fc.record({ round: fc.integer({ min: 1, max: 40 }), node: fc.integer({ min: 1, max: 5 }) }),
+    { selector: rankKey, size: 'max', maxLength: 20 },
+  );
+  const start = createWorld(headerWith({ protocol: 'multipaxos' }));
+  const inksAfter = (led: readonly Rank[]): string[] => {
+    const world = { ...start, terms: led.map((rank, seq) => ({ node: rank.node, rank, from: 0, seq, until: null })) };
+    return led.map((rank) => termInk(world, rank));
+  };
+  fc.assert(
+    fc.property(ranks, (led) => {
+      const inks = inksAfter(led.sort(compareRanks));
+      expect(inks.filter((ink, i) => inks.slice(Math.max(0, i - 4), i).includes(ink))).toEqual([]);
+      expect(inksAfter(led.slice(0, -1))).toEqual(inks.slice(0, -1));
+    }),
+  );
+});
+
+it('in a transaction, a yes looks like a commit, and a no like an abort', () => {
+  const { world, trace, protocol } = traced({
+    protocol: 'twophase',
+    commands: [
+      [0, { type: 'propose', node: 1, value: 'abort it', slot: 1 }],
+      [5 * S, { type: 'crash', node: 3, point: 'now' }],
+      [5 * S, { type: 'propose', node: 1, value: 'blue', slot: 2 }],
+    ],
+    until: 30 * S,
+  });
+  const [yes, no] = [outcomeInk(true), outcomeInk(false)];
+  const inks = inksByKind(protocol, world, trace.flights);
+  expect(inks).toMatchObject({ prepare: ['--text-2'], yes: [yes], commit: [yes], abort: [no] });
+  const entries = [{ slot: 1, value: 'abort it' }, ...world.chosen.values()];
+  expect(entries.map((one) => entryInk(world, { ...one, rank: null }))).toEqual([yes, yes, no]);
+});
+
 it.each([
   ['red', 'blue', 'red', 'blue'],
-  // Alone, each of these would be orange.
-  ['A', 'E', 'orange', 'cyan'],
+  // Alone, each of these would be cyan.
+  ['A', 'D', 'cyan', 'pink'],
 ])('exports paint the votes for %s and %s in %s and %s', async (first, second, ...hues) => {
   const cluster = duel(first, second);
   const [run, end] = [cluster.run(), { at: cluster.now, seq: cluster.scheduler.log.seq }];
@@ -96,11 +172,11 @@ it.each(['multipaxos', 'raft', 'zab'])('in %s, only an entry that names a colour
   expect(cells).toMatchObject([{ hue: '--value-blue', stripe: '--node-3' }, { hue: '--node-3' }]);
 });
 
-it('the client’s values of neighbouring slots differ in colour, even among eight rivals', () => {
+it('the client’s values of neighbouring slots differ in colour, even among six rivals', () => {
   for (let seed = 0; seed < 24; seed++) {
     const inks = [0, 1].flatMap((slot) => [
-      ...rivalInks(Array.from({ length: 8 }, (_, used) => demoValue(seed, slot, used))).values(),
+      ...rivalInks(Array.from({ length: 6 }, (_, used) => demoValue(seed, slot, used))).values(),
     ]);
-    expect(new Set(inks).size).toBe(16);
+    expect(new Set(inks).size).toBe(12);
   }
 });

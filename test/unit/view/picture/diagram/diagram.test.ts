@@ -42,6 +42,7 @@ function drawn(more: Partial<DiagramDrawing> = {}): DiagramDrawing {
   return {
     ...{
       trace: run.trace,
+      world: run.world,
       view,
       messages: run.protocol.messages,
       hidden: new Set(),
@@ -151,6 +152,7 @@ describe('the diagram', () => {
     const wide = { ...view, scale: 1000 / (300 * SECOND) };
     const given = drawn({
       trace: many.trace,
+      world: many.world,
       view: wide,
       messages: many.protocol.messages,
       now: 300 * SECOND,
