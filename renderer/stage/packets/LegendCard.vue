@@ -60,6 +60,12 @@ const since = computed(() => {
 });
 
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
+const colours = computed(() => {
+  if (run.face.outcome !== undefined) return 'Blue is a yes or a commit. Orange is a no or an abort.';
+  return run.protocol.leaders
+    ? `Each ${run.face.words.rank} that has a leader has a colour. A value that names a colour keeps it.`
+    : 'A colour is a value. A packet that carries none is grey.';
+});
 const crown = computed(() =>
   run.hidesVotes && !run.hasLeaders
     ? undefined
@@ -123,6 +129,7 @@ const crown = computed(() =>
     </div>
     <div class="primer">
       <p v-for="[role, { duty }] in roles" :key="role"><b>{{ capital(role) }}</b>: {{ duty }}.</p>
+      <p>{{ colours }}</p>
       <p v-if="crown !== undefined"><Crown role="img" aria-label="Crown" /> {{ crown }}</p>
       <p v-for="text in run.face.words.primer ?? [run.face.slotMeaning(1)]" :key="text">{{ text }}</p>
       <p>
