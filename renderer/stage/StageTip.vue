@@ -93,6 +93,7 @@ function serverLines(card: NodeCard): string[] {
     card.proposal && `wants ${card.proposal}${card.instead && ` but must ask for ${card.instead}`}`,
     card.proposalText,
     card.otherSlot && `busy with ${card.otherSlot}`,
+    card.lag,
     ...rowTexts(card).map(run.face.inFull),
     card.chosen === '' ? '' : `${card.mistaken ? 'wrongly believes' : 'knows'} that “${value}” is ${fate}`,
     ...troubles(card),

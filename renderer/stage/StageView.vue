@@ -15,8 +15,8 @@ import { useMembers } from '../stores/members.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
-import { presented } from '#view/stage/layout/look.ts';
-import type { Side } from '#view/stage/layout/plate.ts';
+import { presented, RIBBON } from '#view/stage/layout/look.ts';
+import { plateDrop, type Side } from '#view/stage/layout/plate.ts';
 import IslandCaption from './islands/IslandCaption.vue';
 import { LOW_STAGE, NARROW_STAGE, roomOf, slideRoom } from '#view/stage/layout/layout.ts';
 import { spotBeside, spotInFooter } from '#view/stage/layout/water.ts';
@@ -48,7 +48,6 @@ import { useSize } from '../lib/use-size.ts';
 import { regionStatuses } from '#view/model/regions.ts';
 import { aboveRegionBar } from '#view/stage/regions.ts';
 import { onDemand } from '../lib/on-demand.ts';
-import { slotLine } from '#view/model/phases.ts';
 import { hasRoomForRoles } from '#view/stage/nodes/figure.ts';
 import { rolesLine, unequalRolesLine } from '#view/stage/nodes/roles.ts';
 import { stepPicture } from '#view/stage/step/picture.ts';
@@ -141,6 +140,8 @@ const heal = computed(() => {
     : spotBeside(islands[0]!.box, look, room, [...stage.cards.values()]);
 });
 const isHealInFooter = computed(() => heal.value !== null && heal.value.y > room.value.bottom);
+/** The controls of held packets take the place of the strip. */
+const isHolding = computed(() => run.world?.byHand === false && (run.world.holding || held.value > 0));
 const cast = stableList((): string[] => {
   if (isHealInFooter.value) return [];
   if (byHand.active) {
@@ -150,13 +151,14 @@ const cast = stableList((): string[] => {
       'By hand',
     ];
   }
-  // The controls of held packets take this line's place.
-  if (run.world === null || layout.value === null || run.world.holding || held.value > 0) return [];
+  if (run.world === null || layout.value === null) return [];
   if (showsHint.value && isTouch.value && size.value.width < NARROW_STAGE) return ['Tap a node, or drag it away'];
-  const place = slotLine(run.world, slot.value);
-  // Roles that all nodes share have been read by the time of the second slot.
-  const roles = (place ? unequalRolesLine : rolesLine)(run.world, hasRoomForRoles(layout.value.look));
-  return [memberChange.value || [place, roles].filter(Boolean).join(' · '), place];
+  // Roles that all nodes share have been read by the time of the first decision.
+  const roles = (run.world.chosenCount > 0 ? unequalRolesLine : rolesLine)(
+    run.world,
+    hasRoomForRoles(layout.value.look),
+  );
+  return [memberChange.value || roles];
 });
 /** The hint is for a first drag, on a stage where nothing else is going on. */
 const showsHint = computed(() => {
@@ -168,12 +170,16 @@ const showsHint = computed(() => {
 });
 const look = computed(() => layout.value && (ui.isPresentation ? presented(layout.value.look) : layout.value.look));
 const lengths = computed(() => {
-  const { fontSize = 0, lineHeight = 0, plateGap = 0 } = look.value ?? {};
+  const { fontSize = 0, lineHeight = 0, plateGap = 0, square = 0, footHeight = 0 } = look.value ?? {};
   return {
     '--dock': `${dockWidth.value}px`,
     '--font-size': `${fontSize}px`,
     '--line-height': `${lineHeight}px`,
     '--plate-gap': `${plateGap}px`,
+    '--plate-drop': `${look.value ? plateDrop(look.value) : 0}px`,
+    '--square': `${square}px`,
+    '--ribbon-top': `${footHeight - square}px`,
+    '--ribbon-gap': `${RIBBON.gap}px`,
   };
 });
 
@@ -303,7 +309,6 @@ function sideOf(node: NodeId): Side {
               :ref="scene.nodeRef(card.node)"
               :card="card"
               :look="look!"
-              :standalone="ui.compared"
               :side="sideOf(card.node)"
               :selected="selection.node === card.node"
               :together="together.has(card.node)"
@@ -361,8 +366,9 @@ function sideOf(node: NodeId): Side {
           </button>
         </p>
         <StageCast
-          v-else-if="isReady && look !== null"
+          v-else-if="isReady && look !== null && !isHolding"
           :wordings="cast"
+          :heal="isHealInFooter ? heal!.x : null"
           :width="size.width"
           :font-size="look.fontSize"
         />

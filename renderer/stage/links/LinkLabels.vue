@@ -11,7 +11,6 @@ import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import type { StepPicture } from '#view/stage/step/picture.ts';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
-import { useUi } from '../../stores/ui.ts';
 
 const props = defineProps<{
   layout: StageLayout;
@@ -21,12 +20,11 @@ const props = defineProps<{
 }>();
 
 const run = useRun();
-const ui = useUi();
 const notes = stableList(() => (run.world === null ? [] : linkNotesOf(run.world)), sameJson);
 const sentences = stableList(() =>
   run.world === null ? [] : linkChangesOf(run.world).groups.map((group) => linkSentence(group).text),
 );
-const worded = stableList(() => wordedNodes(props.cards, props.layout, ui.compared));
+const worded = stableList(() => wordedNodes(props.cards, props.layout));
 const labels = computed(() =>
   placeLinkLabels(notes.value, props.layout, { regions: props.regions, step: props.step, worded: worded.value }),
 );

@@ -3,6 +3,7 @@
 import { Crown, Hourglass, RotateCw, Snowflake } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { isClient } from '#protocols/kit/protocol.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
@@ -17,13 +18,22 @@ const props = defineProps<{
   /** Whether the node is hovered, here or in another view. */
   lit: boolean;
   held: boolean;
-  /** No rows stand below the stage. */
-  standalone: boolean;
   /** The phases whose drawn quorum includes the node: `1`, `2`, `12` or empty. */
   quorums: string;
 }>();
 
-const figure = computed(() => figureOf(props.card, props.look, props.standalone));
+const figure = computed(() => figureOf(props.card, props.look));
+const colours = computed(() => {
+  const { disc, proposalInk } = props.card;
+  const { fill, text } = solidOf(disc.ink || '--text-3');
+  return {
+    '--ink': `var(${disc.ink || '--text-3'})`,
+    '--fill': `var(${fill})`,
+    '--on-fill': `var(${text})`,
+    '--rim': `${figure.value.disc.rim}px`,
+    '--proposal': `var(${proposalInk || '--text'})`,
+  };
+});
 
 const falling = ref(false);
 watch(
@@ -53,25 +63,34 @@ const faultIcons = { frozen: Snowflake, saving: Hourglass };
         held,
         decider: card.decider,
         conflict: card.rival !== '',
-        calm: card.calm,
       },
     ]"
-    :style="{
-      '--node': `var(--node-${card.node})`,
-      '--proposal': `var(${card.proposalInk || '--text'})`,
-      '--held': `var(${card.heldInk || '--text'})`,
-    }"
+    :style="colours"
+    :data-disc="card.disc.state"
     :data-node="card.node"
     :aria-label="card.name"
     :aria-pressed="selected || together"
   >
     <span class="disc">
-      <span class="label" :style="{ fontSize: `${figure.nameSize}px` }">{{ figure.name }}</span>
-      <span v-if="figure.rank !== null" class="promise" :style="{ fontSize: `${figure.rank.size}px` }">{{
-        figure.rank.text
-      }}</span>
+      <span
+        v-for="{ kind, text, size, y } in figure.disc.lines"
+        :key="kind"
+        :class="kind"
+        :style="{ fontSize: `${size}px`, marginTop: `${y - size / 2}px` }"
+        dir="auto"
+        >{{ text }}</span
+      >
     </span>
-    <span v-if="figure.alias !== ''" class="badge alias" dir="auto">{{ figure.alias }}</span>
+    <span v-if="figure.ribbon.length > 0" class="ribbon" aria-hidden="true">
+      <i
+        v-for="({ slot, state, ink }, i) in figure.ribbon"
+        :key="i"
+        :class="state"
+        :data-slot="slot || undefined"
+        :style="ink === '' ? undefined : { color: `var(${ink})` }"
+      />
+    </span>
+    <span v-if="figure.disc.alias !== ''" class="badge alias" dir="auto">{{ figure.disc.alias }}</span>
     <span v-if="falling" class="memory" aria-hidden="true" @animationend="falling = false" />
     <span v-if="figure.hasCrown" class="badge leader" :class="{ outdated: card.outdated !== '' }">
       <Crown />
@@ -96,7 +115,15 @@ const faultIcons = { frozen: Snowflake, saving: Hourglass };
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
-    <span v-if="figure.tag !== null" class="worn" :data-tone="figure.tag.tone" dir="auto">{{ figure.tag.text }}</span>
+    <span
+      v-for="{ text, tone, y } in figure.tags"
+      :key="y"
+      class="worn"
+      :style="{ marginTop: `${y}px` }"
+      :data-tone="tone"
+      dir="auto"
+      >{{ text }}</span
+    >
     <span v-if="figure.lines.length > 0" class="plate">
       <span v-for="({ text, tone }, i) in figure.lines" :key="i" :data-tone="tone">{{ `${text} ` }}</span>
     </span>

@@ -7,6 +7,9 @@ import { useSelection } from '../../stores/selection.ts';
 import { cardsOf, type Focus, type NodeCard } from '#view/stage/nodes/cards.ts';
 import { isFrozen } from '#view/model/freeze.ts';
 
+/** Above this speed, discs and ribbons do not follow each slot. */
+const FOLLOWED_MAX = 4;
+
 /**
  * @param leaving returns the servers being removed, each with a text on what it waits for
  * @param decided called for each node that should show a decision pulse
@@ -17,6 +20,8 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   const cards = shallowRef<readonly NodeCard[]>([]);
   const slot = computed(() => (run.world === null ? 0 : slotInFocus(run.world, selection.slot)));
 
+  const blurs = computed(() => run.playing && run.past === null && (run.speed === 'max' || run.speed > FOLLOWED_MAX));
+
   let shownSlot = 0;
   let withheld = run.withholds;
   let shownRun = run.session?.run;
@@ -26,6 +31,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
       slot: slot.value,
       picked: selection.slot !== null,
       fast: run.fast,
+      blurs: blurs.value,
       withholds: run.withholds,
       now: run.frameNow,
       leaving: leaving(),
@@ -68,6 +74,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
       slot,
       () => selection.slot,
       () => run.fast,
+      blurs,
       () => run.withholds,
       leaving,
       thawed,
@@ -89,7 +96,9 @@ function newlyDecided(before: ReadonlyMap<NodeId, NodeCard>, cards: readonly Nod
 
 function sameCard(a: NodeCard, b: NodeCard): boolean {
   return (
-    sameFields({ ...a, rows: b.rows, faults: b.faults }, b) &&
+    sameFields({ ...a, disc: b.disc, ribbon: b.ribbon, rows: b.rows, faults: b.faults }, b) &&
+    sameFields(a.disc, b.disc) &&
+    sameItems(a.ribbon, b.ribbon) &&
     sameItems(a.rows, b.rows) &&
     sameItems(a.faults, b.faults)
   );

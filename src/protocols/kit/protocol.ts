@@ -163,6 +163,8 @@ export type MemberStatus = 'member' | 'joining' | 'rebuilding' | 'removed' | 'no
 export interface ReplicaView {
   readonly memberStatus: MemberStatus;
   readonly leader: NodeId | null;
+  /** The rank in which `leader` leads; `null` while this server knows no leader, or not yet its rank. */
+  readonly leaderRank: Rank | null;
   /** The membership for the next free slot, as far as this server knows. */
   readonly members: readonly NodeId[];
   /** The last slot that a snapshot has replaced in the log; 0 for none. */

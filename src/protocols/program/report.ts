@@ -272,6 +272,7 @@ export function viewReport(
     role,
     term,
     leader,
+    leaderRank: leader === null || role === 'candidate' ? null : { round: term.round, node: leader },
     applied,
     memberStatus: 'member',
     members: nodes,

@@ -7,7 +7,6 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { pluralOf } from '#util/plural.ts';
 import { AttemptList } from './attempt-list.ts';
 import type { AttemptFacts } from './attempts.ts';
 import { isDecided } from './chosen.ts';
@@ -25,13 +24,6 @@ const STORY_VALUE_MAX = 40;
 export function slotSuffix(world: World, slot: number, before: 'in' | 'of' = 'in'): string {
   const protocol = protocolNamed(world.protocol);
   return protocol.leaders || slot > 1 || latestSlot(world) > 1 ? ` ${before} ${slotWord(protocol)} ${slot}` : '';
-}
-
-/** Says which slot the numbers on the nodes and packets belong to, once there are several; otherwise empty. */
-export function slotLine(world: World, slot: number): string {
-  const { phases, words } = faceIn(world);
-  const place = phases === undefined || phases.isShared ? '' : slotSuffix(world, slot, 'of');
-  return place && `${capital(pluralOf(words.rank))}${place}`;
 }
 
 /** A value as it stands in a sentence: `red`, `x = 5`. */

@@ -7,7 +7,7 @@ import { isLinked, type LinkPair } from '../model/links.ts';
 import type { RegionStatus } from '../model/regions.ts';
 import { clamp, middleOf, overlaps, rectAround, squareAround, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';
-import { plateRect, reachOf } from './layout/plate.ts';
+import { footRect, plateRect, reachOf } from './layout/plate.ts';
 import { HEAL_SIZE } from './layout/water.ts';
 import type { NodeCard } from './nodes/cards.ts';
 import { figureOf } from './nodes/figure.ts';
@@ -112,9 +112,8 @@ interface Surroundings {
   readonly worded: readonly NodeId[];
 }
 
-/** @param standalone see `figureOf` */
-export function wordedNodes(cards: readonly NodeCard[], { look }: StageLayout, standalone: boolean): NodeId[] {
-  return cards.filter((card) => figureOf(card, look, standalone).lines.length > 0).map(({ node }) => node);
+export function wordedNodes(cards: readonly NodeCard[], { look }: StageLayout): NodeId[] {
+  return cards.filter((card) => figureOf(card, look).lines.length > 0).map(({ node }) => node);
 }
 
 /** Places the notes, those of most links first. One that finds no free spot is left out. */
@@ -138,6 +137,8 @@ class LabelPlacer {
     this.taken = wordsOf(layout, around);
     for (const [node, place] of layout.nodes) {
       const plate = plateRect(layout.look, { node, ...place });
+      const foot = footRect(layout.look, { node, ...place });
+      if (foot !== null) this.taken.push(foot);
       if (plate !== null) (around.worded.includes(node) ? this.taken : this.emptyPlates).push(plate);
     }
     this.discs = [...layout.nodes].map(([node, at]) => ({ node, at, reach: reachOf(node, layout.look.radius) }));

@@ -6,7 +6,7 @@ import type { RegionStatus } from '../model/regions.ts';
 import { widthBound } from '../picture/shapes.ts';
 import { isWithin, overlaps, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';
-import { discRect, plateRect, reachOf } from './layout/plate.ts';
+import { discRect, reachOf, rectsOf } from './layout/plate.ts';
 
 export const REGION_BAR_HEIGHT = 32;
 export const BAND_OPACITY = 0.14;
@@ -44,10 +44,9 @@ export function bandsOf(regions: readonly RegionStatus[], layout: StageLayout, g
   if (regions.length < 2) return [];
   const taken = layout.islands.map(({ caption }) => caption);
   for (const [node, place] of layout.nodes) {
-    const plate = plateRect(layout.look, { node, ...place });
     taken.push(
       discRect({ ...layout.look, radius: layout.look.radius + RIM }, { node, ...place }),
-      ...(plate === null ? [] : [plate]),
+      ...rectsOf(layout.look, { node, ...place }),
     );
   }
   return regions.flatMap((region) =>

@@ -12,6 +12,7 @@ import { cardsOf, type Focus, type NodeCard } from './nodes/cards.ts';
 import { regionStatuses, type RegionStatus } from '../model/regions.ts';
 import { slideOf, type Slide } from '../model/slide.ts';
 import { stepPicture, type StepPicture } from './step/picture.ts';
+import { stripOf, type Strip } from './strip.ts';
 
 export interface StageScene {
   readonly world: World;
@@ -20,6 +21,7 @@ export interface StageScene {
   readonly headline: HeadlineText;
   readonly islands: readonly (Island & { readonly status: IslandStatus })[];
   readonly cards: readonly NodeCard[];
+  readonly strip: Strip;
   readonly regions: readonly RegionStatus[];
   /** By hand, this takes the place of the packets. */
   readonly step: StepPicture | null;
@@ -44,7 +46,8 @@ export function sceneOf(world: World, layout: StageLayout, focus: Focus, previou
       status: captionStatus(world, island.nodes, change, focus.withholds),
     })),
     cards,
-    step: world.byHand ? stepPicture(world, layout, cards, true) : null,
+    strip: stripOf(world, focus.withholds),
+    step: world.byHand ? stepPicture(world, layout, cards) : null,
     slide: layout.isSlide ? slideOf(world, focus.withholds) : null,
   };
 }

@@ -48,6 +48,7 @@ function replicaOf(state: ServerState): PaxosReplica {
     overtaken: state.overtakenAt === state.applied ? state.overtaken : 0,
     ...(state.term !== null && state.mode === 'candidate' && { candidacy: candidacyOf(state, state.term) }),
     leader: state.leader?.node ?? null,
+    leaderRank: state.leader,
     members: nodesOf(configAt(state, next).members),
     snapshot: state.compactedUpTo,
     applied: state.applied,

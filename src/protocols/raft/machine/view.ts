@@ -75,6 +75,7 @@ function replicaOf(state: ServerState): RaftReplica {
     goal: tallyIn(groups, votes).goal,
     groups,
     leader,
+    leaderRank: leader === null ? null : { round: term, node: leader },
     members: nodesOf(votersOf(config)),
     snapshot: compacted,
     applied: commit,

@@ -99,6 +99,7 @@ function replicaOf(state: ServerState): ZabReplica {
     goal: majorityOf(members.length),
     groups: groupsAt(state, last),
     leader,
+    leaderRank: leader === null || phase === 'discovery' ? null : { round: accepted, node: leader },
     members,
     snapshot: compacted,
     applied: commit,

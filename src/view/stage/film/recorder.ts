@@ -24,7 +24,7 @@ import { preferredRowsHeight } from '../rows/placed-rows.ts';
 import { rowsTable } from '../rows/table.ts';
 import { sceneOf, type StageScene } from '../scene.ts';
 import { drawLegend, drawPacket, LOST } from '../svg/draw-packets.ts';
-import { drawForeground, drawGround, settledLayout, type SettledLayout } from '../svg/draw-scene.ts';
+import { drawForeground, drawGround, settledLayout, STRIP_HEIGHT, type SettledLayout } from '../svg/draw-scene.ts';
 import { drawProgress } from '../svg/draw-step.ts';
 import { element, resolveColours, line, span, withoutControls, type SvgLayer } from '../svg/markup.ts';
 import { FilmClock } from './clock.ts';
@@ -332,7 +332,10 @@ function nextLayout(
     ...stage,
     groups: shownIslands({ groups, cuts }),
     regions,
-    room: aboveRegionBar(byHand ? slideRoom(room) : { ...room, top: HEADLINE_HEIGHT }, regions),
+    room: aboveRegionBar(
+      byHand ? slideRoom(room) : { ...room, top: HEADLINE_HEIGHT, bottom: room.bottom - STRIP_HEIGHT },
+      regions,
+    ),
     drop: null,
     isSlide: byHand,
   };

@@ -59,7 +59,8 @@ function columnOf(nodes: readonly NodeId[], way: -1 | 1, { look, spread, upright
   const { length } = servers;
   if (length > COLUMN_MAX || (upright && length > 1)) return null;
   const inner = { width: site.width, height: site.height - 2 * look.pad };
-  const row = Math.max(2 * look.radius, look.plateHeight);
+  const row =
+    Math.max(look.radius, look.plateHeight / 2) + Math.max(look.radius + look.footHeight, look.plateHeight / 2);
   const step = Math.min(row + Math.max(ROW_GAP, spread * look.radius), (inner.height - row) / Math.max(1, length - 1));
   if (length > 1 && step < row + ROW_GAP) return null;
   const places = servers.map((node, i): Resident => {

@@ -11,7 +11,7 @@ import { bridgeRing } from './bridge.ts';
 import { boundingBox, isWithin, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
 import { looks, slideLooks, type NodeForm, type NodeLook } from './look.ts';
 import { keptIn, setInRows, type Parcel } from './pack.ts';
-import type { Side } from './plate.ts';
+import { plateDrop, type Side } from './plate.ts';
 import { blockOf, inRingOrder, ringOf, shrunk, turnOf, type Ring, type RingStyle } from './ring.ts';
 import { captionHeight, captionsUnder, HEAL_SIZE, spotBetween, spotInFooter } from './water.ts';
 
@@ -180,7 +180,10 @@ export function layOut(request: LayoutRequest): StageLayout {
     const { radius, plateGap, plateHeight, pad } = style.look;
     const floor = room.bottom - captionHeight(style.look);
     // A server that is dropped low has its plate above it, so that it need not move up.
-    const lowest = Math.max((room.top + floor) / 2, floor - pad - plateHeight - plateGap - radius);
+    const lowest = Math.max(
+      (room.top + floor) / 2,
+      floor - pad - plateHeight - plateDrop(style.look) - plateGap - radius,
+    );
     const loneSide = preference?.byRing && preference.wanted.y > lowest + 1 ? 'above' : 'below';
     const site = { regions, width: most, height: floor - room.top, loneSide } as const;
     return bridge === undefined ? ringOf(nodes, style, site) : bridgeRing(bridge, style, site);

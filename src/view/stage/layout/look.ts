@@ -19,9 +19,14 @@ export interface NodeLook {
   readonly plateHeight: number;
   /** The gap between disc and plate, which holds the timer ring. */
   readonly plateGap: number;
+  /** The side of a ribbon's squares; 0 if the disc is too small for a ribbon. */
+  readonly square: number;
+  /** The room that is kept below a server's disc: for its ribbon, or else for a tag. */
+  readonly footWidth: number;
+  readonly footHeight: number;
   /** The padding between an island's contents and its outline. */
   readonly pad: number;
-  /** Whether a disc shows nothing but its name, rank and role. */
+  /** Whether a disc shows what it holds, and its plate nothing but a role. */
   readonly isBare?: boolean;
 }
 
@@ -33,6 +38,24 @@ const forms = {
   tiny: { fontSize: 12, ems: 0, lines: 0, radiusMin: 0 },
 };
 const RADII = [54, 48, 42, 36, 32, 29, 26, 23, 20, 18, 16, 14, 12];
+
+/** A ribbon has this many squares, this far apart. It hangs below the timer ring. */
+export const RIBBON = { slots: 8, gap: 2, top: 9, radiusMin: 20 };
+/** A tag overlaps its disc's rim. The smallest discs keep no room for one. */
+export const TAG = { height: 15, onRim: 3, radiusMin: 16 };
+/** A smaller disc has its value in a tag, which takes the place of its ribbon. */
+export const WORD_RADIUS_MIN = 26;
+
+function footOf(radius: number): Pick<NodeLook, 'square' | 'footWidth' | 'footHeight'> {
+  const square = radius < RIBBON.radiusMin ? 0 : Math.round(radius / 4);
+  if (radius >= WORD_RADIUS_MIN) return { square, footWidth: ribbonWidth(square), footHeight: RIBBON.top + square };
+  const hasRoom = radius >= TAG.radiusMin;
+  return { square, footWidth: hasRoom ? 2 * radius + 16 : 0, footHeight: hasRoom ? TAG.height - TAG.onRim : 0 };
+}
+
+export function ribbonWidth(square: number): number {
+  return RIBBON.slots * (square + RIBBON.gap) - RIBBON.gap;
+}
 
 function lookOf(form: NodeForm, radius: number): NodeLook {
   const { ems, lines } = forms[form];
@@ -46,6 +69,7 @@ function lookOf(form: NodeForm, radius: number): NodeLook {
     plateWidth: Math.round(ems * fontSize),
     plateHeight: lines * lineHeight,
     plateGap: radius < 26 ? 9 : 12,
+    ...footOf(radius),
     pad: Math.max(9, Math.round(radius / 2)),
   };
 }

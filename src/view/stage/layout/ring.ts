@@ -4,7 +4,7 @@ import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { placeClients } from './client-placement.ts';
 import { boundingBox, overlaps, type Point, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
-import { discRect, plateRect, rectsOf, type Resident, type Side } from './plate.ts';
+import { discRect, footRect, plateDrop, plateRect, rectsOf, type Resident, type Side } from './plate.ts';
 import { padded } from './shore.ts';
 
 export interface Ring {
@@ -73,7 +73,7 @@ export function blockOf(nodes: readonly NodeId[], look: NodeLook, rowsMax: numbe
       side: 'below',
     };
   });
-  return { places, box: padded(boundingBox(places.map((place) => discRect(look, place))), look) };
+  return { places, box: padded(boundingBox(places.flatMap((place) => rectsOf(look, place))), look) };
 }
 
 /** Multiplies an island's distances by `scale`. Its discs keep their size. */
@@ -119,20 +119,23 @@ function serverRing(nodes: readonly NodeId[], style: RingStyle, site: RingSite):
   if (count <= 1) return nodes.map((node) => ({ node, x: 0, y: 0, side: site.loneSide }));
   // With upright plates, a pair stands side by side, which also fits the lowest stage.
   if (count === 2 && upright) {
-    const x = Math.max(look.radius * (2 + spread), look.plateWidth + 2 * CLEARANCE) / 2;
+    const x = Math.max(look.radius * (2 + spread), Math.max(look.plateWidth, look.footWidth) + 2 * CLEARANCE) / 2;
     return nodes.map((node, i) => ({ node, x: i === 0 ? -x : x, y: 0, side: 'below' }));
   }
   const overhang = Math.max(0, look.plateHeight / 2 - look.radius);
   const plate = upright ? look.plateGap + look.plateHeight : overhang;
   const round = (look.radius * (2 + spread)) / (2 * Math.sin(Math.PI / count));
-  const between = site.height - 2 * (look.pad + look.radius + plate);
+  const foot = upright ? plateDrop(look) : Math.max(0, look.footHeight - overhang);
+  const between = site.height - 2 * (look.pad + look.radius + plate) - foot;
   // A plate above its apex would flatten a triangle on a low stage, and there is room beside the apex.
   const isApexBeside = upright && count === 3 && spread > 1 && between < 1.5 * FLATNESS * round;
   const span = between + (isApexBeside ? plate - overhang : 0);
   if (between < (count === 3 ? 1 : 2 + DISC_GAP) * look.radius) return null;
   if (count === 2) {
     // A staggered pair fills its island evenly, with one plate on each side.
-    const [x, y] = [look.plateWidth / 3, Math.min(span, look.radius * (2 + Math.min(spread, 2))) / 2];
+    const apart = Math.min(span, look.radius * (2 + Math.min(spread, 2)) + look.footHeight);
+    if (apart < 2 * look.radius + look.footHeight + overhang + CLEARANCE) return null;
+    const [x, y] = [look.plateWidth / 3, apart / 2];
     return [
       { node: nodes[0]!, x: -x, y: -y, side: 'right' },
       { node: nodes[1]!, x, y, side: 'left' },
@@ -169,7 +172,7 @@ function onEllipse(count: number, rx: number, ry: number): Point[] {
   });
 }
 
-/** Gives each plate a free side, outside the ring if possible; `null` if discs or plates would overlap. */
+/** Gives each plate a free side, outside the ring if possible; `null` if discs, feet or plates would overlap. */
 function withPlates(
   discs: readonly Omit<Resident, 'side'>[],
   { look, upright }: RingStyle,
@@ -182,8 +185,14 @@ function withPlates(
     discs.some((b, j) => j < i && Math.hypot(a.x - b.x, a.y - b.y) < 2 * look.radius + CLEARANCE);
   if (discs.some(isNearNext) || discs.some(touches)) return null;
   const taken = discs.map((disc) => discRect(look, disc));
+  const feet = discs.map((disc) => footRect(look, disc));
+  for (const [i, foot] of feet.entries()) {
+    if (foot === null) continue;
+    if (taken.some((rect, j) => j !== i && overlaps(foot, rect, CLEARANCE))) return null;
+    taken.push(foot);
+  }
   const places: Resident[] = [];
-  for (const disc of discs) {
+  for (const [i, disc] of discs.entries()) {
     const at = (side: Side): Resident => ({ node: disc.node, x: disc.x, y: disc.y, side });
     const beside: Side = disc.x < -1 ? 'left' : 'right';
     const [outer, inner]: [Side, Side] = disc.y < 0 ? ['above', 'below'] : ['below', 'above'];
@@ -191,11 +200,11 @@ function withPlates(
     const sides = isUpright ? [outer, beside] : discs.length >= POLYGON_MAX ? [beside, inner] : [beside];
     const side = sides.find((one) => {
       const plate = plateRect(look, at(one));
-      return plate === null || !taken.some((rect) => overlaps(plate, rect, CLEARANCE));
+      return plate === null || !taken.some((rect) => rect !== feet[i] && overlaps(plate, rect, CLEARANCE));
     });
     if (side === undefined) return null;
     places.push(at(side));
-    taken.push(...rectsOf(look, at(side)).slice(1));
+    if (look.plateWidth > 0) taken.push(plateRect(look, at(side))!);
   }
   return places;
 }

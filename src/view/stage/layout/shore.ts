@@ -6,7 +6,7 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
-import { plateRect, reachOf, type Resident } from './plate.ts';
+import { footRect, plateRect, reachOf, type Resident } from './plate.ts';
 
 export const DIRECTIONS = 72;
 
@@ -63,15 +63,14 @@ function tighten(residents: readonly Resident[], look: NodeLook, radius: number,
   tight.fill(-Infinity);
   for (const resident of residents) {
     const { x, y } = resident;
-    const plate = plateRect(look, resident, radius);
+    const rects = [footRect(look, resident, radius), plateRect(look, resident, radius)].filter((one) => one !== null);
     const disc = reachOf(resident.node, radius);
     for (let i = 0; i < DIRECTIONS; i++) {
       const c = cosines[i]!;
       const s = sines[i]!;
       let reach = x * c + y * s + disc + rim * roundings[i]!;
-      if (plate !== null) {
-        reach = Math.max(reach, (c >= 0 ? plate.right : plate.left) * c + (s >= 0 ? plate.bottom : plate.top) * s);
-      }
+      for (const rect of rects)
+        reach = Math.max(reach, (c >= 0 ? rect.right : rect.left) * c + (s >= 0 ? rect.bottom : rect.top) * s);
       if (reach > tight[i]!) tight[i] = reach;
     }
   }

@@ -6,24 +6,26 @@ import { inRank, type Face, type LabelledValue } from '#protocols/kit/face/face.
 import { isClient, nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
-import { clusterOf, faceIn, rankOf } from '../../model/cluster.ts';
+import { clusterOf, faceIn } from '../../model/cluster.ts';
 import { activeFaults, isFrozen } from '../../model/freeze.ts';
+import { heldBy, learnedBy } from '../../model/holdings.ts';
 import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
 import { shownText, withoutGoal } from '../../model/withheld.ts';
-import { fateOf, isAborted, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
+import { chosenWord, fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
+import { hasCrown } from './crown.ts';
+import { discOf, NEUTRAL_DISC, outcomeWord, type Disc } from './disc.ts';
 import { campaignOf, electionOf } from './election.ts';
+import { lagOf, progressOf, ribbonOf, type Square } from './ribbon.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
 import { waitsForDisk } from '#cluster/disk/saves.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { withDurations } from '#util/format.ts';
 
-/** With more servers than this, only leaders, candidates and proposers are coloured. */
-const COLOURED_MAX = 9;
 const SAVING = 'waits for its disk';
 
 /** A fact in a node's tooltip, such as `accepted 2.3 red`. Missing parts are empty. */
@@ -63,12 +65,14 @@ export interface NodeCard {
   readonly status: string;
   /** A server's state in the focused slot, or its progress in the log. */
   readonly rows: CardRows;
-  /** The rank below which the node rejects requests, bare and with its noun; empty before the first promise. */
-  readonly promise: string;
-  readonly promiseName: string;
-  /** The slot of `promise` and `proposal`. */
-  readonly promiseSlot: number;
-  /** Names `promiseSlot` if it is not the slot in focus: `instance 3`. Otherwise empty. */
+  readonly disc: Disc;
+  readonly hasCrown: boolean;
+  readonly ribbon: readonly Square[];
+  /** The number of decisions that it has missed, and that in words; 0 and empty if it keeps up. */
+  readonly lacks: number;
+  readonly lag: string;
+  readonly lagBrief: string;
+  /** Names the slot that the node is busy with, if that is not the slot in focus: `instance 3`. Otherwise empty. */
   readonly otherSlot: string;
   /** The value that the node wants, and the value it must propose instead; empty if none. */
   readonly proposal: string;
@@ -79,9 +83,8 @@ export interface NodeCard {
   readonly proposalBrief: string;
   /** The node whose earlier vote dictates the value that this node proposes; 0 if there is none. */
   readonly boundBy: NodeId;
-  /** The design tokens of the colours of the value that it proposes, and of `chosen` or else `vote`; empty if none. */
+  /** The design token of the colour of the value that it proposes; empty if none. */
   readonly proposalInk: string;
-  readonly heldInk: string;
   /** Replies received and needed; both 0 if there is no tally. */
   readonly have: number;
   readonly goal: number;
@@ -93,14 +96,8 @@ export interface NodeCard {
   readonly campaignTally: string;
   /** The other node that this one voted for in an open election; 0 if none. */
   readonly votedFor: NodeId;
-  /** The value that the node voted for in the focused slot, and the vote's rank; empty if none. */
-  readonly vote: string;
-  readonly voteRank: string;
-  readonly voteVerb: string;
   /** The node's vote was part of the deciding quorum. */
   readonly decider: boolean;
-  /** Whether the node is drawn grey (see COLOURED_MAX). */
-  readonly calm: boolean;
   /** Whether `rows` describe a whole log instead of one slot. */
   readonly counts: boolean;
   /** The value that the node knows to be chosen in the slot in focus; empty if none. */
@@ -136,7 +133,7 @@ interface CardFault {
 }
 
 /** A longer value may have to be abbreviated. */
-const BADGE_LETTERS = 8;
+const BADGE_LETTERS = 4;
 /** At most this many of a slot's latest values are compared to keep their abbreviations different. */
 const RIVALS_MAX = 16;
 
@@ -147,6 +144,8 @@ export interface Focus {
   readonly picked: boolean;
   /** The run plays too fast to follow single slots of a log. */
   readonly fast?: boolean;
+  /** It plays so fast that discs and ribbons would flash if they followed each slot. */
+  readonly blurs?: boolean;
   /** A question is open, so only facts are shown (model/withheld.ts). */
   readonly withholds?: boolean;
   /** Virtual time, µs. */
@@ -158,11 +157,12 @@ export interface Focus {
 /** The cards of all actors, in order. @param previous the cards last shown for the same slot */
 export function cardsOf(world: World, focus: Focus, previous: readonly NodeCard[]): readonly NodeCard[] {
   const actors = [...world.nodes.values()].sort((a, b) => a.node - b.node);
-  const cards = actors.map((actor) => cardOf(world, actor, focus));
+  const progress = progressOf(world);
+  const cards = actors.map((actor) => cardOf(world, actor, focus, progress));
   return withValues(cards, previous[0]?.values);
 }
 
-export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
+export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = progressOf(world)): NodeCard {
   const { slot, picked, fast, withholds = false, now, leaving } = focus;
   const view = node.view?.slots.find((candidate) => candidate.slot === slot);
   const face = faceIn(world);
@@ -175,18 +175,19 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
   const tally = showsSlot && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
   const own = picked || replica !== undefined ? view : ownSlot(face, node, view);
-  const wants =
-    leadingOf(world, node.node) !== null || election.stands || (own !== undefined && face.trying(own) !== null);
-  const known = showsSlot ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
+  const known = (showsSlot && learnedBy(world, node, slot)) || '';
   const chosen = readable(face, known);
   const saving = waitsForDisk(world.saves, node.node);
   const promiseSlot = own?.slot ?? slot;
-  const promise = node.view === null || isClient(node.node) ? undefined : face.promised?.(node.view, promiseSlot);
+  const blurs = focus.blurs === true && progress.slots.length > 0;
+  const rival = withholds ? '' : briefOf(world, rivalOf(world.chosen.get(slot), known));
+  const followsSlot = replica !== undefined || picked || rival !== '' || !blurs;
+  const lacks = withholds ? 0 : lagOf(world, node, progress);
+  const protocol = protocolNamed(world.protocol);
+  const noun = face.outcome === undefined ? chosenWord(protocol, lacks) : lacks === 1 ? 'outcome' : 'outcomes';
   const rows = rowsOf(
     isClient(node.node) ? [] : isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? []),
   );
-  const inkOf = (at: number, value: string): string =>
-    value !== '' && replica === undefined ? valueInk(world, { slot: at, value }) : '';
   const card = {
     node: node.node,
     title: nameOf(node.node),
@@ -205,29 +206,24 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     mainRole: showsRoles ? mainRoleOf(face, roles) : '',
     status: saving ? SAVING : node.up ? namedText(node.view?.status ?? '') : '',
     rows,
-    promise: promise?.rank?.order ? promise.rank.text : '',
-    promiseSlot,
-    otherSlot: promiseSlot === slot ? '' : `${slotWord(protocolNamed(world.protocol))} ${promiseSlot}`,
-    promiseName: promise?.rank?.name ?? promise?.rank?.text ?? '',
+    disc: followsSlot ? discOf(world, node, slot, promiseSlot) : NEUTRAL_DISC,
+    hasCrown: hasCrown(world, node, withholds),
+    ribbon: blurs ? [] : ribbonOf(world, node, progress),
+    lacks,
+    lag: lacks === 0 ? '' : `lacks ${lacks} ${noun}`,
+    lagBrief: lacks === 0 ? '' : `lacks ${lacks}`,
+    otherSlot: promiseSlot === slot ? '' : `${slotWord(protocol)} ${promiseSlot}`,
     ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up),
-    ...voteOf(
-      world,
-      face,
-      showsSlot && (replica !== undefined || face.pendingProposal !== undefined) ? view : undefined,
-    ),
     ...election,
     ...campaignOf(world, node, election, rows[1]),
     ...(tally !== null && { have: tally.have, goal: tally.goal, proposalText: `has ${tally.text}` }),
     decider: showsSlot && !withholds && world.chosen.get(slot)?.quorum.includes(node.node) === true,
-    calm:
-      !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
     counts: isWhole,
     chosen,
     chosenBrief: briefOf(world, known),
-    rival: withholds ? '' : briefOf(world, rivalOf(world.chosen.get(slot), known)),
+    rival,
     values: '',
     proposalInk: '',
-    heldInk: '',
     mistaken: !withholds && isMistaken(world.chosen.get(slot)),
     restarts: Math.max(0, node.incarnation - 1),
     error: node.error ?? '',
@@ -248,13 +244,14 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
   };
   // By hand, a proposer may have no value yet, and its card then has words in place of one.
   const isValue = world.attempts === null || world.attempts.slots.get(promiseSlot)?.values.includes(card.proposal);
-  card.proposalInk = inkOf(promiseSlot, card.instead || (isValue ? card.proposal : ''));
-  // An outcome is shown without its value, in the colour that the rows give it.
-  const isOutcome = known !== '' && face.outcome !== undefined;
-  card.heldInk = !isOutcome ? inkOf(slot, known || card.vote) : isAborted(face, known) ? '--warn' : '';
+  const proposed = card.instead || (isValue ? card.proposal : '');
+  if (proposed !== '' && face.outcome === undefined)
+    card.proposalInk = valueInk(world, { slot: promiseSlot, value: proposed });
   if (withholds)
     for (const key of ['proposalText', 'proposalBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
-  return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
+  const entry = isWhole && showsSlot && chosen === '' ? heldBy(world, node, slot) : null;
+  const holds = entry === null ? '' : `${face.words.held} ${badgeText(world, entry.value)}`;
+  return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : [], holds) };
 }
 
 /**
@@ -262,10 +259,10 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
  * @param earlier the slot's previous `values`
  */
 export function withValues(cards: readonly NodeCard[], earlier = ''): readonly NodeCard[] {
-  const shownValues = cards.flatMap(({ proposal, instead, vote, chosenBrief }) => [
+  const shownValues = cards.flatMap(({ proposal, instead, disc, chosenBrief }) => [
     proposal,
     instead,
-    vote,
+    disc.word,
     chosenBrief,
   ]);
   const long = new Set([...earlier.split('\n'), ...shownValues].filter(({ length }) => length > BADGE_LETTERS));
@@ -351,10 +348,7 @@ function badgeText(world: World, value: string): string {
 }
 
 function briefOf(world: World, value: string): string {
-  const face = faceIn(world);
-  if (face.outcome === undefined) return badgeText(world, value);
-  const text = readable(face, value);
-  return text.slice(0, text.length - face.outcome(text).value.length).trim();
+  return faceIn(world).outcome === undefined ? badgeText(world, value) : outcomeWord(world, value);
 }
 
 function rivalOf(chosen: ChosenWorld | undefined, known: string): string {
@@ -362,27 +356,12 @@ function rivalOf(chosen: ChosenWorld | undefined, known: string): string {
   return known === chosen.value ? chosen.conflict.value : chosen.value;
 }
 
-function voteOf(
-  world: World,
-  face: Face,
-  view: SlotView | undefined,
-): Pick<NodeCard, 'vote' | 'voteRank' | 'voteVerb'> {
-  const held = view === undefined ? null : face.held(view);
-  const rank = rankOf(face, held?.rank ?? null);
-  return { vote: badgeText(world, held?.value ?? ''), voteRank: rank?.text ?? '', voteVerb: face.words.held };
-}
-
 function isMistaken(chosen: ChosenWorld | undefined): boolean {
   return chosen !== undefined && !isDecided(chosen);
 }
 
-function knownTo(world: World, node: NodeWorld, slot: number): string | undefined {
-  const chosen = world.chosen.get(slot);
-  if (chosen === undefined || !chosen.knownTo.has(node.node)) return undefined;
-  return chosen.conflict?.nodes.includes(node.node) ? chosen.conflict.value : chosen.value;
-}
-
-function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: readonly string[]): string {
+/** @param holds the server's entry in the slot in focus, in words */
+function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: readonly string[], holds: string): string {
   const term = card.term === '' ? null : termOf(world, card.node);
   const known = fateOf(faceIn(world), card.chosen);
   const region = regionOf(world.regions, card.node);
@@ -404,7 +383,9 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(isClient(card.node)
       ? card.waits.split('\n').map((text) => (text === '' ? card.exchange.split('\n')[0]! : `waits for ${text}`))
       : rowTexts(card)),
-    ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
+    holds,
+    card.disc.follows && `follows ${card.disc.follows}`,
+    card.lag,
     ...(card.proposal === ''
       ? []
       : [`wants ${card.proposal}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),

@@ -1,97 +1,68 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
 import { outOf } from '#protocols/kit/face/phrases.ts';
-import { isClient, nameOf, nodeCalled } from '#protocols/kit/protocol.ts';
-import { shortened } from '#util/graphemes.ts';
-import { initialsOf } from '#protocols/kit/face/initials.ts';
-import { clamp } from '../layout/geometry.ts';
-import type { NodeLook } from '../layout/look.ts';
+import { isClient, nameOf } from '#protocols/kit/protocol.ts';
+import { RIBBON, ribbonWidth, TAG, WORD_RADIUS_MIN, type NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';
 import type { NodeCard } from './cards.ts';
+import { discText, TICK, withInitials, type DiscText } from './disc-text.ts';
 import { faultBadges } from './fault-badges.ts';
-import { fittedValue, widthOf, wrapped } from './fit-text.ts';
+import { fittedValue, SIZE_MIN, widthOf, wordWidth, wrapped } from './fit-text.ts';
+import type { Square } from './ribbon.ts';
 
-/** `proposal` and `held` wear the colour of that value of the card. */
-export type Tone = 'strong' | 'quiet' | 'danger' | 'warn' | 'chosen' | 'proposal' | 'held';
+/** `proposal` wears the colour of the value that the node proposes, and `held` that of its disc. */
+export type Tone = 'strong' | 'quiet' | 'danger' | 'warn' | 'proposal' | 'held';
 
 interface Line {
   readonly text: string;
   readonly tone: Tone;
 }
 
+/** A few words on the rim. `y` is their middle, in px from the disc's centre. */
+interface Tag extends Line {
+  readonly y: number;
+}
+
 /** One thing to say about a node, in wordings from longest to shortest. It is left out if the first is empty. */
 type Remark = readonly [tone: Tone, ...wordings: string[]];
 
-/** The smallest font, px. Text that would need a smaller one is left out. */
-const SIZE_MIN = 12;
-/** The width of a disc at its second line, in radii. */
-const RANK_WIDTH = 1.62;
-const ALIAS_MAX = 12;
-
-/** @param standalone no rows stand below the stage, so a node also says what it holds */
-export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
-  const radius = reachOf(card.node, look.radius);
-  const lines = linesOf(card, look, standalone);
-  const names = namesOn(card, radius, look);
-  // Without its slot beside it, the number would pass for one of the slot in focus.
-  const isPlaced =
-    card.otherSlot === '' ||
-    lines
-      .map(({ text }) => text)
-      .join(' ')
-      .includes(card.otherSlot);
+export function figureOf(card: NodeCard, look: NodeLook) {
+  const lines = linesOf(card, look);
+  const said = lines.map(({ text }) => text).join(' ');
+  // Without its slot beside it, a promise would pass for one of the slot in focus.
+  const text = discText(card, look, card.disc.state !== 'neutral' || said.includes(card.otherSlot));
   return {
-    ...names,
-    rank: isPlaced ? rankOn(card, radius, look.fontMin) : null,
+    disc: text,
     lines,
-    /** A slide crowns only the leader of a log: By hand, a mere proposer would keep its crown for ever. */
-    hasCrown: card.leading && (card.counts || !look.isBare),
-    /** One word on the rim: the news of a disc that has no plate, or else a role that no plate gives. */
-    tag:
-      (look.form === 'tiny' && !(look.isBare && card.up) ? tagOf(card, radius, standalone) : null) ??
-      (look.isBare || names.alias !== '' ? null : roleTagOf(card, radius, lines)),
+    ribbon: ribbonOn(card, look),
+    hasCrown: card.hasCrown,
+    tags: tagsOf(card, look, text, said),
     faults: faultBadges(card, look.form),
   };
 }
 
 export type Figure = ReturnType<typeof figureOf>;
 
-/** A disc bears its node's name if that fits. Otherwise it bears the initials, and the name stands on the rim as `alias`. */
-function namesOn({ node, title: name }: NodeCard, radius: number, look: NodeLook) {
-  const least = look.fontMin ?? (radius < 16 ? SIZE_MIN : 13);
-  const nameSize = Math.round(clamp(radius * (isClient(node) ? 0.7 : 0.52), least, 26));
-  const fitted = Math.min(nameSize, Math.floor((RANK_WIDTH * radius) / widthOf(name, 1, true)));
-  const initials = initialsOf(node) ?? name;
-  if (initials === name) return { name, nameSize, alias: '' };
-  return fitted < SIZE_MIN
-    ? { name: initials, nameSize, alias: shortened(name, ALIAS_MAX) }
-    : { name, nameSize: fitted, alias: '' };
+/** Returns the squares with their left edges, in px from the disc's centre. Slots not yet in use are empty squares. */
+function ribbonOn(card: NodeCard, look: NodeLook): readonly (Square & { readonly x: number })[] {
+  const [{ ribbon }, { square }] = [card, look];
+  if (!hasRibbon(card, look)) return [];
+  return Array.from({ length: RIBBON.slots }, (_, i) => ({
+    ...(ribbon[i] ?? { slot: 0, state: 'empty', ink: '' }),
+    x: i * (square + RIBBON.gap) - ribbonWidth(square) / 2,
+  }));
 }
 
-function rankOn(
-  { promise, promiseName }: NodeCard,
-  radius: number,
-  fontMin = SIZE_MIN,
-): { text: string; size: number } | null {
-  if (promise === '' || radius < 16) return null;
-  const sizeOf = (text: string): number =>
-    Math.floor(
-      Math.min(
-        clamp(radius * 0.44, radius < 20 ? SIZE_MIN : 13, Math.max(14, radius / 2.8)),
-        (RANK_WIDTH * radius) / widthOf(text, 1, true),
-      ),
-    );
-  const brief = promise.replace(/(?<=\.)\D.*/, (owner) => initialsOf(nodeCalled(owner) ?? Infinity) ?? owner);
-  const text = sizeOf(promiseName) >= fontMin ? promiseName : brief;
-  return sizeOf(text) < fontMin ? null : { text, size: sizeOf(text) };
+function hasRibbon({ ribbon, counts }: NodeCard, { square, radius }: NodeLook): boolean {
+  return ribbon.length > 0 && square > 0 && (counts || radius >= WORD_RADIUS_MIN);
 }
 
-function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly Line[] {
+function linesOf(card: NodeCard, look: NodeLook): readonly Line[] {
   const { width, height } = plateSize(look, card.node);
   if (width === 0) return [];
   if (look.isBare) return card.showsRoles ? [{ text: card.mainRole || card.roles, tone: 'quiet' }] : [];
   const fitsAs = (tone: Tone) => (text: string) => widthOf(text, look.fontSize, tone !== 'quiet') <= width;
   const short = (value: string): string => fittedValue(value, card.values ?? '', fitsAs('strong'));
-  const remarks = remarksOf(card, short, standalone).filter(([, text]) => text);
+  const remarks = remarksOf(card, look, short).filter(([, text]) => text);
   // Small plates leave the roles to the line under the stage.
   const roles = card.showsRoles && hasRoomForRoles(look) ? wrapped(card.roles, fitsAs('quiet'))! : [];
   // A value that the node gave up or disputes matters more than its roles.
@@ -110,27 +81,27 @@ export function hasRoomForRoles({ form, isBare, plateWidth }: NodeLook): boolean
   return isBare ? plateWidth > 0 : form === 'full' || form === 'medium';
 }
 
-/** Returns what there is to say about a node, most important first. */
-function remarksOf(card: NodeCard, short: (value: string) => string, standalone: boolean): Remark[] {
-  const { proposal, instead, chosenBrief, rival, vote, voteRank } = card;
+/** Returns what a plate has to say about its node, most important first. */
+function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => string): Remark[] {
+  const { proposal, instead, rival, disc } = card;
   const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
   const count = outOf(card.have, card.goal);
-  const held = `${card.voteVerb} ${short(vote)}`;
-  const holding: Remark =
-    chosenBrief === ''
-      ? [card.heldInk ? 'held' : 'quiet', vote && (voteRank === '' ? held : `${held} in ${voteRank}`), held]
-      : [card.heldInk ? 'held' : 'chosen', `✓ ${short(chosenBrief)}`, short(chosenBrief)];
   return [
     state,
     ['warn', card.diskBrief],
-    ['danger', rival && `learned ${short(chosenBrief)}`, short(chosenBrief)],
+    ['danger', rival && `learned ${short(card.chosenBrief)}`, short(card.chosenBrief)],
     about('danger', 'not', rival),
     ['strong', card.memberStatus],
     about('proposal', card.isUnsettled ? 'wants' : 'proposes', instead || proposal),
-    ['quiet', (proposal || card.promise) && card.otherSlot && `in ${card.otherSlot}`, card.otherSlot],
+    [
+      'quiet',
+      (proposal || (disc.state === 'neutral' ? disc.rank : '')) && card.otherSlot && `in ${card.otherSlot}`,
+      card.otherSlot,
+    ],
     ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
+    ['quiet', disc.aside, withInitials(disc.aside)],
     [
       'quiet',
       proposal && card.proposalText,
@@ -139,23 +110,63 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
     ],
     ['strong', card.campaign, card.campaign === 'pre-candidate' ? 'pre-vote' : 'candidate'],
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
-    ...(standalone && !card.counts && rival === '' ? [holding] : []),
+    // A disc without a ribbon has its lag in a tag.
+    ['quiet', hasRibbon(card, look) ? card.lag : '', card.lagBrief],
   ];
 }
 
-/** On the smallest discs, a role would cover the neighbours, and is left to the line under the stage. */
-function roleTagOf({ mainRole }: NodeCard, radius: number, lines: readonly Line[]): Line | null {
-  const isOnPlate = lines.some(({ text, tone }) => tone === 'quiet' && text.includes(mainRole));
-  const fits = widthOf(mainRole, SIZE_MIN, true) <= 2 * radius + 29;
-  return mainRole === '' || isOnPlate || !fits ? null : { text: mainRole, tone: 'quiet' };
+/**
+ * Returns the tags below and above a disc, for what neither it nor its plate has room for.
+ * @param said the text of its plate
+ */
+function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): Tag[] {
+  const radius = reachOf(card.node, look.radius);
+  const isSmallest = radius < TAG.radiusMin;
+  // On the smallest discs, a wider tag would reach the neighbour's.
+  const footWidth = isSmallest ? 2.5 * radius + 2 : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
+  const foot = { y: radius - TAG.onRim + TAG.height / 2, width: footWidth };
+  const head = { y: -radius - TAG.height / 2 - 1, width: isSmallest ? footWidth : 2 * radius + 56 };
+  // A name on the rim takes the foot's place, and a plate above the disc would meet a tag there.
+  const hasPlate = look.plateWidth > 0 && !look.isBare;
+  const hasFoot = !hasRibbon(card, look) && text.alias === '';
+  const places = [...(hasFoot ? [foot] : []), ...(hasFoot && (hasPlate || isSmallest) ? [] : [head])];
+  const tags: Tag[] = [];
+  for (const news of newsOf(card, look, text, said)) {
+    const place = places[tags.length];
+    if (place === undefined) break;
+    const fits = (words: string): boolean => wordWidth(words, look.fontMin ?? SIZE_MIN) + 6 <= place.width;
+    const [tone, ...wordings] = news(fits);
+    const words = wordings[0] === '' ? undefined : wordings.find(fits);
+    if (words !== undefined) tags.push({ text: words, tone, y: place.y });
+  }
+  return tags;
 }
 
-function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null {
-  const short = (value: string): string =>
-    fittedValue(value, card.values ?? '', (text) => widthOf(text, SIZE_MIN, true) <= 2 * radius + 16);
-  if (card.rival !== '') return { text: short(card.chosenBrief), tone: 'danger' };
-  if (card.proposal !== '') return { text: short(card.instead || card.proposal), tone: 'proposal' };
-  if (card.campaignTally !== '') return { text: outOf(card.have, card.goal), tone: 'quiet' };
-  if (!card.up && !card.starting) return { text: 'down', tone: 'quiet' };
-  return standalone && !card.counts && card.chosen !== '' ? { text: '✓', tone: 'chosen' } : null;
+type News = (fits: (words: string) => boolean) => Remark;
+
+/** Returns what a tag may say, most important first. */
+function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText, said: string): News[] {
+  const { disc, mainRole } = card;
+  const short = (value: string, fits: (words: string) => boolean): string =>
+    fittedValue(value, card.values ?? '', fits);
+  const has = (kind: string): boolean => lines.some((line) => line.kind === kind);
+  const hasPlate = look.plateWidth > 0 && !look.isBare;
+  /** A slide leaves these to its step and its table. */
+  const isTold = hasPlate || (look.isBare === true && card.up);
+  const wanted = card.instead || card.proposal;
+  const withRank = !has('rank') && disc.rank !== '' ? [`${disc.word} ${withInitials(disc.rank)}`] : [];
+  const whole = disc.hasTick && !has('tick') ? [`${TICK} ${disc.word}`] : withRank;
+  // The crown says that a server leads.
+  const word = has('word') || card.counts ? '' : disc.word;
+  const isRoleTold = look.isBare === true || said.includes(mainRole);
+  return [
+    (fits) => [card.rival === '' ? 'held' : 'danger', word && (whole[0] ?? word), short(word, fits)],
+    () => ['quiet', hasPlate ? '' : disc.aside, withInitials(disc.aside)],
+    () => ['quiet', hasPlate && hasRibbon(card, look) ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
+    (fits) => ['proposal', isTold || wanted === disc.word ? '' : wanted && `wants ${wanted}`, short(wanted, fits)],
+    () => ['quiet', isTold || card.campaignTally === '' ? '' : outOf(card.have, card.goal)],
+    () => ['quiet', isTold || card.up || card.starting ? '' : 'down'],
+    () => ['quiet', isTold ? '' : card.memberStatus],
+    () => ['quiet', isRoleTold ? '' : mainRole],
+  ];
 }

@@ -2,9 +2,17 @@
 import { widthBound } from '#view/picture/shapes.ts';
 import { abridged, withoutSameStart } from '../../model/words.ts';
 
+/** The smallest font, px. Text that would need a smaller one is left out. */
+export const SIZE_MIN = 12;
+
 /** Estimates a text's width in the window's font, px. `widthBound` allows for much wider fonts. */
 export function widthOf(text: string, size: number, bold = false): number {
   return widthBound(text, size) * (bold ? 0.97 : 0.93);
+}
+
+/** Estimates the width of a value or a name in semibold, px. A disc has no room for the slack of `widthOf`. */
+export function wordWidth(text: string, size: number): number {
+  return widthBound(text, size) * 0.98;
 }
 
 /** Breaks a text between words; `null` if a word does not fit. */

@@ -13,7 +13,7 @@ import {
   type Rect,
 } from '../layout/geometry.ts';
 import { NARROW_STAGE, type StageLayout } from '../layout/layout.ts';
-import { discRect, plateRect, reachOf } from '../layout/plate.ts';
+import { discRect, footRect, plateRect, reachOf } from '../layout/plate.ts';
 import { HEAL_SIZE } from '../layout/water.ts';
 import type { NodeCard } from '../nodes/cards.ts';
 import { figureOf } from '../nodes/figure.ts';
@@ -75,13 +75,7 @@ const COVER_COST = 70;
 const BEYOND = [24, 48, 64, 80, 96, 112, 128];
 const SIDE_ANGLES = { right: 0, below: Math.PI / 2, left: Math.PI, above: -Math.PI / 2 };
 
-/** @param standalone as for `figureOf` */
-export function stepPicture(
-  world: World,
-  layout: StageLayout,
-  cards: readonly NodeCard[],
-  standalone = false,
-): StepPicture {
+export function stepPicture(world: World, layout: StageLayout, cards: readonly NodeCard[]): StepPicture {
   const { nodes, look } = layout;
   const discs = new Map([...nodes].map(([node, { x, y }]) => [node, { x, y, radius: reachOf(node, look.radius) }]));
   const all = stepArrows(world).filter(({ from, to }) => nodes.has(from) && nodes.has(to));
@@ -90,7 +84,7 @@ export function stepPicture(
   const space = new Space(
     layout,
     [...discs.values()],
-    cards.flatMap((card) => wordRects(card, layout, standalone)),
+    cards.flatMap((card) => wordRects(card, layout)),
   );
   const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: messagesIn(world).countTo(node) }));
   // Where room is short, the empty counts, which are hidden, choose last.
@@ -152,11 +146,17 @@ function nearestIn(box: Rect, { x, y }: Point): Point {
 }
 
 /** Returns the words and badges around a node's disc. */
-function wordRects(card: NodeCard, { nodes, look }: StageLayout, standalone: boolean): Rect[] {
+function wordRects(card: NodeCard, { nodes, look }: StageLayout): Rect[] {
   const at = nodes.get(card.node);
   if (at === undefined) return [];
   const place = { node: card.node, ...at };
-  const { lines, tag, alias, hasCrown } = figureOf(card, look, standalone);
+  const {
+    lines,
+    tags,
+    ribbon,
+    hasCrown,
+    disc: { alias },
+  } = figureOf(card, look);
   const disc = discRect(look, place);
   const rects: Rect[] = [];
   if (hasCrown) rects.push(squareAround({ x: disc.left + 6, y: disc.top + 6 }, 11));
@@ -165,8 +165,9 @@ function wordRects(card: NodeCard, { nodes, look }: StageLayout, standalone: boo
     const [left, top] = [at.x + 0.6 * look.radius - 6, at.y + 0.6 * look.radius - 3];
     rects.push({ left, top, right: left + widthOf(alias, 13, true) + 10, bottom: top + 20 });
   }
-  if (tag !== null)
-    rects.push(rectAround({ x: at.x, y: disc.bottom + 3 }, { width: widthOf(tag.text, 13, true) + 12, height: 18 }));
+  for (const { text, y } of tags)
+    rects.push(rectAround({ x: at.x, y: at.y + y }, { width: widthOf(text, 13, true) + 12, height: 18 }));
+  if (ribbon.length > 0) rects.push(footRect(look, place)!);
   if (lines.length === 0) return rects;
   const plate = plateRect(look, place)!;
   const width = Math.max(...lines.map(({ text, tone }) => widthOf(text, look.fontSize, tone !== 'quiet')));

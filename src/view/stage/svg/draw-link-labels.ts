@@ -6,7 +6,7 @@ import { CENTRED, element, line, span, type SvgLayer } from './markup.ts';
 export function linkLabelLayer({ world, layout, cards, regions, step }: StageScene): SvgLayer {
   const notes = linkNotesOf(world);
   if (notes.length === 0) return ['link labels', '', () => []];
-  const around = { regions, step, worded: wordedNodes(cards, layout, true) };
+  const around = { regions, step, worded: wordedNodes(cards, layout) };
   const draw = (): string[] => placeLinkLabels(notes, layout, around).map(drawLinkLabel);
   return ['link labels', JSON.stringify([notes, around]), draw];
 }

@@ -1,7 +1,8 @@
 /** A node as SVG, around the origin. The sizes follow the style sheets of StageNode.vue. */
 import { isClient } from '#protocols/kit/protocol.ts';
 import { widthBound } from '#view/picture/shapes.ts';
-import type { NodeLook } from '../layout/look.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
+import { TAG, type NodeLook } from '../layout/look.ts';
 import { plateRect, reachOf, type Side } from '../layout/plate.ts';
 import type { NodeCard } from '../nodes/cards.ts';
 import { figureOf, type Figure, type Tone } from '../nodes/figure.ts';
@@ -14,58 +15,82 @@ const INKS: Record<Exclude<Tone, 'proposal' | 'held'>, string> = {
   quiet: '--text-2',
   danger: '--danger',
   warn: '--warn',
-  chosen: '--chosen-text',
 };
 const PLAIN = { fill: '--surface', stroke: '--line-strong' };
 
 /** Draws a node as SVG fragments that change independently of each other, in painting order. */
 export function drawNode(card: NodeCard, look: NodeLook, side: Side): string[] {
-  const figure = figureOf(card, look, true);
+  const figure = figureOf(card, look);
   const radius = reachOf(card.node, look.radius);
   return [
     drawDisc(card, figure, radius),
     drawRing(card, radius),
     drawPlate(card, figure, look, side),
     drawBadges(card, figure, radius, side),
-    figure.tag === null ? '' : translated(0, radius + 3, badge(figure.tag.text, inkOf(card, figure.tag.tone))),
+    drawRibbon(figure, look),
+    figure.tags.map(({ text, tone, y }) => translated(0, y, tag(text, inkOf(card, tone)))).join(''),
   ];
 }
 
-function inkOf({ proposalInk, heldInk }: NodeCard, tone: Tone): string {
-  return tone === 'proposal' ? proposalInk || INKS.strong : tone === 'held' ? heldInk : INKS[tone];
+function inkOf({ proposalInk, disc }: NodeCard, tone: Tone): string {
+  return tone === 'proposal' ? proposalInk || INKS.strong : tone === 'held' ? disc.ink : INKS[tone];
 }
 
 function drawDisc(
-  { node, up, starting, calm, frozen, memberStatus }: NodeCard,
-  { name, nameSize, rank }: Figure,
+  { node, up, starting, frozen, memberStatus, disc }: NodeCard,
+  figure: Figure,
   radius: number,
 ): string {
   const down = !up && !starting;
-  const colour = down || calm || memberStatus === 'removed' ? '--text-3' : `--node-${node}`;
-  const hollow = down || isClient(node) || (memberStatus !== '' && memberStatus !== 'leaving');
-  const type = { ...BOLD, ...CENTRED, fill: frozen ? '--text' : hollow ? colour : '--on-node' };
+  const { rim, lines } = figure.disc;
+  const solid = disc.state === 'filled' ? solidOf(disc.ink) : null;
+  const inks = { label: down ? '--text-3' : '--text', word: disc.ink, rank: '--text-2', tick: disc.ink };
+  const isOutside = memberStatus !== '' && memberStatus !== 'non-voting';
+  const size = radius - rim / 2;
   return element(
     'g',
-    { 'data-node': node, class: down ? 'down' : undefined },
+    { 'data-node': node, 'data-disc': disc.state, class: down ? 'down' : undefined },
     element('rect', {
-      x: -radius,
-      y: -radius,
-      width: 2 * radius,
-      height: 2 * radius,
+      x: -size,
+      y: -size,
+      width: 2 * size,
+      height: 2 * size,
       rx: isClient(node) ? 0.6 * radius : radius,
-      fill: frozen ? '--frost-soft' : hollow ? '--island' : colour,
-      stroke: frozen ? '--frost' : memberStatus === 'leaving' ? '--warn' : colour,
-      'stroke-width': 1.75,
-      'stroke-dasharray': down || (memberStatus !== '' && memberStatus !== 'non-voting') ? '5 4' : undefined,
+      fill: solid?.fill ?? (frozen ? '--frost-soft' : '--island'),
+      stroke: disc.ink || (frozen ? '--frost' : '--text-3'),
+      'stroke-width': rim,
+      'stroke-dasharray': down ? `${4 + rim} ${3 + rim / 2}` : isOutside ? `${rim} ${rim}` : undefined,
     }),
-    line(0, rank === null ? 0 : -0.6 * rank.size, nameSize, type, span(name)),
-    rank === null ? '' : line(0, 0.6 * nameSize, rank.size, { ...type, 'font-weight': 400 }, span(rank.text)),
+    ...lines.map(({ kind, text, size, y }) =>
+      line(0, y, size, { ...CENTRED, ...(kind !== 'rank' && BOLD), fill: solid?.text ?? inks[kind] }, span(text)),
+    ),
   );
 }
 
-function drawRing({ decider, rival }: NodeCard, radius: number): string {
-  const stroke = rival !== '' ? '--danger' : decider ? '--chosen' : null;
-  return stroke === null ? '' : element('circle', { r: radius + 4.5, fill: 'none', stroke, 'stroke-width': 3 });
+function drawRing({ rival }: NodeCard, radius: number): string {
+  return rival === ''
+    ? ''
+    : element('circle', { r: radius + 4.5, fill: 'none', stroke: '--danger', 'stroke-width': 3 });
+}
+
+function drawRibbon({ ribbon }: Figure, { radius, square, footHeight }: NodeLook): string {
+  return ribbon
+    .map(({ x, state, ink }) => {
+      const rim = state === 'held' ? 1.5 : 1;
+      const box = {
+        x: x + rim / 2,
+        y: radius + footHeight - square + rim / 2,
+        width: square - rim,
+        height: square - rim,
+      };
+      const fill = state === 'known' ? ink : '--island';
+      return element('rect', { ...box, rx: 1.5, fill, stroke: ink || '--line-strong', 'stroke-width': rim });
+    })
+    .join('');
+}
+
+function tag(text: string, ink: string): string {
+  return badge(text, ink, { stroke: ink, rx: 4, y: -TAG.height / 2, height: TAG.height });
 }
 
 function drawPlate(card: NodeCard, { lines }: Figure, look: NodeLook, side: Side): string {
@@ -87,19 +112,15 @@ function drawPlate(card: NodeCard, { lines }: Figure, look: NodeLook, side: Side
   return element('g', { 'text-anchor': anchor, ...halo }, ...texts);
 }
 
-function drawBadges(card: NodeCard, { faults, alias, hasCrown }: Figure, radius: number, side: Side): string {
+function drawBadges(card: NodeCard, { faults, disc: { alias }, hasCrown }: Figure, radius: number, side: Side): string {
   const corner = radius * Math.SQRT1_2 + 4;
   const badges = faults.map(({ state = '', text, unsafe }, i) => {
     const ink = unsafe ? '--danger' : state === 'frozen' ? '--frost' : '--warn';
     const x = (radius - 9 + badgeWidth(state + text) / 2) * (side === 'left' ? 1 : -1);
     return translated(x, 18 * i, badge(state + text, ink, { fill: `${ink}-soft`, stroke: ink, rx: 4 }));
   });
-  if (alias !== '') {
-    const ink = `--node-${card.node}`;
-    badges.push(
-      translated(0.6 * radius - 6 + badgeWidth(alias) / 2, 0.6 * radius + 12, badge(alias, ink, { stroke: ink })),
-    );
-  }
+  if (alias !== '')
+    badges.push(translated(0.6 * radius - 6 + badgeWidth(alias) / 2, 0.6 * radius + 9, badge(alias, '--text')));
   if (card.restarts > 0)
     badges.push(
       translated(

@@ -18,14 +18,19 @@ import { paletteOf } from '../paint/palette.ts';
 import { SvgContext } from '../paint/svg-context.ts';
 import { queueEndOf, queueLengths, visibleProgress } from '../queues.ts';
 import type { StageScene } from '../scene.ts';
+import { fitStrip } from '../strip.ts';
 import { linkLabelLayer } from './draw-link-labels.ts';
 import { drawNode } from './draw-node.ts';
 import { drawPacket } from './draw-packets.ts';
 import { BOLD, CENTRED, element, line, translated, span, svgFile, type SvgLayer } from './markup.ts';
+import { drawStrip } from './draw-strip.ts';
 import { drawRegions } from './draw-regions.ts';
 import { drawArrows, drawCounts, drawSlide } from './draw-step.ts';
 
 const MARGIN = 28;
+const STRIP_TYPE = 13;
+/** A film keeps this much room for its strip, above its legend, px. */
+export const STRIP_HEIGHT = 28;
 const TONES = { chosen: '--chosen-text', broken: '--danger', open: '--text' };
 const NO_GESTURE = { cuts: [], heals: [], stroke: [], struck: [], lit: null, about: null, knife: false, fast: false };
 const palette = paletteOf((token) => token);
@@ -78,11 +83,24 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
     () => islands.map((island) => drawCaption(island, layout)),
   ];
   const onNodes = hasRoomForRoles(layout.look);
-  const roles = step === null ? rolesLine(world, onNodes) : step.tally || unequalRolesLine(world, onNodes);
+  const hasStrip = scene.strip.decisions.length > 0;
+  const [top, foot] = [68, layout.height - 16];
   // A film has its legend at the bottom, and room under its headline instead.
-  const rolesAt = layout.room.top > 80 && step === null ? 68 : layout.height - 16;
+  const isRolesOnTop = layout.room.top > 80 && step === null;
+  const allRoles = (hasStrip && !isRolesOnTop ? unequalRolesLine : rolesLine)(world, onNodes);
+  const roles = step === null ? allRoles : step.tally || unequalRolesLine(world, onNodes);
+  const sharesFoot = hasStrip && !isRolesOnTop && roles !== '';
+  const room = (layout.width - 2 * MARGIN) / (sharesFoot ? 2 : 1);
   const quiet = { ...CENTRED, fill: '--text-2' };
-  yield ['roles', roles, () => line(layout.width / 2, rolesAt, sizeFor(roles, 13, layout.width), quiet, span(roles))];
+  const rolesX = layout.width - MARGIN - room / 2;
+  yield [
+    'roles',
+    `${rolesX} ${roles}`,
+    () => line(rolesX, isRolesOnTop ? top : foot, sizeFor(roles, 13, room), quiet, span(roles)),
+  ];
+  const strip = fitStrip(scene.strip, room, STRIP_TYPE);
+  const stripY = isRolesOnTop ? foot - STRIP_HEIGHT : foot;
+  yield ['strip', JSON.stringify(strip), () => translated(MARGIN, stripY, drawStrip(strip, STRIP_TYPE))];
   if (slide !== null) {
     yield ['headline', JSON.stringify(slide), () => drawSlide(slide, layout.width)];
     return;

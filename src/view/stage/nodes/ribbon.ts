@@ -1,0 +1,83 @@
+/** How far each server has come: a ribbon of the latest slots, and the number of decisions that it lacks. */
+import { connected } from '#cluster/network/topology.ts';
+import type { ChosenWorld, NodeWorld, World } from '#cluster/world/world.ts';
+import { learns } from '#protocols/kit/face/face.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { entryInk } from '#view/picture/inks.ts';
+import { solidOf } from '#view/picture/value-palette.ts';
+import { faceIn } from '../../model/cluster.ts';
+import { appliedBy, decidedRank, decisionsIn, heldBy, learnedBy } from '../../model/holdings.ts';
+import { RECENT_US, slotOf } from '../../model/slots.ts';
+import { rolesOf } from '../../model/voters.ts';
+import { RIBBON } from '../layout/look.ts';
+
+export interface Square {
+  readonly slot: number;
+  /** `known`: the server knows the slot to be decided. `held`: it only has a vote or an entry. */
+  readonly state: 'known' | 'held' | 'empty';
+  /** A design token; empty for an empty square. */
+  readonly ink: string;
+}
+
+/** What all servers' ribbons share. */
+export interface Progress {
+  /** The latest slots in use, ascending; none while the run has a single one that is not part of a log. */
+  readonly slots: readonly number[];
+  readonly decisions: readonly ChosenWorld[];
+}
+
+export function progressOf(world: World): Progress {
+  const used = new Set([...world.chosen.keys()].sort((a, b) => a - b).slice(-RIBBON.slots));
+  for (const { view } of world.nodes.values())
+    for (const { slot } of view?.slots ?? []) if (slot <= (view!.replica?.highest ?? Infinity)) used.add(slot);
+  const slots = [...used].sort((a, b) => a - b).slice(-RIBBON.slots);
+  const isSingle = slots.length === 1 && !protocolNamed(world.protocol).leaders;
+  return { slots: isSingle ? [] : slots, decisions: decisionsIn(world) };
+}
+
+/**
+ * Returns the colour of a filled square. It has no outline, which would make a pale paint look like a vote, so white
+ * and black paint give way to their ink.
+ */
+function squareFill(ink: string): string {
+  const { fill } = solidOf(ink);
+  return fill === '--paint-white' || fill === '--paint-black' ? ink : fill;
+}
+
+export function ribbonOf(world: World, node: NodeWorld, { slots }: Progress): readonly Square[] {
+  return isClient(node.node) ? [] : slots.map((slot) => squareOf(world, node, slot));
+}
+
+function squareOf(world: World, node: NodeWorld, slot: number): Square {
+  const [chosen, learned] = [world.chosen.get(slot), learnedBy(world, node, slot)];
+  // A server that is down still has the decisions in its snapshot, and the outcomes that it saved.
+  const saved = node.up ? null : slot <= (node.view?.replica?.snapshot ?? 0) ? chosen : slotOf(node, slot)?.chosen;
+  const value = learned ?? saved?.value;
+  const isAsChosen = chosen !== undefined && value === chosen.value;
+  const own = isAsChosen ? null : heldBy(world, node, slot);
+  if (value === undefined && own === null) return { slot, state: 'empty', ink: '' };
+  const rank = isAsChosen ? decidedRank(world, chosen) : (own?.rank ?? null);
+  const ink = entryInk(world, { slot, value: value ?? own!.value, rank });
+  return learned === null ? { slot, state: 'held', ink } : { slot, state: 'known', ink: squareFill(ink) };
+}
+
+/**
+ * Returns how many decisions a running learner lacks. It is 0 while the news is merely on its way, since every server
+ * would otherwise lag for a moment after each decision.
+ */
+export function lagOf(world: World, node: NodeWorld, { slots, decisions }: Progress): number {
+  const isLearner = !isClient(node.node) && learns(faceIn(world), rolesOf(world, node.node));
+  if (!node.up || !isLearner || slots.length === 0) return 0;
+  const knownUpTo = node.view?.firstUnknown === undefined ? appliedBy(node) : node.view.firstUnknown - 1;
+  const lacked = decisions.filter(({ slot, knownTo }) => slot > appliedBy(node) && !knownTo.has(node.node));
+  // The world no longer knows who learned its oldest slots. A server that has no order among them is given the benefit.
+  const isOrdered = node.view?.firstUnknown !== undefined || node.view?.replica !== undefined;
+  const forgotten = isOrdered ? Math.max(0, world.forgottenUpTo - knownUpTo) : 0;
+  const isOverdue = ({ at, knownTo }: ChosenWorld): boolean =>
+    knownTo.size > 0 &&
+    (world.byHand ||
+      world.at - at >= RECENT_US ||
+      ![...knownTo.keys()].some((knower) => connected(world.groups, knower, node.node)));
+  return forgotten > 0 || lacked.some(isOverdue) ? forgotten + lacked.length : 0;
+}
