@@ -31,6 +31,8 @@ export interface PacketLabels {
   labelOf(packet: PacketWorld): string;
   /** Returns the wordings, longest first, of a packet that must be labelled; none for any other. */
   reportOf(packet: PacketWorld): readonly Statement[];
+  /** Returns the ballot that a packet belongs to; empty if it has none. */
+  ballotOf(packet: PacketWorld): string;
 }
 
 /**
@@ -39,9 +41,12 @@ export interface PacketLabels {
  */
 export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => number): PacketLabels {
   const noun = slotWord(face, protocol);
-  const cache = new WeakMap<Uint8Array, { label: string; slot: number; report: readonly Statement[] }>();
+  const cache = new WeakMap<
+    Uint8Array,
+    { label: string; slot: number; ballot: string; report: readonly Statement[] }
+  >();
   function read({ kind, body, from }: PacketWorld) {
-    if (protocol.messages[kind]?.ofClients && !face.isOpaque) return { label: '', slot: 0, report: [] };
+    if (protocol.messages[kind]?.ofClients && !face.isOpaque) return { label: '', slot: 0, ballot: '', report: [] };
     const message = face.pill && protocol.decode(kind, new Reader(body));
     const label = face.pill?.(message as never) || shortened(packetLabel(protocol, { kind, body }), TYPE_MAX);
     const phase = face.phases?.read(message) ?? null;
@@ -51,7 +56,13 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
         : ((message as Record<string, number>)[protocol.slotName] ??
           face.phases!.labels?.inMessage(message)[0]?.slot ??
           0);
-    return { label, slot, report: phase?.type === 'promise' ? reportLabels(face, label, from, phase, noun) : [] };
+    const ballot = phase === null ? '' : face.rank(phase.rank).text;
+    return {
+      label,
+      slot,
+      ballot,
+      report: phase?.type === 'promise' ? reportLabels(face, label, from, phase, noun) : [],
+    };
   }
   const known = (packet: PacketWorld) =>
     cache.get(packet.body) ?? cache.set(packet.body, read(packet)).get(packet.body)!;
@@ -62,6 +73,7 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
       const { label, slot, report } = known(packet);
       return `${report[0]?.text ?? label}${placeOf(slot)}`;
     },
+    ballotOf: (packet) => known(packet).ballot,
     reportOf(packet) {
       const { slot, report } = known(packet);
       const place = report.length === 0 ? '' : placeOf(slot);

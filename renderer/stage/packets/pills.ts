@@ -59,6 +59,7 @@ export class Pills {
   private readonly labelOf: (packet: PacketWorld) => string;
   private readonly inkOf: (packet: PacketWorld) => string;
   private readonly reportOf: (packet: PacketWorld) => readonly { readonly text: string }[];
+  private readonly ballotOf: (packet: PacketWorld) => string;
   private pills: Pill[] = [];
   /** The discs that `pills` avoid for their whole flight; `null` if they were placed for one paused moment. */
   private plannedFor: readonly Disc[] | null = null;
@@ -68,7 +69,14 @@ export class Pills {
    * @param labelOf returns an empty string for a packet that stays plain
    * @param reportOf returns the wordings of a packet that gets a pill of its own, before all others
    */
-  constructor(lanes: Lanes, labelOf: Pills['labelOf'], inkOf: Pills['inkOf'], reportOf: Pills['reportOf'] = () => []) {
+  constructor(
+    lanes: Lanes,
+    labelOf: Pills['labelOf'],
+    inkOf: Pills['inkOf'],
+    reportOf: Pills['reportOf'] = () => [],
+    ballotOf: Pills['ballotOf'] = () => '',
+  ) {
+    this.ballotOf = ballotOf;
     this.reportOf = reportOf;
     this.lanes = lanes;
     this.labelOf = labelOf;
@@ -102,19 +110,21 @@ export class Pills {
       const broadcast = fresh.filter(isSame);
       for (const packet of broadcast) this.tried.add(packet);
       if (this.pills.some(({ packet }) => isSame(packet))) continue;
-      const label = this.labelOf(first);
-      for (const pill of this.candidates(
-        broadcast.slice(0, TRIED_MAX),
-        space,
-        [label, label.split(/[ ,]/)[0]!],
-        FITS,
-      )) {
+      for (const pill of this.candidates(broadcast.slice(0, TRIED_MAX), space, this.wordings(first, packets), FITS)) {
         if (this.pills.some((other) => meet(pill, other, now, playing))) continue;
         this.pills.push(pill);
         break;
       }
     }
     return this.pills;
+  }
+
+  /** Returns a packet's labels, longest first. In a duel its ballot stays to the last, since only that tells the rivals apart. */
+  private wordings(packet: PacketWorld, all: readonly PacketWorld[]): string[] {
+    const [label, ballot] = [this.labelOf(packet), this.ballotOf(packet)];
+    const kind = label.split(/[ ,]/)[0]!;
+    const hasRival = ballot !== '' && all.some((other) => ![ballot, ''].includes(this.ballotOf(other)));
+    return hasRival ? [label, `${kind} ${ballot}`, ballot] : [label, kind];
   }
 
   /** Ordinary pills give way to a report. Without any room, its shortest wording stands on its lane all the same. */

@@ -49,7 +49,7 @@ function stage() {
     protocolNamed('paxos').messages,
     paletteOf(() => ''),
     lanes,
-    () => '--node-1',
+    () => '--text-2',
   );
   return (now: number, wall: number, rate: number, shown = packet) => {
     const scene = { world: worldOf(shown), now, wall, rate, playing: true, marked: null, hidden: new Set<number>() };
@@ -99,7 +99,7 @@ function apart(second: Partial<PacketWorld>) {
     [],
     paletteOf(() => ''),
     lanes,
-    () => '--node-1',
+    () => '--text-2',
   );
   packets.radius = 10;
   const world = worldOf(packet, { ...packet, packet: 2, ...second });
@@ -137,7 +137,7 @@ it.each([
     [],
     paletteOf(() => ''),
     lanes,
-    () => '--node-1',
+    () => '--text-2',
   );
   packets.radius = 10;
   packets.discs = [1, 2].map((node) => ({ node, x: x[node]!, y: y[node]!, reach: 40 }));

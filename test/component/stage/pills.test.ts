@@ -41,7 +41,7 @@ it.each([3, 5, 9])('in a duel among %i nodes each broadcast keeps one pill, whic
   const packets = labels.flatMap((label, i) =>
     discs.flatMap(({ node }) => (node === i + 1 ? [] : packetOf(label, i + 1, node))),
   );
-  const pills = new Pills(lanes, labelOf, ({ from }) => `--node-${from}`);
+  const pills = new Pills(lanes, labelOf, () => '--text-2');
   const carriers = new Set<PacketWorld>();
   for (let now = 0; now < 1000; now += 30) {
     const placed = pills.place(packets, { discs, words: () => [] }, now, true);
@@ -61,12 +61,26 @@ it.each([5, 9])('among %i nodes every report gets a pill of its own, however lat
   const reports = [2, 3, 4].map((from) => packetOf('report', from, 1));
   const reportOf = (packet: PacketWorld) =>
     reports.includes(packet) ? [{ text: 'promise 2.1, voted red in 1.5' }, { text: 'red in 1.5' }] : [];
-  const pills = new Pills(lanes, labelOf, () => '--node-1', reportOf);
+  const pills = new Pills(lanes, labelOf, () => '--text-2', reportOf);
   pills.place(plain, { discs, words: () => [] }, 0, true);
   const placed = pills.place([...plain, ...reports], { discs, words: () => [] }, 900, true);
   expect(placed.filter(({ text }) => text.endsWith('red in 1.5')).map(({ packet }) => packet)).toEqual(reports);
   const covered = { discs, words: () => [squareAround({ x: 0, y: 0 }, 1000)] };
   expect(pills.place(reports.slice(0, 1), covered, 900, false)).toMatchObject([{ text: 'red in 1.5' }]);
+});
+
+it.each([
+  [['prepare 114.1'], 'prepare'],
+  [['prepare 114.1', 'nack 115.2'], '114.1'],
+])('where %j have little room, the first pill reads %s', (labels, text) => {
+  const { discs, lanes } = lanesOf([
+    [0, 0],
+    [140, 0],
+  ]);
+  const ballotOf = (packet: PacketWorld) => labelOf(packet).split(' ')[1]!;
+  const pills = new Pills(lanes, labelOf, () => '--text-2', undefined, ballotOf);
+  const packets = labels.map((label) => packetOf(label));
+  expect(pills.place(packets, { discs, words: () => [] }, 0, false)[0]!.text).toBe(text);
 });
 
 it('a packet stays plain if text leaves no room for its pill', () => {
@@ -76,7 +90,7 @@ it('a packet stays plain if text leaves no room for its pill', () => {
   ]);
   const words = () => [squareAround({ x: 150, y: 0 }, 150)];
   expect(
-    new Pills(lanes, labelOf, () => '--node-1').place([packetOf('prepare 1.1')], { discs, words }, 0, false),
+    new Pills(lanes, labelOf, () => '--text-2').place([packetOf('prepare 1.1')], { discs, words }, 0, false),
   ).toEqual([]);
 });
 

@@ -111,7 +111,7 @@ function shown(count: number, playing: boolean) {
     [],
     paletteOf(() => ''),
     lanes,
-    () => '--node-1',
+    () => '--text-2',
   );
   Object.assign(packets, { radius: RADIUS, discs });
   const all = Array.from({ length: count }, (_, i) => packetOf(i, 1, 2 + (i % 8)));

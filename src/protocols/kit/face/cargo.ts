@@ -3,12 +3,13 @@ import type { Rank } from '../votes/rank.ts';
 import type { Face } from './face.ts';
 import { carriedBy, type SlotValue } from './phases.ts';
 
-/** Empty for a message that carries no value, and that belongs to no leader's term. */
 export interface Cargo {
   /** The one value that the message asks a vote for, votes for, reports or announces. */
   readonly carried?: SlotValue;
   /** In a log: the term in which the value was proposed, or else that of the leader which asks or is answered. */
   readonly term?: Rank;
+  /** The ballot of a message that has neither, and so no colour by which to follow it. */
+  readonly ballot?: Rank;
   /** Of a transaction: true for a yes or a commit, false for a no or an abort. */
   readonly isYes?: boolean;
 }
@@ -17,8 +18,10 @@ export function cargoOf({ cargo, phases }: Face, message: unknown): Cargo {
   const own = cargo?.(message as never);
   if (own) return own;
   const [read, carried] = [phases?.read(message), carriedBy(phases, message)];
-  const hasTerm = phases?.isShared && (carried !== null || read?.type === 'vote');
-  const term = hasTerm && (read?.type === 'promise' ? read.votes[0]! : read!).rank;
+  if (!read) return {};
+  const hasTerm = phases?.isShared && (carried !== null || read.type === 'vote');
+  const term = hasTerm && (read.type === 'promise' ? read.votes[0]! : read).rank;
+  if (!carried && !term) return { ballot: read.rank };
   return { ...(carried && { carried }), ...(term && { term }) };
 }
 

@@ -8,10 +8,8 @@ import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { shownIslands } from '#cluster/network/bridges.ts';
 import { sameGroups } from '#cluster/network/topology.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import { packetInks, type PacketInks } from '#view/picture/inks.ts';
 import { countBelow } from '#util/bisect.ts';
 import { visibleProgress } from '../queues.ts';
-import { faceIn } from '../../model/cluster.ts';
 import { isFlapping } from '../../model/links.ts';
 import { serverRows } from '../../model/server-rows.ts';
 import { currentStep, progressText, readingMs, slideOf } from '../../model/slide.ts';
@@ -23,7 +21,7 @@ import { drawLegendLine, LEGEND_HEIGHT } from '../rows/legend.ts';
 import { preferredRowsHeight } from '../rows/placed-rows.ts';
 import { rowsTable } from '../rows/table.ts';
 import { sceneOf, type StageScene } from '../scene.ts';
-import { drawLegend, drawPacket, LOST } from '../svg/draw-packets.ts';
+import { drawLegend, packetDrawer, LOST } from '../svg/draw-packets.ts';
 import { drawForeground, drawGround, settledLayout, STRIP_HEIGHT, type SettledLayout } from '../svg/draw-scene.ts';
 import { drawProgress } from '../svg/draw-step.ts';
 import { element, resolveColours, line, span, withoutControls, type SvgLayer } from '../svg/markup.ts';
@@ -85,7 +83,7 @@ export class Recorder {
   private readonly stage: typeof STAGE;
   private readonly hasRows: boolean;
   private readonly frameUs: number;
-  private readonly inkOf: PacketInks;
+  private readonly drawPacket: ReturnType<typeof packetDrawer>;
   private readonly pieces = new Map([['', 0]]);
   private readonly ground: Tracks = new Map();
   private readonly foreground: Tracks = new Map();
@@ -111,7 +109,7 @@ export class Recorder {
     this.stage = this.hasRows ? STAGE_WITH_LOGS : STAGE;
     this.placedAt = this.frameAt = options.from;
     this.frameUs = Math.max(1, Math.min(FRAME_US, Math.floor((options.until - options.from) / FRAMES_MIN)));
-    this.inkOf = packetInks(options.protocol, faceIn(options.world), () => options.world);
+    this.drawPacket = packetDrawer(options.world);
   }
 
   /**
@@ -304,7 +302,7 @@ export class Recorder {
     };
     const [start, end] = [pointAt(since), pointAt(until)];
     const control = pointAt((since + until) / 2).map((middle, i) => 2 * middle - (start[i]! + end[i]!) / 2);
-    const sign = this.pieceOf(drawPacket(this.options.protocol.messages[kind]!, this.inkOf(packet)));
+    const sign = this.pieceOf(this.drawPacket(packet));
     if (since < until) this.moves.push([since, until, sign, ...start, ...control, ...end]);
     if (isLost)
       this.moves.push([until, until + LOST_FRAMES * this.frameUs, this.pieceOf(LOST), ...end, ...end, ...end]);

@@ -1,4 +1,8 @@
+import type { PacketWorld, World } from '#cluster/world/world.ts';
 import type { MessageKind } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { faceIn } from '#view/model/cluster.ts';
+import { cargoesOf, packetInks } from '#view/picture/inks.ts';
 import { hasLetter, isHollow, letterDrop, shapePath } from '#view/picture/signs.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
@@ -7,8 +11,21 @@ import { BOLD, CENTRED, element, line, translated, span } from './markup.ts';
 
 export const LOST = element('path', { d: 'M-5 -5L5 5M5 -5L-5 5', stroke: '--danger', 'stroke-width': 2 });
 
-/** Draws a packet at the origin. @param colour a design token (picture/inks.ts) */
-export function drawPacket(kind: MessageKind, colour: string, radius = 9.5): string {
+const RADIUS = 9.5;
+
+/** Returns a function that draws a packet at the origin. One without a colour names its ballot, to tell rivals apart. */
+export function packetDrawer(world: World): (packet: PacketWorld) => string {
+  const [protocol, face] = [protocolNamed(world.protocol), faceIn(world)];
+  const [inkOf, cargoIn] = [packetInks(protocol, face, () => world), cargoesOf(protocol, face)];
+  return (packet) => {
+    const { ballot } = cargoIn(packet);
+    const label = ballot && line(0, RADIUS + 8, 11, { ...CENTRED, fill: '--text-2' }, span(face.rank(ballot).text));
+    return drawSign(protocol.messages[packet.kind]!, inkOf(packet), RADIUS) + (label ?? '');
+  };
+}
+
+/** @param colour a design token (picture/inks.ts) */
+function drawSign(kind: MessageKind, colour: string, radius: number): string {
   const { fill, text: ink } = isHollow(kind) ? { fill: '--island', text: colour } : solidOf(colour);
   const letter = hasLetter(kind.shape) ? kind.letter : '';
   return (
@@ -30,7 +47,7 @@ export function drawLegend(
     return translated(
       x - room,
       y,
-      drawPacket(kind, '--text-3', 6.5),
+      drawSign(kind, '--text-3', 6.5),
       line(13, 0, 11, { fill: '--text-2' }, span(kind.name)),
     );
   });

@@ -1,8 +1,6 @@
 import { partnerOf } from '#cluster/network/bridges.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { packetInks } from '#view/picture/inks.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';
 import { hasRoomForRoles } from '../nodes/figure.ts';
@@ -21,7 +19,7 @@ import type { StageScene } from '../scene.ts';
 import { fitStrip } from '../strip.ts';
 import { linkLabelLayer } from './draw-link-labels.ts';
 import { drawNode } from './draw-node.ts';
-import { drawPacket } from './draw-packets.ts';
+import { packetDrawer } from './draw-packets.ts';
 import { BOLD, CENTRED, element, line, translated, span, svgFile, type SvgLayer } from './markup.ts';
 import { drawStrip } from './draw-strip.ts';
 import { drawRegions } from './draw-regions.ts';
@@ -114,7 +112,7 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
 export function drawStill(scene: StageScene, hidden: ReadonlySet<number>): string {
   const { world, layout, focus } = scene;
   const protocol = protocolNamed(world.protocol);
-  const inkOf = packetInks(protocol, faceIn(world), () => world);
+  const drawPacket = packetDrawer(world);
   const places = settledLayout(layout);
   const queues = queueLengths(world, focus.now, hidden);
   const packets = [...(world.byHand ? [] : world.packets.values())].map((packet) => {
@@ -123,7 +121,7 @@ export function drawStill(scene: StageScene, hidden: ReadonlySet<number>): strin
     if (queueEndOf(packet, focus.now) !== null && !queues.has(packet.packet)) return '';
     const at = { x: 0, y: 0 };
     places.lanes.point(from, to, visibleProgress(packet, focus.now), at);
-    return translated(at.x, at.y, drawPacket(protocol.messages[kind]!, inkOf(packet)));
+    return translated(at.x, at.y, drawPacket(packet));
   });
   const drawn = (layers: Iterable<SvgLayer>): string[] => [...layers].flatMap(([, , draw]) => draw());
   const parts = [...drawn(drawGround(scene, places, hidden)), ...packets, ...drawn(drawForeground(scene))];

@@ -17,6 +17,7 @@ import { compareRanks, rankKey, type Rank } from '#protocols/kit/votes/rank.ts';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { Reader } from '#util/codec.ts';
+import { packetDrawer } from '#view/stage/svg/draw-packets.ts';
 import { stepArrows } from '#view/stage/step/arrows.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { slotContents } from '#view/stage/rows/cells.ts';
@@ -65,7 +66,7 @@ function duel(first: string, second: string) {
   return played(runOf(JSON.stringify({ synod: 1, title: 'Colours', protocol: 'paxos', nodes: 3, trace })));
 }
 
-it('a packet and a step’s arrow wear the value that they carry, whoever proposes it', () => {
+it('a packet and a step’s arrow wear the value that they carry, whoever proposes it, and an exported prepare names its ballot', () => {
   const cluster = duel('red', 'blue');
   const { world, trace } = replayed(cluster.scheduler.header, cluster);
   const paxos = protocolNamed('paxos');
@@ -78,6 +79,8 @@ it('a packet and a step’s arrow wear the value that they carry, whoever propos
     /prepare|promise|accept/.test(type),
   ))
     expect(ink).toBe(value ? `--value-${value}` : '--text-2');
+  const prepares = trace.flights.filter(({ kind }) => kind === 0).map((flight) => packetDrawer(world)(flight as never));
+  expect(new Set(prepares.map((markup) => /\d\.\d(?=<)/.exec(markup)?.[0]))).toEqual(new Set(['1.1', '2.3', '3.1']));
   expect(new Set(stepArrows(world).map(({ ink }) => ink))).toEqual(new Set(['--value-blue']));
 });
 

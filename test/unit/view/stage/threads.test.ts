@@ -22,7 +22,7 @@ test.each([1, 2, 3, 4])('the curve from n%i to n5 passes behind no other node', 
   };
   paintThreads(
     context as never,
-    { world, motion, threads: [{ from, to: 5, ink: '--node-1', straight: false }] } as never,
+    { world, motion, threads: [{ from, to: 5, ink: '--text-2', straight: false }] } as never,
     { colour: String } as never,
   );
   const along = (axis: number, t: number): number =>
