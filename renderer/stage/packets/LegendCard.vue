@@ -60,11 +60,17 @@ const since = computed(() => {
 });
 
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
-const colours = computed(() => {
-  if (run.face.outcome !== undefined) return 'Blue is a yes or a commit. Orange is a no or an abort.';
-  return run.protocol.leaders
-    ? `Each ${run.face.words.rank} that has a leader has a colour. A value that names a colour keeps it.`
-    : 'A colour is a value. A packet that carries none is grey.';
+/** What the colours, the discs and the ribbons mean. */
+const key = computed(() => {
+  const { rank, chosen } = run.face.words;
+  const [colour, ring, filled] =
+    run.face.outcome !== undefined
+      ? ['Blue is yes or commit, and orange is no or abort.', 'has voted', 'knows the outcome']
+      : run.protocol.leaders
+        ? [`Each ${rank} has a colour, unless a value names its own.`, 'follows a leader', 'believes that it leads']
+        : ['A colour is a value.', 'has accepted it', 'has learned it'];
+  const squares = `A square is filled if its node knows that ${slotName.value} to be ${run.face.outcome ? 'decided' : chosen}, and outlined if it only holds a vote or entry.`;
+  return `${colour} A node with a ring ${ring}, and a filled one ${filled}. ${squares}`;
 });
 const crown = computed(() =>
   run.hidesVotes && !run.hasLeaders
@@ -75,6 +81,7 @@ const crown = computed(() =>
 
 <template>
   <section ref="card" class="legend-card" aria-label="How to read the stage">
+    <p class="key">{{ key }}</p>
     <p>{{ isTouch ? 'Tap' : 'Click' }} a kind to hide or show it.</p>
     <table class="kinds" aria-label="Kinds of packets">
       <thead>
@@ -129,7 +136,6 @@ const crown = computed(() =>
     </div>
     <div class="primer">
       <p v-for="[role, { duty }] in roles" :key="role"><b>{{ capital(role) }}</b>: {{ duty }}.</p>
-      <p>{{ colours }}</p>
       <p v-if="crown !== undefined"><Crown role="img" aria-label="Crown" /> {{ crown }}</p>
       <p v-for="text in run.face.words.primer ?? [run.face.slotMeaning(1)]" :key="text">{{ text }}</p>
       <p>
@@ -208,6 +214,10 @@ th ~ * {
   width: 16px;
   height: 16px;
   vertical-align: -3px;
+}
+
+.key {
+  margin-bottom: var(--space-1);
 }
 
 .costs,
