@@ -1,7 +1,6 @@
 /** What a message carries, which gives its packet a colour. */
 import type { Rank } from '../votes/rank.ts';
-import type { Face } from './face.ts';
-import { carriedBy, type SlotValue } from './phases.ts';
+import { carriedBy, type PhaseReader, type SlotValue } from './phases.ts';
 
 export interface Cargo {
   /** The one value that the message asks a vote for, votes for, reports or announces. */
@@ -14,7 +13,13 @@ export interface Cargo {
   readonly isYes?: boolean;
 }
 
-export function cargoOf({ cargo, phases }: Face, message: unknown): Cargo {
+/** The part of a face that reads cargo. */
+interface CargoReader {
+  cargo?(message: never): Cargo | null;
+  readonly phases?: PhaseReader;
+}
+
+export function cargoOf({ cargo, phases }: CargoReader, message: unknown): Cargo {
   const own = cargo?.(message as never);
   if (own) return own;
   const [read, carried] = [phases?.read(message), carriedBy(phases, message)];
