@@ -1,14 +1,18 @@
-/** Command palette entries that jump to a moment: timeline marks, story sentences and typed times or steps. */
+/** Command palette entries that jump to a moment: timeline marks, lines of the log and typed times or steps. */
 import type { Period } from '#cluster/results/period.ts';
 import type { TimelineMark } from '#cluster/replay/timeline.ts';
 import { capital, momentText } from '#util/format.ts';
 import { momentDecimals } from '#view/model/moment-text.ts';
-import { slotWord, withoutClient } from '#view/model/words.ts';
+import { briefText, eventLine, isVerdict } from '#view/model/node-log/brief-line.ts';
+import { BriefLog } from '#view/model/node-log/brief-log.ts';
+import { LineWriter } from '#view/model/node-log/line-text.ts';
+import type { LogLine } from '#view/model/node-log/line.ts';
+import { LogLines } from '#view/model/node-log/log-lines.ts';
+import { decisionLines } from '#view/model/node-log/outcome-lines.ts';
+import { shownText } from '#view/model/withheld.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/world/place.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { typedMoment } from './typed-moment.ts';
-import { withoutVerdicts, type StoryEntry } from '../panels/story/entries.ts';
-import { Story } from '../panels/story/story.ts';
 import type { useTimeline } from '../stores/timeline.ts';
 import type { useRun } from '../stores/run.ts';
 import type { PaletteEntry } from './palette-entry.ts';
@@ -17,6 +21,7 @@ type RunStore = ReturnType<typeof useRun>;
 type TimelineStore = ReturnType<typeof useTimeline>;
 
 const MARKS_MAX = 200;
+const LINES_MAX = 1000;
 
 function whenText(run: RunStore, event: RunPlace): string {
   const world = run.liveWorld();
@@ -37,7 +42,7 @@ function markEntries(run: RunStore, timeline: TimelineStore): PaletteEntry[] {
     }));
 }
 
-/** Returns the story's sentences, newest first. Scans every cached log row. */
+/** Returns the lines of the log, newest first. Scans every cached log row. */
 export function sentenceEntries(
   run: RunStore,
   timeline: TimelineStore,
@@ -46,26 +51,25 @@ export function sentenceEntries(
 ): PaletteEntry[] {
   const { rows, session, world } = run;
   if (session === null || world === null) return [];
-  const story = new Story(run.protocol, session, isLesson);
-  for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
-  const entries = story.entries(world, periods);
-  const acts = periods.flatMap(({ actEnd, from, act }): StoryEntry[] =>
-    actEnd === 0 ? [] : [{ seq: actEnd - 1, at: from, title: act, node: null, tone: 'fault' }],
+  const log = new LogLines(run.protocol);
+  for (let position = rows.start; position < rows.end; position++) log.take(rows.at(position)!);
+  log.endStep();
+  const writer = new LineWriter(run.protocol);
+  const textOf = (line: LogLine) => writer.text(line, { servers: run.nodes, periods });
+  const brief = new BriefLog(run.protocol, { ...session, isLesson, only: null, textOf });
+  // The log may begin later than the periods and the decisions that the window knows.
+  const acts = periods.flatMap(({ actEnd, from, act }) =>
+    actEnd === 0 || actEnd > log.first ? [] : eventLine('act', { seq: actEnd - 1, at: from }, () => ({ words: [act] })),
   );
-  // The story folds a log's decisions, but each can be found by its value.
-  const decisions = [...(run.hasLogs ? world.chosen.values() : [])].map(({ seq, at, slot, value }) => ({
-    seq,
-    at,
-    title: `${capital(slotWord(run.protocol))} ${slot}`,
-    detail: withoutClient(run.face, value),
-  }));
-  return (run.withholds ? withoutVerdicts([...acts, ...entries]) : [...decisions, ...acts, ...entries])
-    .toReversed()
-    .map(({ seq, at, title, detail }, i) => ({
+  const earlier = [...acts, ...decisionLines(world, 0).filter(({ seq }) => seq < log.first)];
+  return [...earlier, ...brief.lines(log, { world, periods, until: world.seq }).slice(-LINES_MAX)]
+    .filter((line) => !run.withholds || !isVerdict(line))
+    .reverse()
+    .map((line, i) => ({
       id: `sentence ${i}`,
-      title: detail ? `${title}: ${detail}` : title,
-      kind: whenText(run, { at, seq }),
-      perform: () => timeline.seekStep(seq + 1),
+      title: shownText(briefText(world, line), run.withholds),
+      kind: whenText(run, line),
+      perform: () => timeline.seekStep(line.end),
     }));
 }
 

@@ -3,6 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { FINDING_TITLE } from '#view/text/finding-title.ts';
 import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
+import { isSameRun } from '../run/same-run.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
 import { useShownLesson } from './shown-lesson.ts';
@@ -125,6 +126,10 @@ export const useColumn = defineStore('column', () => {
   watch(
     () => run.session?.title,
     (title) => title && ui.tab === 'node' && closePanel(),
+  );
+  watch(
+    () => run.session?.header,
+    (header, before) => header && before && !isSameRun(header, before) && ui.tab === 'node' && closePanel(),
   );
   // An answer and a panel take each other's place.
   watch(

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { isSameRun } from '../run/same-run.ts';
 import { useRun } from './run.ts';
 
 export const useSelection = defineStore('selection', () => {
@@ -36,6 +37,12 @@ export const useSelection = defineStore('selection', () => {
       selectNode(node.value);
       slot.value = hoveredNode.value = null;
     },
+  );
+
+  // A fork, or Undo, is still the same run.
+  watch(
+    () => run.session?.header,
+    (header, before) => header && before && !isSameRun(header, before) && selectNode(null),
   );
 
   return { node, slot, hoveredNode, selectNode, selectSlot, hoverNode };

@@ -88,6 +88,11 @@ export class Person {
     return this.page.locator('[data-logs]');
   }
 
+  /** The log of all nodes, below the periods. */
+  get log(): Locator {
+    return this.page.getByRole('group', { name: 'Log of all nodes' });
+  }
+
   get story(): Locator {
     return this.page.getByRole('list', { name: 'Story' });
   }

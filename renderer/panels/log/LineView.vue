@@ -13,13 +13,14 @@ import SentenceText from './SentenceText.vue';
 const props = defineProps<{
   kind: LineKind;
   time: string;
-  /** Absent in a node's own log. */
   node: NodeId | null;
   words: LineText;
   /** The slot, where no heading names it. */
   where: string;
   /** `null` while the line is folded. */
   events: readonly LogRow[] | null;
+  /** Without columns, for the side. */
+  isNarrow?: boolean;
 }>();
 defineEmits<{ pick: [] }>();
 
@@ -33,7 +34,11 @@ const shown = (text: string, isVerdict: boolean): string =>
 <template>
   <div
     class="line"
-    :class="[kind, run.withholds && words.tone === 'decision' ? 'plain' : words.tone, { open: events !== null }]"
+    :class="[
+      kind,
+      run.withholds && words.tone === 'decision' ? 'plain' : words.tone,
+      { open: events !== null, narrow: isNarrow },
+    ]"
   >
     <button
       type="button"
@@ -42,10 +47,8 @@ const shown = (text: string, isVerdict: boolean): string =>
       :aria-expanded="events !== null"
       @click="$emit('pick')"
     >
-      <span class="time">{{ time }}</span>
-      <span v-if="isStep && node !== null" class="who" :style="{ color: `var(--node-${node})` }">{{
-        nameOf(node)
-      }}</span>
+      <span v-if="time" class="time">{{ time }}</span>
+      <span v-if="isStep && node !== null" class="who">{{ nameOf(node) }}</span>
       <span v-if="isStep" class="role">{{ words.role }}</span>
       <span class="text"
         ><SentenceText :text="shown(words.text, kind === 'violation')" /><span v-if="where" class="where">{{
@@ -128,13 +131,8 @@ const shown = (text: string, isVerdict: boolean): string =>
   font-weight: 500;
 }
 
-.decision .summary .sentence {
-  color: var(--chosen);
-}
-
 .remark {
-  display: var(--remark-display);
-  margin-left: var(--remark-gap);
+  margin-left: 6px;
   color: var(--warn);
 }
 
@@ -160,6 +158,15 @@ const shown = (text: string, isVerdict: boolean): string =>
 
 .events li {
   padding-block: 1px;
+}
+
+.narrow .summary,
+.narrow .events li {
+  display: block;
+}
+
+.narrow :is(.who, .role, .time) {
+  margin-right: 5px;
 }
 
 /* It happens after the displayed moment. */

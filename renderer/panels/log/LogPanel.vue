@@ -4,6 +4,7 @@ import { Copy } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useFindable } from '../../actions/findable.ts';
 import IconButton from '../../components/IconButton.vue';
+import { isSameRun } from '../../run/same-run.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -34,6 +35,12 @@ function copy(): void {
 watch(
   () => run.protocol,
   (protocol) => (filter.value = { ...filter.value, silent: routineKinds(protocol) }),
+);
+watch(
+  () => run.session?.header,
+  (header, before) => {
+    if (header && before && !isSameRun(header, before)) filter.value = { ...filter.value, nodes: new Set(), text: '' };
+  },
 );
 useFindable(() => [
   {

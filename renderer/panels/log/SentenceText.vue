@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A sentence of the log, with nodes in their colours, and tooltips on ranks and slots. Quoted values stay as they are. */
+/** A sentence of the log, with nodes in bold, and tooltips on ranks and slots. Quoted values stay as they are. */
 import { computed } from 'vue';
 import { useRun } from '../../stores/run.ts';
 import { sentenceParts } from './sentences.ts';
@@ -13,7 +13,7 @@ const parts = computed(() => sentenceParts(run.face, text));
 <template>
   <span class="sentence"
     ><template v-for="(part, i) in parts" :key="i"
-      ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{ part.text }}</span
+      ><span v-if="part.node !== null" class="node">{{ part.text }}</span
       ><span v-else-if="part.value" class="word">{{ part.text }}</span
       ><span v-else-if="part.meaning !== undefined" :data-explain="part.meaning">{{ part.text }}</span
       ><template v-else>{{ part.text }}</template></template

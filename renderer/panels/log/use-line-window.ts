@@ -4,7 +4,6 @@
  */
 import { computed, nextTick, ref, shallowRef, watch, type Ref } from 'vue';
 import { countBelow } from '#util/bisect.ts';
-import type { LogLine } from '#view/model/node-log/line.ts';
 import { onResize } from '../../lib/use-size.ts';
 
 const STRETCH = 50;
@@ -23,9 +22,9 @@ const heightsOf = (list: HTMLElement): string => `${list.scrollHeight} ${list.cl
  * @param moment returns the number of events at the shown moment; `Infinity` when live
  * @param isFast whether each update replaces every line, so that those out of sight would be drawn for nothing
  */
-export function useLineWindow(
+export function useLineWindow<Line extends { readonly seq: number }>(
   element: Readonly<Ref<HTMLElement | null>>,
-  lines: Readonly<Ref<readonly LogLine[]>>,
+  lines: Readonly<Ref<readonly Line[]>>,
   moment: () => number,
   isFast: () => boolean,
 ) {

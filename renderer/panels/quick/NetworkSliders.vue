@@ -18,8 +18,7 @@ import {
   scaledLatency,
 } from './network-summary.ts';
 
-/** `stacked` puts each slider below its label, for a column. */
-const { only = ['loss', 'latency'] } = defineProps<{ stacked?: boolean; only?: readonly string[] }>();
+const { only = ['loss', 'latency'] } = defineProps<{ only?: readonly string[] }>();
 
 const fieldOf = (fault: string, field: string) =>
   linkFaults.find(({ name }) => name === fault)!.fields[field] as NumberRange;
@@ -123,12 +122,7 @@ const sliders = computed(() =>
 </script>
 
 <template>
-  <div
-    class="sliders flex-wrap"
-    :class="{ stacked, locked: run.locked !== null }"
-    role="group"
-    aria-label="Quick controls"
-  >
+  <div class="sliders flex-wrap" :class="{ locked: run.locked !== null }" role="group" aria-label="Quick controls">
     <div
       v-for="{ label, meaning, text, caveat, position, max, step, set, enter } in sliders"
       :key="label"
@@ -179,10 +173,6 @@ const sliders = computed(() =>
   grid-template-columns: 4em minmax(36px, 1fr) 7.2em;
   gap: 0 var(--space-1);
   align-items: center;
-}
-
-.stacked .slider {
-  grid-area: 2 / 1 / 3 / -1;
 }
 
 .amount {

@@ -34,7 +34,7 @@ const sliders = computed(() =>
 <template>
   <div v-if="hasField || sliders.length > 0" class="controls" :class="place === 'bar' ? 'in-bar' : 'in-column'">
     <ProposeField v-if="hasField" :brief="place === 'bar' || ui.compact" />
-    <NetworkSliders v-if="sliders.length > 0" :only="sliders" :stacked="place === 'side'" />
+    <NetworkSliders v-if="sliders.length > 0" :only="sliders" />
   </div>
 </template>
 

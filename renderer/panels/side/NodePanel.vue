@@ -14,7 +14,7 @@ import { stableList, stableObject } from '../../lib/stable.ts';
 import { onResize } from '../../lib/use-size.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import LineList from '../log/LineList.vue';
+import LiveLog from '../log/LiveLog.vue';
 import SentenceText from '../log/SentenceText.vue';
 import NodeDetails from './NodeDetails.vue';
 
@@ -71,7 +71,7 @@ useFindable(() =>
     <header class="flex-row gap-2">
       <slot name="back" />
       <template v-if="node !== null">
-        <h2 class="truncate" :style="{ color: `var(--node-${node.node})` }">{{ nameOf(node.node) }}</h2>
+        <h2 class="truncate">{{ nameOf(node.node) }}</h2>
         <button type="button" class="button ghost word switch" data-details @click="showsDetails = !showsDetails">
           {{ showsDetails ? 'Log' : detailsLabel }}
         </button>
@@ -118,7 +118,7 @@ useFindable(() =>
             <dd><SentenceText :text="text" /></dd>
           </template>
         </dl>
-        <LineList class="main" :label="`Log of ${nameOf(node.node)}`" :only="node.node" />
+        <LiveLog class="main" :only="node.node" />
       </template>
     </template>
   </div>

@@ -1,28 +1,36 @@
-/** The entries of a period that is over. They are replayed page by page, since the window keeps only recent events. */
+/** The lines of a period that is over. They are replayed page by page, since the window keeps only recent events. */
 import { shallowRef } from 'vue';
+import type { World } from '#cluster/world/world.ts';
+import type { BriefLine } from '#view/model/node-log/brief-line.ts';
+import { LogLines } from '#view/model/node-log/log-lines.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { pastOf } from '../../run/past.ts';
-import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
-import type { StoryEntry } from './entries.ts';
-import { Story } from './story.ts';
+import { useBriefLog } from '../log/use-brief-log.ts';
+import { useLineTexts } from '../log/use-line-texts.ts';
 
 /** The most events that one request returns. */
 const BATCH = 4000;
-/** Events before a page that are read too, for the requests and campaigns that were open when it began. */
-const LEAD_IN = 2000;
-/** A page ends once it has this many entries, or events. */
-const PAGE_ENTRIES = 30;
-const PAGE_EVENTS = 10 * BATCH;
+/** Events before a page that are read too, for the roles and the replies that its first steps depend on. */
+const LEAD_IN = 1000;
+/** A page ends once it has this many lines, or batches. */
+const PAGE_LINES = 30;
+const PAGE_BATCHES = 10;
+
+/** Lines, and the world at their end. */
+interface Batch {
+  readonly lines: readonly BriefLine[];
+  readonly world: World;
+}
 
 export function useUnfolded() {
   const run = useRun();
   const bridge = useBridge();
-  const lesson = useShownLesson();
   const periods = usePeriods();
-  const entries = shallowRef<readonly StoryEntry[]>([]);
-  /** The first event that `entries` does not cover. */
+  const brief = useBriefLog(useLineTexts(shallowRef(Infinity)));
+  const batches = shallowRef<readonly Batch[]>([]);
+  /** The first event that `batches` do not cover. */
   const until = shallowRef(0);
   const isLoading = shallowRef(false);
 
@@ -31,15 +39,14 @@ export function useUnfolded() {
     const { session } = run;
     if (session === null || isLoading.value) return;
     isLoading.value = true;
-    const [from, earlier] = [Math.max(start, until.value), entries.value];
-    const story = new Story(run.protocol, session, lesson.shown, Infinity);
-    let read = Math.max(0, from - LEAD_IN);
-    while (read < Math.min(end, from + PAGE_EVENTS) && entries.value.length < earlier.length + PAGE_ENTRIES) {
-      const seq = Math.min(end, read + BATCH);
+    for (let [count, left] = [0, PAGE_BATCHES]; until.value < end && count < PAGE_LINES && left > 0; left--) {
+      const from = Math.max(start, until.value);
+      const first = Math.max(0, from - LEAD_IN);
+      const seq = Math.min(end, first + BATCH);
       const request = bridge.request('timeline:seek', {
         run: session.run,
         seq,
-        before: seq - read,
+        before: seq - first,
         after: 0,
         pause: false,
       });
@@ -48,12 +55,16 @@ export function useUnfolded() {
       const answer = await run.withErrorToast('Unfold the period', request);
       if (!answer.ok) break;
       const { rows, world } = pastOf(answer.value, 0, null);
-      for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
-      entries.value = [...earlier, ...story.entries(world, periods.all, from)];
-      until.value = read = seq;
+      const log = new LogLines(run.protocol);
+      for (let position = rows.start; position < rows.end; position++) log.take(rows.at(position)!);
+      log.endStep();
+      const lines = brief.value!.lines(log, { world, periods: periods.all, from, until: seq });
+      if (lines.length > 0) batches.value = [...batches.value, { lines, world }];
+      count += lines.length;
+      until.value = seq;
     }
     isLoading.value = false;
   }
 
-  return { entries, until, isLoading, loadMore };
+  return { batches, until, isLoading, loadMore };
 }

@@ -1,4 +1,5 @@
 /** The clauses that the logs of all log protocols share: clients, membership and decisions. */
+import { deed, noted, verb, type Deed, type Word } from '../kit/face/deed.ts';
 import { nodeList } from '../kit/face/listing.ts';
 import {
   alike,
@@ -11,11 +12,12 @@ import {
 } from '../kit/face/narrator.ts';
 import { plainText } from '../kit/plain-text.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
-import { describeCommand, type LogCommand } from './command.ts';
+import type { Rank } from '../kit/votes/rank.ts';
+import { describeCommand, textOf, type LogCommand } from './command.ts';
 import { describeChange } from './log-request.ts';
 import type { MemberMessage } from './members/messages.ts';
 import type { ClientMessage } from './messages/client-messages.ts';
-import { describeOperation, describeResult } from './operation.ts';
+import { describeOperation, describeResult, isUserSession } from './operation.ts';
 
 type ServiceMessage = ClientMessage | MemberMessage;
 type Typed = { readonly type: string };
@@ -155,6 +157,88 @@ export function readClauses(step: NodeStep<Typed>, heartbeat: string, { who }: W
 /** A prompt By hand and a change of settings are always answered, which is no news. */
 export function replyClauses({ input, replies }: NodeStep<unknown>): string[] {
   return replies.map(({ ok, text }) => (ok && input.type === 'request' ? '' : `answers: ${plainText(text)}`));
+}
+
+/** Words entries in short, and the command of a single one: `4: x = 1`, `4 to 7`. */
+export function entryWords(
+  entries: readonly { readonly slot: number; readonly command: LogCommand }[],
+  nouns: SlotNouns,
+  rank?: Rank,
+): Word[] {
+  const [{ slot, command }] = entries as [(typeof entries)[0]];
+  const slots = slotsText(
+    entries.map((one) => one.slot),
+    nouns,
+    true,
+  );
+  return entries.length === 1 && rank ? [slots, ':', { slot, value: textOf(command), rank }] : [slots];
+}
+
+/** The tries and answers of an election in which a server asks the others. */
+export const campaignDeeds = {
+  polls: (hasTimedOut: boolean): Deed =>
+    deed(hasTimedOut ? 'time' : 'ask', [...(hasTimedOut ? ['out,', verb('ask')] : []), 'for pre-votes'], {
+      tries: 'again',
+      retried: [verb('ask'), 'for pre-votes'],
+    }),
+  answers: (node: NodeId, granted: boolean): Deed =>
+    deed(granted ? 'grant' : 'refuse', [{ node }, 'a pre-vote'], { tryOf: node }),
+};
+
+/**
+ * Returns the deeds that all logs share, around a protocol's own.
+ * @param stepsDown whether the server stops leading or campaigning, of which its note gives only the reason
+ */
+export function serviceDeeds(
+  step: NodeStep<Typed>,
+  { notes }: Wording,
+  [nouns, decided]: readonly [nouns: SlotNouns, decided: string],
+  own: readonly Deed[],
+  stepsDown: boolean,
+): Deed[] {
+  const leads = effectsOf(step, 'lead');
+  const installed = step.input.type === 'message' ? effectsOf(step, 'apply').filter(({ by }) => by === 'snapshot') : [];
+  const slots = effectsOf(step, 'chosen').map(({ slot }) => slot);
+  const hasCounted = effectsOf(step, 'chosen').every(({ quorum }) => quorum.length > 0);
+  const learns = ['that', slotsText(slots, nouns, true), slots.length === 1 ? 'is' : 'are', decided];
+  const served = { request: 'forward', response: 'answer', redirect: 'redirect' } as Record<string, string>;
+  return [
+    ...leads.map(({ on, rank }) => (on ? deed('become', ['leader'], { rank }) : deed('step', ['down'], { rank }))),
+    ...(stepsDown || leads.some(({ on }) => !on) || installed.length > 0 ? [] : notes.map((note) => noted(note))),
+    ...installed.map(({ to }) => deed('install', [`a snapshot up to ${to}`])),
+    ...own,
+    ...(slots.length > 0
+      ? [deed(hasCounted ? 'count' : 'learn', hasCounted ? ['a quorum for', learns[1]!] : learns, { isMinor: true })]
+      : []),
+    ...effectsOf(step, 'members').map(({ members }) =>
+      deed('learn', ['the members:', ...members.map((node) => ({ node }))]),
+    ),
+    ...step.sent.flatMap(({ to: [node], message: { type } }) =>
+      type in served
+        ? deed(served[type]!, [...(type === 'request' ? ['a request to'] : []), { node: node! }], { isMinor: true })
+        : [],
+    ),
+  ];
+}
+
+/** The short lines of a client. Of the built-in load, the log of all nodes tells only the waits. */
+export function clientDeeds(step: NodeStep<Typed>): Deed[] {
+  const [invoked, [sent]] = [effectsOf(step, 'invoke'), step.sent];
+  const minor = (session: number) => (isUserSession(session) ? {} : ({ isMinor: true } as const));
+  const server = sent ? [{ node: sent.to[0]! }] : [];
+  const isRetry = step.input.type === 'timer' && invoked.length === 0 && sent !== undefined;
+  return [
+    ...effectsOf(step, 'return').map(({ session, result }) =>
+      deed('get', ['a reply:', describeResult(JSON.parse(result))], { ...minor(session), endsTries: true }),
+    ),
+    ...effectsOf(step, 'abandon').map(({ session }) => deed('give', ['up a request'], minor(session))),
+    ...invoked.map(({ operation }) =>
+      deed('ask', [...server, ':', describeOperation(JSON.parse(operation))], { isMinor: true }),
+    ),
+    ...(isRetry
+      ? [deed('get', ['no answer,', verb('ask'), ...server], { tries: 'again', retried: [verb('get'), 'no answer'] })]
+      : []),
+  ];
 }
 
 /** The log of a client. A program's clients send other messages, but report the same effects. */

@@ -1,4 +1,5 @@
 /** The log of a Multi-Paxos server, in the words of *Paxos Made Simple*, section 3. */
+import { deed, type Deed } from '../kit/face/deed.ts';
 import {
   alike,
   effectsOf,
@@ -16,11 +17,15 @@ import {
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
+import { textOf } from '../log-service/command.ts';
 import {
+  campaignDeeds,
   decisionClauses,
   entriesText,
+  entryWords,
   readClauses,
   replyClauses,
+  serviceDeeds,
   serviceInput,
   serviceSends,
 } from '../log-service/narration.ts';
@@ -34,6 +39,8 @@ import { ELECTION, HEARTBEAT, RETRY } from './machine/timers.ts';
 type Step = NodeStep<MultiPaxosMessage>;
 
 const SLOTS = ['slot', 'slots'] as const;
+/** A new leader may have to repeat many slots. */
+const PROPOSALS_NAMED_MAX = 3;
 const GOSSIP: readonly string[] = ['heartbeat', 'alive', 'decide', 'query', 'learned'];
 
 const senders: Partial<Record<MultiPaxosMessage['type'], string>> = {
@@ -144,8 +151,7 @@ function proposals(step: Step, { who }: Wording): string[] {
 }
 
 function tell(step: Step, wording: Wording): string[] {
-  const { who, before, notes } = wording;
-  const isLate = (note: string): boolean => /^(takes a snapshot|becomes a member)/.test(note);
+  const { who, before, notes, laterNotes } = wording;
   const leads = effectsOf(step, 'lead');
   const isLogged = sentOf(step, 'accept').length > 0 || factsOf(step).some(({ type }) => type === 'vote');
   return [
@@ -158,7 +164,7 @@ function tell(step: Step, wording: Wording): string[] {
           ? ''
           : `stops leading in ballot ${formatBallot(rank)}`,
     ),
-    ...notes.filter((note) => !isLate(note)),
+    ...notes,
     ...saves(step),
     ...step.sent.map(({ to, message }) => sendText(step, who(to), message, before.role)),
     ...proposals(step, wording),
@@ -167,14 +173,62 @@ function tell(step: Step, wording: Wording): string[] {
       return `${has('vote', `for ${slots}`, quorum, who)}: ${isOne ? 'it is' : 'they are'} chosen`;
     }),
     ...serviceSends(step, wording),
-    ...notes.filter(isLate),
+    ...laterNotes,
     ...replyClauses(step),
   ];
+}
+
+function sentDeed(step: Step, message: MultiPaxosMessage): Deed | [] {
+  if (!('ballot' in message)) return [];
+  const { ballot: rank } = message;
+  const [text, tryOf] = [formatBallot(rank), rank.node];
+  switch (message.type) {
+    case 'prevote':
+      return campaignDeeds.polls(hasFired(step, ELECTION));
+    case 'prevoted':
+      return campaignDeeds.answers(tryOf, message.granted);
+    case 'prepare':
+      if (step.saved.length === 0) return [];
+      return deed('prepare', [text], heardOf(step, 'prevoted').length > 0 ? { rank, tryOf } : { rank, tries: 'again' });
+    case 'promise':
+      return deed('promise', [text], { rank, tryOf });
+    case 'refuse':
+      return deed('refuse', [text], { rank, tryOf, isSetback: true });
+    default:
+      return [];
+  }
+}
+
+function voteDeeds(step: Step): Deed[] {
+  const asked = hasFired(step, RETRY) ? [] : sentOf(step, 'accept').map(({ message }) => message);
+  const proposed = [...new Map(asked.map((one) => [one.slot, one])).values()];
+  const votes = factsOf(step).flatMap((fact) => (fact.type === 'vote' ? { slot: fact.slot, ...fact.vote } : []));
+  if (proposed.length > PROPOSALS_NAMED_MAX)
+    return [deed('propose', entryWords(proposed, SLOTS), { rank: proposed[0]!.ballot })];
+  if (proposed.length === 0)
+    return votes.length === 0 ? [] : [deed('accept', entryWords(votes, SLOTS), { rank: votes[0]!.ballot })];
+  return proposed.map(({ slot, command, ballot: rank }) =>
+    deed('propose', entryWords([{ slot, command }], SLOTS, rank), {
+      rank,
+      asks: { slot, rank, value: textOf(command) },
+    }),
+  );
+}
+
+function deeds(step: Step, wording: Wording): Deed[] {
+  const givesUp = wording.before.role === 'candidate' && stepsDown(step) && effectsOf(step, 'lead').length === 0;
+  const own = [
+    ...(givesUp ? [deed('stop', ['campaigning'], { tryOf: step.node })] : []),
+    ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
+    ...voteDeeds(step),
+  ];
+  return serviceDeeds(step, wording, [SLOTS, 'chosen'], own, givesUp);
 }
 
 export const multipaxosNarrator: Narrator<MultiPaxosMessage> = {
   recall: (step, before) => ({ role: roleAfter(step, before.role) }),
   tell,
+  deeds,
   isGossip: ({ type }) => GOSSIP.includes(type),
   topicOf(message) {
     if (message.type === 'prevoted') return topic('pre-votes', message.ballot);

@@ -1,5 +1,7 @@
 /** The clauses that the logs of Paxos and Multi-Paxos share. */
+import { deed, verb, type Deed, type ValueWord } from '../kit/face/deed.ts';
 import { alike, has, type Heard, type Wording } from '../kit/face/narrator.ts';
+import type { NodeId } from '../kit/protocol.ts';
 import { formatBallot, type Ballot } from './ballot.ts';
 
 type Refusal = { readonly ballot: Ballot; readonly promised: Ballot };
@@ -20,3 +22,26 @@ export function refusalsHeard(refusals: readonly Heard<Refusal>[], who: Wording[
       `has been refused in ${formatBallot(ballot)} by ${who(from)}, which promised ${formatBallot(promised)}`,
   );
 }
+
+/** The short lines of one instance of Paxos, whether Synod's or a program's. */
+export const instanceDeeds = {
+  prepare: (slot: number, ballot: Ballot, wanted?: string): Deed =>
+    wanted === undefined
+      ? deed('prepare', [formatBallot(ballot)], { slot, tries: 'again' })
+      : deed('want', [{ slot, value: wanted }, ',', verb('prepare'), formatBallot(ballot)], { slot, tries: 'first' }),
+  promise: (slot: number, ballot: Ballot, to: NodeId, vote?: string): Deed =>
+    deed(
+      'promise',
+      [formatBallot(ballot), ...(vote === undefined ? [] : [',', verb('report'), { slot, value: vote }])],
+      {
+        slot,
+        tryOf: to,
+      },
+    ),
+  accept: (asks: ValueWord & { readonly rank: Ballot }): Deed =>
+    deed('ask', ['to accept', asks], { slot: asks.slot, asks }),
+  accepted: (vote: ValueWord & { readonly rank: Ballot }): Deed => deed('accept', [vote], { slot: vote.slot }),
+  nack: (slot: number, ballot: Ballot, to: NodeId): Deed =>
+    deed('refuse', [formatBallot(ballot)], { slot, tryOf: to, isSetback: true }),
+  learned: ({ slot, value }: ValueWord): Deed => deed('learn', [{ slot, value }], { slot }),
+};

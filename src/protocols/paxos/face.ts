@@ -14,12 +14,6 @@ import { breaches } from '../paxos-family/face/breaches.ts';
 import { elections } from './elections.ts';
 import { phases } from './phases.ts';
 
-/** Matches `mustPropose` (machine/sentences.ts) of each engine. Captures the vote's ballot and both values as JSON. */
-const FORCED = [
-  /^(?:must|had to) propose (?<ballot>\S+) = (?<reported>"(?:[^"\\]|\\.)*"), not its own (?<wanted>".*") \(instance \d+\)$/s,
-  /^had to propose (?<reported>"(?:[^"\\]|\\.)*") in ballot \S+, not its own (?<wanted>".*"): .* ballot (?<ballot>\S+) \(instance \d+\)$/s,
-];
-
 export const paxosFace: Face = {
   words: {
     ...words,
@@ -48,7 +42,6 @@ export const paxosFace: Face = {
     const isReport = message.type === 'promise' && message.instance === slot && message.acceptedBallot.round > 0;
     return isReport ? message.acceptedBallot : null;
   },
-  rewordNote,
   owner: ownerOf,
   cargo(message: PaxosMessage) {
     const [item, ...others] = message.type === 'learned' ? message.items : [];
@@ -69,11 +62,3 @@ export const paxosFace: Face = {
   island: islandOf,
   stuck: 'no island can choose',
 };
-
-function rewordNote(note: string): string {
-  const { ballot, ...values } = FORCED.map((form) => form.exec(note)?.groups).find(Boolean) ?? {};
-  // The story shows a retrying proposer's tally instead of each timeout, and leaves out single messages.
-  if (ballot === undefined) return /^(timed out|heard of no|ignored)/.test(note) ? '' : note;
-  const [reported, wanted] = [values.reported, values.wanted].map((value) => JSON.parse(value!) as string);
-  return `gives up ${wanted}: a promise reports a vote for ${reported} in ballot ${ballot}, so ${reported} may be chosen already`;
-}

@@ -1,4 +1,5 @@
 /** The log of a Paxos node, in the words of *Paxos Made Simple*. */
+import { deed, type Deed } from '../kit/face/deed.ts';
 import { listText, nodeList } from '../kit/face/listing.ts';
 import {
   alike,
@@ -10,19 +11,37 @@ import {
   slotsText,
   type Narrator,
   type NodeStep,
+  type Recall,
   type Wording,
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
-import type { NodeView } from '../kit/protocol.ts';
-import { formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
-import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
+import { nameOf, type NodeView } from '../kit/protocol.ts';
+import { compareBallots, formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
+import { instanceDeeds, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';
+import { latencyText } from '#util/format.ts';
 import { quote, type PaxosMessage } from './machine/messages.ts';
 import { RETRY } from './machine/proposer.ts';
 import { readRecord } from './machine/state.ts';
 
 type Step = NodeStep<PaxosMessage>;
 
+/** What a node's earlier steps have shown of one instance. */
+interface Standing {
+  readonly slot: number;
+  readonly wanted?: string;
+  readonly ballot?: Ballot;
+  /** Whether that ballot has reached phase 2. */
+  readonly isAsking?: boolean;
+  readonly promised?: Ballot;
+}
+
+interface Known extends Recall {
+  /** The latest instances in which the node was asked for a value, and the latest others. */
+  readonly instances?: readonly Standing[];
+}
+
+const REMEMBERED_MAX = 16;
 const INSTANCES = ['instance', 'instances'] as const;
 const VALUES_NAMED_MAX = 3;
 
@@ -61,8 +80,40 @@ function slotOf(step: Step): number {
   return message === undefined || message.type === 'query' ? retriedInstance(step) : message.instance;
 }
 
+const hasNote = (step: Step): boolean => effectsOf(step, 'note').length > 0;
+const wantedIn = ({ input }: Step): string | undefined =>
+  input.type === 'request' && input.request.type === 'propose'
+    ? (input.request as { value?: string }).value
+    : undefined;
+const standingIn = ({ instances }: Known, slot: number): Standing =>
+  instances?.find((one) => one.slot === slot) ?? { slot };
+
+function instancesAfter(step: Step, before: Known): readonly Standing[] {
+  const { instances = [] } = before;
+  const asked = step.sent.findLast(({ message }) => message.type === 'prepare' || message.type === 'accept')?.message;
+  const saved = step.saved.map(readRecord).findLast((fact) => fact.type !== 'round');
+  const slot = slotOf(step) || (asked && 'instance' in asked ? asked.instance : 0);
+  const wanted = step.replies.length === 0 ? wantedIn(step) : undefined;
+  const news = {
+    ...(wanted !== undefined && { wanted }),
+    ...(asked && 'ballot' in asked && { ballot: asked.ballot, isAsking: asked.type === 'accept' }),
+    ...(saved && { promised: saved.slot.promised }),
+  };
+  const isOver = (one: Standing) => step.replies.some((reply) => reply.ok && reply.slot === one.slot);
+  const open = step.replies.length === 0 ? instances : instances.filter((one) => !isOver(one));
+  if (Object.keys(news).length === 0) return open;
+  const all = [...open.filter((one) => one.slot !== slot), { ...standingIn(before, slot), ...news }];
+  const oldest = all.find((one) => one.wanted === undefined) ?? all[0];
+  return all.length > REMEMBERED_MAX ? all.filter((one) => one !== oldest) : all;
+}
+
+/** A proposer that is overtaken notes it, whether a nack tells it or its own acceptor. */
+function isOvertaken(step: Step): boolean {
+  return hasNote(step) && (messageIn(step)?.type === 'nack' || (roleOf(step) === 'acceptor' && step.saved.length > 0));
+}
+
 function settles(step: Step): string[] {
-  const timedOut = retriedInstance(step) > 0 && effectsOf(step, 'note').some(({ text }) => text.includes('promises'));
+  const timedOut = retriedInstance(step) > 0 && hasNote(step);
   return [
     ...(timedOut ? [`promises ${retriedInstance(step)} `] : []),
     ...sentOf(step, 'accept').map(({ message }) => topic('promises', message.instance, message.ballot)),
@@ -73,11 +124,9 @@ function settles(step: Step): string[] {
 
 function ends(step: Step): string[] {
   const instance = slotOf(step);
-  // A proposer that is overtaken notes it, and sends nothing.
-  const givesUp = messageIn(step)?.type === 'nack' || (roleOf(step) === 'acceptor' && step.saved.length > 0);
   return [
     ...(messageIn(step)?.type === 'learned' ? step.replies.map(({ slot }) => `promises ${slot} `) : []),
-    ...(givesUp && effectsOf(step, 'note').length > 0 ? [`promises ${instance} `, `refusals ${instance} `] : []),
+    ...(isOvertaken(step) ? [`promises ${instance} `, `refusals ${instance} `] : []),
     ...effectsOf(step, 'chosen').flatMap(({ slot }) =>
       ['promises', 'votes', 'refusals'].map((what) => `${what} ${slot} `),
     ),
@@ -86,11 +135,11 @@ function ends(step: Step): string[] {
 
 function received(step: Step, { who }: Wording): string[] {
   const { input } = step;
-  const request = input.type === 'request' ? (input.request as { type: string; value?: string }) : null;
+  const wanted = wantedIn(step);
   const isSilent = step.sent.length === 0 && step.saved.length === 0 && step.effects.length === 0;
   const only = input.type === 'timer' ? 'only ' : '';
   return [
-    request?.type === 'propose' ? `wants ${quote(request.value!)}` : '',
+    wanted === undefined ? '' : `wants ${quote(wanted)}`,
     ...promisesHeard(heardOf(step, 'promise'), (nodes) => only + who(nodes)),
     ...refusalsHeard(heardOf(step, 'nack'), who),
     // The decision names its own voters.
@@ -158,29 +207,90 @@ function decisions(step: Step, { who }: Wording): string[] {
   return [`${source} that ${listText(values)} are chosen in ${slotsText(slots, INSTANCES)}`];
 }
 
-function answers(step: Step): string[] {
+function answers(step: Step, { before }: Wording<Known>): string[] {
   const [learned] = effectsOf(step, 'chosen');
-  return step.replies.map(({ ok, text, value }) => {
+  return step.replies.map(({ ok, text, slot = 0, value }) => {
     if (!ok) return `refuses the request: ${namedText(text)}`;
     if (value === undefined) return '';
-    if (value === learned?.value && text.startsWith(quote(value))) return 'answers the client';
-    return `answers the client: ${namedText(text).replace(/ in instance \d+(?=, not |$)/, '')}`;
+    const wanted = wantedIn(step) ?? standingIn(before, slot).wanted ?? value;
+    if (value === learned?.value && value === wanted) return 'answers the client';
+    return `answers the client: ${quote(value)} is chosen${value === wanted ? '' : `, not ${quote(wanted)}`}`;
   });
 }
 
-function tell(step: Step, wording: Wording): string[] {
-  const isTimeout = step.input.type === 'timer' && heardOf(step, 'promise').length > 0;
-  const notes = wording.notes.map((note) => note.replace(/ \(instance \d+\)$/, ''));
-  // An acceptor's promise can end a ballot of its own node.
-  const isOvertaken = roleOf(step) === 'acceptor' && step.saved.length > 0;
+/** Says what the step's note says. The note itself is in the past tense, and in the words of the run's engine. */
+function remark(step: Step, { before }: Wording<Known>): string {
+  const [input, [asked]] = [messageIn(step), sentOf(step, 'accept')];
+  if (!hasNote(step)) return '';
+  const { wanted, ballot, isAsking, promised } = standingIn(before, asked?.message.instance ?? slotOf(step));
+  if (asked !== undefined) {
+    const [highest] = heardOf(step, 'promise')
+      .filter(({ message }) => isBallot(message.acceptedBallot) && message.acceptedValue === asked.message.value)
+      .sort((a, b) => compareBallots(b.message.acceptedBallot, a.message.acceptedBallot));
+    const why = highest
+      ? `${highest.from === step.node ? 'it' : nameOf(highest.from)} voted for it in ${formatBallot(highest.message.acceptedBallot)}`
+      : 'a promise reported it';
+    return `has to propose ${quote(asked.message.value)}${wanted === undefined ? '' : `, not its own ${quote(wanted)}`}: ${why}`;
+  }
+  if (input === undefined || !('ballot' in input)) {
+    if (heardOf(step, 'promise').length > 0 || ballot === undefined) return 'times out';
+    return `times out waiting for ${isAsking ? 'votes' : 'promises'} for ${formatBallot(ballot)}`;
+  }
+  const pause = Math.round((step.timers.at(-1)?.after ?? 0) / 1000) * 1000;
+  const retry = `retries ${pause === 0 ? 'at once' : `in ${latencyText(pause)}`}`;
+  if (input.type === 'nack') return `gives up ${formatBallot(input.ballot)}; ${retry}`;
+  const rank = formatBallot(input.ballot);
+  if (isOvertaken(step))
+    return `as proposer, gives up ${ballot ? formatBallot(ballot) : 'its ballot'}, overtaken by ${rank}; ${retry}`;
+  return `ignores ${input.type} ${rank}: it has promised ${promised ? formatBallot(promised) : 'at least that'}`;
+}
+
+function tell(step: Step, wording: Wording<Known>): string[] {
+  const isAfterwards = roleOf(step) === 'acceptor' && step.saved.length > 0;
   return [
     ...received(step, wording),
-    ...(isTimeout ? ['times out'] : isOvertaken ? [] : notes),
+    isAfterwards ? '' : remark(step, wording),
     ...savedOnly(step),
     ...sends(step, wording),
-    ...(isOvertaken ? notes.map((note) => `as proposer, ${note}`) : []),
+    isAfterwards ? remark(step, wording) : '',
     ...decisions(step, wording),
-    ...answers(step),
+    ...answers(step, wording),
+  ];
+}
+
+function sentDeed(step: Step, message: PaxosMessage): Deed | [] {
+  if (message.type === 'learned' || message.type === 'query') return [];
+  const { instance: slot, ballot } = message;
+  switch (message.type) {
+    case 'prepare':
+      return instanceDeeds.prepare(slot, ballot, wantedIn(step));
+    case 'promise':
+      return instanceDeeds.promise(
+        slot,
+        ballot,
+        ballot.node,
+        isBallot(message.acceptedBallot) ? message.acceptedValue : undefined,
+      );
+    case 'accept':
+      return instanceDeeds.accept({ slot, value: message.value, rank: ballot });
+    case 'accepted':
+      return instanceDeeds.accepted({ slot, value: message.value, rank: ballot });
+    case 'nack':
+      return instanceDeeds.nack(slot, ballot, ballot.node);
+  }
+}
+
+function deeds(step: Step, { before }: Wording<Known>): Deed[] {
+  const [slot, input, learned] = [slotOf(step), messageIn(step), effectsOf(step, 'chosen')];
+  const ballot = input?.type === 'nack' ? input.ballot : standingIn(before, slot).ballot;
+  const givesUp = ['up', ballot ? formatBallot(ballot) : 'its ballot'];
+  const slots = learned.map((one) => one.slot);
+  return [
+    ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
+    ...(isOvertaken(step)
+      ? [deed('give', givesUp, { slot, role: 'proposer', tryOf: step.node, isSetback: true })]
+      : []),
+    ...(learned.length > 1 ? [deed('learn', [slotsText(slots, INSTANCES)])] : learned.map(instanceDeeds.learned)),
   ];
 }
 
@@ -210,9 +320,13 @@ function learnerState({ slots, firstUnknown = 1 }: NodeView): string {
   return `knows instance ${later.at(-1)!.slot}, but not instance ${firstUnknown}`;
 }
 
-export const paxosNarrator: Narrator<PaxosMessage> = {
-  recall: (step, before) => ({ role: roleOf(step) || (step.input.type === 'other' ? before.role : '') }),
+export const paxosNarrator: Narrator<PaxosMessage, Known> = {
+  recall: (step, before) => ({
+    role: roleOf(step) || (step.input.type === 'other' ? before.role : ''),
+    instances: instancesAfter(step, before),
+  }),
   tell,
+  deeds,
   // An acceptor answers a query by repeating its votes.
   isGossip: ({ type }, input) =>
     type === 'learned' || type === 'query' || (input.type === 'message' && input.message.type === 'query'),

@@ -1,4 +1,5 @@
 /** The log of a user's program, from its messages, saves and reports. Only labels say what they mean. */
+import { deed, type Deed } from '../kit/face/deed.ts';
 import { listText } from '../kit/face/listing.ts';
 import {
   alike,
@@ -48,7 +49,7 @@ const unlabelledText = (message: ProgramMessage): string => (message.labels ? ''
 
 /** @param instance for a program that decides values: the instance under which the line is listed, or 0 */
 export function programClauses(step: NodeStep<ProgramMessage>, wording: Wording, instance?: number): string[] {
-  const { who, notes } = wording;
+  const { who, notes, laterNotes } = wording;
   const { heard, said } = labelClauses(step, wording, instance ?? 0);
   const { input } = step;
   const isOwnTimer = input.type === 'timer' && input.name !== OUTPUT_TIMER && !input.name.startsWith(OWN_TIMER);
@@ -59,6 +60,7 @@ export function programClauses(step: NodeStep<ProgramMessage>, wording: Wording,
     ...alike(step.heard, unlabelledText, (text, from) => `gets ${text} from ${who(from)}`),
     ...heard,
     ...notes,
+    ...laterNotes,
     keys.length === 0 ? '' : `saves ${keys.length > KEYS_SHOWN_MAX ? `${keys.length} records` : listText(keys)}`,
     ...effectsOf(step, 'lead').map(
       ({ on, rank }) => `reports that it ${on ? 'leads' : 'no longer leads'} term ${rank.round}`,
@@ -69,6 +71,17 @@ export function programClauses(step: NodeStep<ProgramMessage>, wording: Wording,
   ];
 }
 
+/** Names what a program reports, and the types of its messages that have no label. */
+export function programDeeds(step: NodeStep<ProgramMessage>): Deed[] {
+  const types = step.sent.flatMap(({ message }) => (message.labels || isGossip(message) ? [] : message.type));
+  return [
+    ...effectsOf(step, 'lead').map(({ on, rank }) =>
+      deed(on ? 'become' : 'step', [on ? 'leader' : 'down'], rank.round > 0 ? { rank } : {}),
+    ),
+    ...[...new Set(types)].map((type) => deed('send', [excerpt(type, VALUE_SHOWN_MAX)])),
+  ];
+}
+
 export const programNarrator: Narrator<ProgramMessage> = {
   recall(step, before) {
     const led = effectsOf(step, 'lead').at(-1);
@@ -76,6 +89,7 @@ export const programNarrator: Narrator<ProgramMessage> = {
     return { role: step.input.type === 'start' ? 'server' : before.role || 'server' };
   },
   tell: programClauses,
+  deeds: programDeeds,
   isGossip,
   topicOf: (message) =>
     isGossip(message) ? null : (labelTopic(message) ?? `${UNANSWERED}${message.src} ${message.body}`),

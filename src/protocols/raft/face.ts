@@ -28,7 +28,7 @@ import {
   ownerBy,
   replicating,
 } from '../log-family/face.ts';
-import type { RaftMessage, RequestVote } from './machine/messages.ts';
+import type { RaftMessage } from './machine/messages.ts';
 import { pill } from './pill.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 import { breaches } from './breaches.ts';
@@ -298,10 +298,6 @@ export const raftFace: Face = {
   },
   now,
   readableValue: commandOfClient,
-  storyPhrases: {
-    'request-vote': ({ term, transfer }: RequestVote) =>
-      `asks for votes in term ${term}${transfer ? ', at the leader’s request' : ''}`,
-  },
   pill,
   owner: ownerBy<RaftMessage['type']>(
     ['request-vote', 'append-entries', 'install-snapshot'],

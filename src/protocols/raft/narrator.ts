@@ -1,4 +1,5 @@
 /** The log of a Raft server, in the words of the paper's figure 2. */
+import { deed, verb, type Deed } from '../kit/face/deed.ts';
 import {
   alike,
   effectsOf,
@@ -15,8 +16,17 @@ import {
   type Recall,
   type Wording,
 } from '../kit/face/narrator.ts';
-import { nameOf, type NodeView } from '../kit/protocol.ts';
-import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '../log-service/narration.ts';
+import { nameOf, type NodeId, type NodeView } from '../kit/protocol.ts';
+import {
+  campaignDeeds,
+  entriesText,
+  entryWords,
+  readClauses,
+  replyClauses,
+  serviceDeeds,
+  serviceInput,
+  serviceSends,
+} from '../log-service/narration.ts';
 import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Append, PreVote, RaftMessage, Refuse } from './machine/messages.ts';
 import { readRecord, TERM } from './machine/records.ts';
@@ -205,16 +215,14 @@ function replication(step: Step, { who }: Wording): string[] {
 }
 
 function tell(step: Step, wording: Wording<Known>): string[] {
-  const { who, before, notes } = wording;
-  const isLate = (note: string): boolean => note.startsWith('takes a snapshot');
-  const saysWhyItStops = notes.some((note) => /^(gives up|steps down)/.test(note));
+  const { who, before, notes, laterNotes } = wording;
   const leads = effectsOf(step, 'lead');
   const isLogged = entriesIn(step).length > 0;
   return [
     serviceInput(step, isLogged),
     ...received(step, wording),
-    ...notes.filter((note) => !isLate(note)),
-    ...leads.map(({ on, rank }) => (on || saysWhyItStops ? '' : `stops leading term ${rank.round}`)),
+    ...notes,
+    ...leads.map(({ on, rank }) => (on || notes.length > 0 ? '' : `stops leading term ${rank.round}`)),
     ...saves(step, wording),
     ...leads.map(({ on, rank }) => (on ? `becomes leader of term ${rank.round}` : '')),
     appends(step, wording),
@@ -223,9 +231,57 @@ function tell(step: Step, wording: Wording<Known>): string[] {
     ...readClauses(step, 'heartbeat', wording),
     ...commitClauses(step, ENTRIES),
     ...serviceSends(step, wording),
-    ...notes.filter(isLate),
+    ...laterNotes,
     ...replyClauses(step),
   ];
+}
+
+/** A server can know a term without its leader. */
+const termOf = (round: number) => ({ round, node: 0 });
+
+function sentDeed(step: Step, node: NodeId, message: RaftMessage): Deed | [] {
+  const [input, hasTimedOut] = [messageIn(step), hasFired(step, ELECTION)];
+  switch (message.type) {
+    case 'pre-vote':
+      return campaignDeeds.polls(hasTimedOut);
+    case 'pre-voted':
+      return campaignDeeds.answers(node, message.granted);
+    case 'request-vote': {
+      const rank = termOf(message.term);
+      const part = input?.type === 'pre-voted' ? { rank, tryOf: step.node } : ({ rank, tries: 'again' } as const);
+      if (hasTimedOut)
+        return deed('time', ['out,', verb('ask'), 'for votes'], { ...part, retried: [verb('ask'), 'for votes'] });
+      return deed('ask', [message.transfer ? 'for votes, to take over' : 'for votes'], part);
+    }
+    case 'vote':
+      return deed('vote', ['for', { node }], { rank: termOf(message.term), tryOf: node });
+    case 'refuse':
+      return input?.type === 'request-vote'
+        ? deed('refuse', ['to vote for', { node }], { rank: termOf(input.term), tryOf: node, isSetback: true })
+        : deed('reject', [{ node }, 'as leader'], { rank: termOf(message.term) });
+    case 'mismatch':
+      return deed('lack', [`entry ${message.prevIndex} of`, { node }], { rank: termOf(message.term) });
+    case 'timeout-now':
+      return deed('tell', [{ node }, 'to take over']);
+    default:
+      return [];
+  }
+}
+
+function deeds(step: Step, wording: Wording<Known>): Deed[] {
+  const [entries, input] = [entriesIn(step), messageIn(step)];
+  const givesUp = wording.before.role === 'candidate' && roleAfter(step, 'candidate') === 'follower';
+  const own = step.sent.flatMap(({ to, message }) => sentDeed(step, to[0]!, message));
+  if (entries.length > 0) {
+    const rank = termOf(input?.type === 'append-entries' ? input.term : entries[0]!.term);
+    own.push(
+      input?.type === 'append-entries'
+        ? deed('store', entryWords(entries, ENTRIES), { rank })
+        : deed('append', entryWords(entries, ENTRIES, rank), { rank }),
+    );
+  }
+  const givenUp = givesUp ? [deed('stop', ['campaigning'], { tryOf: step.node })] : [];
+  return serviceDeeds(step, wording, [ENTRIES, 'committed'], [...givenUp, ...own], givesUp);
 }
 
 function state(view: NodeView, up: boolean) {
@@ -246,6 +302,7 @@ function state(view: NodeView, up: boolean) {
 export const raftNarrator: Narrator<RaftMessage, Known> = {
   recall: (step, before) => ({ role: roleAfter(step, before.role), last: lastAfter(step, before) }),
   tell,
+  deeds,
   topicOf(message) {
     if (message.type === 'vote') return `votes ${message.term}`;
     if (message.type === 'pre-voted') return `pre-votes ${message.term}`;

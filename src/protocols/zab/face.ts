@@ -206,10 +206,6 @@ export const zabFace: Face = {
   },
   now,
   readableValue: readable,
-  storyPhrases: {
-    'new-epoch': ({ epoch }: { readonly epoch: number }) => `proposes epoch ${epoch}`,
-  },
-  followKind: 'follower-info',
   pill,
   owner: ownerBy<ZabMessage['type']>(
     ['new-epoch', 'trunc', 'diff', 'snap', 'new-leader', 'propose', 'commit', 'up-to-date'],

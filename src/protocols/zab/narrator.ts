@@ -1,4 +1,5 @@
 /** The log of a ZAB server, in the words of the paper and of ZooKeeper's states. */
+import { deed, IS, type Deed } from '../kit/face/deed.ts';
 import {
   alike,
   effectsOf,
@@ -15,8 +16,16 @@ import {
   type Wording,
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
-import { nameOf } from '../kit/protocol.ts';
-import { entriesText, readClauses, replyClauses, serviceInput, serviceSends } from '../log-service/narration.ts';
+import { nameOf, type NodeId } from '../kit/protocol.ts';
+import {
+  entriesText,
+  entryWords,
+  readClauses,
+  replyClauses,
+  serviceDeeds,
+  serviceInput,
+  serviceSends,
+} from '../log-service/narration.ts';
 import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Choice, Vote, ZabMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
@@ -50,6 +59,9 @@ function roleAfter(step: Step, before: string): string {
     return OF_FOLLOWERS.includes(message.type) ? 'following' : OF_LEADERS.includes(message.type) ? 'leading' : '';
   });
 }
+
+const isElected = (step: Step): boolean => endsElection(step) && sentOf(step, 'follower-info').length === 0;
+const looksAgain = (step: Step, { notes }: Wording): boolean => notes.length > 0 && roleAfter(step, '') === 'looking';
 
 function credentials({ current, last }: Choice): string {
   return `epoch ${current}, ${last.epoch === 0 ? 'empty history' : `last zxid ${zxidText(last)}`}`;
@@ -172,9 +184,7 @@ function broadcasts(step: Step, { who }: Wording): string[] {
 function tell(step: Step, wording: Wording): string[] {
   const { who } = wording;
   // The line's opening says which connection broke, so the note need not repeat it.
-  const notes = wording.notes.map((note) => note.replace(/: its connection to .* has broken$/, ''));
-  const isLate = (note: string): boolean => note.includes('a snapshot');
-  const isElected = endsElection(step) && sentOf(step, 'follower-info').length === 0;
+  const notes = step.input.type === 'broken' && looksAgain(step, wording) ? ['looks for a leader'] : wording.notes;
   const votes = step.sent.filter(({ message }) => message.type === 'vote');
   const others = step.sent.filter(({ message }) => message.type !== 'vote');
   const clauses = (sent: Step['sent']) => sent.map(({ to, message }) => sendText(step, who(to), message));
@@ -184,24 +194,70 @@ function tell(step: Step, wording: Wording): string[] {
     ...effectsOf(step, 'lead').map(({ on, rank }) =>
       on ? `becomes leader of epoch ${rank.round}` : `stops leading epoch ${rank.round}`,
     ),
-    ...notes.filter((note) => !isLate(note)),
+    ...notes,
     hasFired(step, FINALIZE) ? 'has waited in vain for a better candidate' : '',
     ...clauses(votes),
-    isElected ? 'is elected' : '',
+    isElected(step) ? 'is elected' : '',
     ...saves(step),
     ...clauses(others),
     ...broadcasts(step, wording),
     ...readClauses(step, 'ping', wording),
     ...commitClauses(step, TRANSACTIONS),
     ...serviceSends(step, wording),
-    ...notes.filter(isLate),
+    ...wording.laterNotes,
     ...replyClauses(step),
   ];
+}
+
+/** A server can know an epoch without its leader. */
+const epochOf = (round: number) => ({ round, node: 0 });
+
+function sentDeed(step: Step, node: NodeId, message: ZabMessage): Deed | [] {
+  switch (message.type) {
+    case 'vote': {
+      const { leader } = message.choice;
+      const isNews = message.mode === 'looking' && leader !== 0 && leader !== step.node;
+      return isNews ? deed('vote', ['for', { node: leader }]) : [];
+    }
+    case 'follower-info':
+      return deed('follow', [{ node }]);
+    case 'new-epoch':
+      return step.saved.length === 0
+        ? []
+        : deed('propose', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
+    case 'ack-epoch':
+      return deed('accept', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
+    default:
+      return [];
+  }
+}
+
+function savedDeed(step: Step): Deed[] {
+  const [entries, current] = [entriesIn(step), factsOf(step).find((fact) => fact.type === 'current')];
+  if (current !== undefined && current.leader !== step.node)
+    return [deed('adopt', ['the history of', { node: current.leader }], { rank: epochOf(current.epoch) })];
+  if (entries.length === 0) return [];
+  const rank = epochOf(entries.at(-1)!.epoch);
+  return entries[0]!.leader === step.node
+    ? [deed('propose', entryWords(entries, TRANSACTIONS, rank), { rank })]
+    : [deed('log', entryWords(entries, TRANSACTIONS), { rank })];
+}
+
+function deeds(step: Step, wording: Wording): Deed[] {
+  const looks = looksAgain(step, wording);
+  const own = [
+    ...(looks ? [deed('look', ['for a leader'])] : []),
+    ...(isElected(step) ? [deed(IS, ['elected'])] : []),
+    ...step.sent.flatMap(({ to, message }) => sentDeed(step, to[0]!, message)),
+    ...savedDeed(step),
+  ];
+  return serviceDeeds(step, wording, [TRANSACTIONS, 'committed'], own, looks);
 }
 
 export const zabNarrator: Narrator<ZabMessage> = {
   recall: (step, before) => ({ role: roleAfter(step, before.role) }),
   tell,
+  deeds,
   // A server repeats its vote until the election is over.
   isGossip: ({ type }, input) =>
     type === 'ping' ||

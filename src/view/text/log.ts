@@ -304,7 +304,8 @@ export function plainSentence(protocol: AnyProtocol, row: LogRow): string {
   return event.type === 'violation' ? `a rule is broken: ${violationText(event.text)}` : sentence(protocol, row);
 }
 
-/** The plain sentence, with durations as the window writes them. */
+/** The plain sentence, with durations as the window writes them. A program's own text stays as it is. */
 export function shownSentence(protocol: AnyProtocol, row: LogRow): string {
-  return withDurations(plainSentence(protocol, row));
+  const isOwnText = faceOf(protocol).isOpaque && (row.group !== 'faults' || row.event.type === 'crash');
+  return isOwnText ? plainSentence(protocol, row) : withDurations(plainSentence(protocol, row));
 }

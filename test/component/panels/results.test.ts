@@ -18,7 +18,7 @@ import { runOf } from '#test/support/scenarios.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { opened } from '../support/headline.ts';
 import { advanceClock, clear, flushThrottled, one, play, scene, settled, show } from '../support/mounting.ts';
-import { unfoldStory } from '../support/unfold-story.ts';
+import { logLines, unfoldStory } from '../support/unfold-story.ts';
 
 const SECOND = 1_000_000;
 
@@ -189,15 +189,12 @@ it('an open question hides Results and the story’s verdicts, but not what was 
 });
 
 describe('the periods of the story', () => {
-  it('a minority’s retries are one sentence, until the period is unfolded', async () => {
+  it('a minority’s retries are one sentence, and one line of the log', async () => {
     await played(MINORITY, 29);
     show(StoryPanel);
     await flushThrottled();
     expect(one('.current .sentences').textContent).toMatch(/n1 tried \d+ ballots.* at most 2 of the 3 promises/);
-    expect(texts('.title').join()).not.toContain('n1 prepares');
-    one('.current .act').click();
-    await settled();
-    expect(texts('.title').join()).toMatch(/n1 prepares \d+ ballots/);
+    expect(logLines().filter((line) => /^n1 .*prepares/.test(line))).toEqual([expect.stringMatching(/its \d+th try$/)]);
   });
 
   it('a bridge in two-phase commit is not told as a lack of servers', async () => {
@@ -251,7 +248,7 @@ describe('the periods of the story', () => {
       expect(texts('.act').slice(0, 3)).toEqual(ACTS);
       one('.act', ACTS[1]).click();
       await flushThrottled();
-      expect(texts('.chapter:nth-child(2) .title')).toEqual(expect.arrayContaining(['n1 wants red', 'Blue is chosen']));
+      expect(logLines('.chapter:nth-child(2)')).toContain('blue is chosen');
     },
   );
 });
@@ -297,7 +294,7 @@ describe('the headline after a heal', () => {
         expect(told.join()).toMatch(loss);
         expect(one('.current .sentences').textContent).toMatch(loss);
         await unfoldStory();
-        expect(texts('.title').join()).toMatch(verb ? `n${leader} ${verb} ` : `What n${leader} had accepted in `);
+        expect(logLines().join()).toMatch(verb ? `n${leader} discards ` : `n${leader} drops its vote in `);
       },
     );
 

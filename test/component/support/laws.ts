@@ -51,7 +51,9 @@ export async function said(on: TestScene, format: ExportFormat) {
     .map((line) => line.text())
     .slice(-40);
   log.unmount();
-  const [rows, story, results] = panels.map((panel) => panel.text());
+  const [rows, , results] = panels.map((panel) => panel.text());
+  const brief = panels[1]!.findAll('.live-log li:not(.ahead) > .brief').map((line) => line.text());
+  const story = [panels[1]!.find('.periods').text(), ...brief.slice(-40)];
   const questions: WhyQuestion[] = [{ type: 'waits' }, { type: 'election' }, { type: 'slot', slot }];
   const explanations = questions.map((question) => {
     why.ask(question);

@@ -29,7 +29,7 @@ test('the "Start from a given state" dialog refuses impossible logs, and starts 
   await log.fill('1 1 1');
   await log.press('Enter');
   await expect(dialog).toBeHidden();
-  await expect(person.story).toContainText('The run starts from a given state');
+  await expect(person.log).toContainText('The run starts from a given state');
   await expect(page.locator('[data-log-cell$=":12"][data-rank="7"]')).toBeVisible();
 
   // Undo forks the run onto new threads and disks.

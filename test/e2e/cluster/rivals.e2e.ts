@@ -15,8 +15,8 @@ test('a value on each side of a partition has one winner, and a click proposes t
   await page.getByRole('button', { name: 'Heal' }).click();
   await app.advance(12);
   expect((await app.chosen()).map(({ value }) => value)).toEqual(['blue']);
-  await expect(person.story).toContainText('Red lost instance 1 to blue');
+  await expect(person.log).toContainText('red lost instance 1 to blue');
   await expectReadable(person, 'a value that lost', [...FRAME, '.propose']);
-  await person.story.getByRole('button', { name: 'Propose again: red' }).click();
+  await person.log.getByRole('button', { name: 'Propose again: red' }).click();
   expect((await app.advanceToChosen(2)).value).toBe('red');
 });

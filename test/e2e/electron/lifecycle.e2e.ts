@@ -125,7 +125,7 @@ for (const playing of sample([false, true], 1)) {
     }
     await synod.request('playback:set', { playing, speed: 0.25 });
     await synod.reload();
-    await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('listitem').first()).toContainText(/first/i);
+    await expect(synod.page.getByRole('group', { name: 'Log of all nodes' })).toContainText(/first/i);
   });
 }
 

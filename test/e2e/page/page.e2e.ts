@@ -177,7 +177,7 @@ test('a served page works in a frame that allows only scripts, and its text stay
     await frame.locator('.stage.ready').waitFor();
     await frame.locator('form.propose input').fill('framed');
     await page.keyboard.press('Enter');
-    await expect(frame.getByRole('list', { name: 'Story' })).toContainText('framed');
+    await expect(frame.getByRole('group', { name: 'Log of all nodes' })).toContainText('framed');
     await page.keyboard.press('ControlOrMeta+s');
     await expect(frame.getByText('forbids downloads').first()).toBeVisible();
     await expect(frame.evaluate(() => fetch('/more', { mode: 'no-cors' }))).rejects.toThrow('Failed to fetch');

@@ -58,7 +58,7 @@ test('a dragged-away Raft leader stays where it is dropped and takes a write, wh
   const index = Number(await page.locator('[data-log-note="diverge"]').getAttribute('data-index'));
   const cell = (node: number) => page.locator(`[data-log-cell="${node}:${index}"]`);
   await expect(cell(old)).toHaveAttribute('data-rank', '1');
-  await expect(cell(old)).toHaveAttribute('data-outlined');
+  await expect(cell(old)).toHaveAttribute('data-dashed');
   await expect(cell(next)).toHaveText(/^[2-9]\s*no-op/);
   await expectReadable(person, 'two leaders', [...FRAME, '[data-log-note="diverge"]']);
   await expectAccessible(person, 'two leaders');
@@ -71,6 +71,6 @@ test('a dragged-away Raft leader stays where it is dropped and takes a write, wh
   await expect(page.locator('.node .leader')).toHaveCount(1);
   await expect(cell(old)).toHaveText(/^[2-9]\s*no-op/);
   await expect(page.locator('[data-log-note="diverge"]')).toHaveCount(0);
-  await expect(person.story).toContainText(new RegExp(`n${old} (overw|repl)\\w+ entr\\w+ ${index}`));
+  await expect(person.log).toContainText(new RegExp(`n${old} discards entr\\w+ ${index}`));
   await expectOwnWords(person, FOREIGN);
 });

@@ -30,11 +30,8 @@ export async function contradictions({ page }: Person): Promise<string[]> {
           found.push(`the heading calls column ${dataset.column} ${dataset.verdict}`);
       }
 
-      const times = all('[aria-label="Story"] time').map(({ textContent }) =>
-        textContent
-          .split('–')[0]!
-          .split(':')
-          .reduce((sum, part) => 60 * sum + parseFloat(part), 0),
+      const times = all('.live-log time').map(({ textContent }) =>
+        textContent.split(':').reduce((sum, part) => 60 * sum + parseFloat(part), 0),
       );
       if (!times.every((time, i) => time >= (times[i - 1] ?? 0)))
         found.push(`the story's times are ${times.join(', ')}`);

@@ -21,8 +21,8 @@ test('the first screen shows stage, ballots and story, takes a value, loss and l
   await expect(person.rows.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'mine');
   await expect(person.rows.locator('[data-log-cell="3:1"]')).toHaveText('learned');
   await expect(app.node(3).locator('.promise')).toHaveText('1.1');
-  await expect(person.story).toContainText(/mine/i);
-  await expectReadable(person, 'the first screen', [...FRAME, '[aria-label="Story"]']);
+  await expect(person.log).toContainText('mine is chosen');
+  await expectReadable(person, 'the first screen', [...FRAME, '.story']);
   await expectAccessible(person, 'the first screen');
 
   await latency.press('ArrowLeft');

@@ -41,10 +41,10 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
   }
 });
 
-test('the story scrolls with new entries, unless the user has scrolled back @long', async ({ person }) => {
-  const { app, page } = person;
+test('the log scrolls with new lines, unless the user has scrolled back @long', async ({ person }) => {
+  const { app } = person;
   await person.begin({ seed: 41 });
-  const parts = page.getByRole('list', { name: 'Story' }).locator('.entry');
+  const parts = person.log.locator('.summary');
   for (let slot = 1; slot <= 12; slot++) {
     await app.request('session:command', { type: 'propose', node: 1, value: `value ${slot}`, slot });
     await app.advance(4);
@@ -56,7 +56,7 @@ test('the story scrolls with new entries, unless the user has scrolled back @lon
   await parts.nth(1).scrollIntoViewIfNeeded();
   await app.request('session:command', { type: 'propose', node: 1, value: 'value 13', slot: 13 });
   await app.advance(1);
-  await expect(parts.last()).toContainText('value 13');
+  await expect(person.page.getByRole('button', { name: /^Latest.*\d+ new/ })).toBeVisible();
   await expect(parts.last()).not.toBeInViewport();
   await expect(parts.nth(1)).toBeInViewport();
 });

@@ -294,15 +294,6 @@ export interface Face {
   whyFinal?(value: string): string;
   /** Formats a value for display. @default unchanged */
   readableValue?(value: string): string;
-  /** The message kinds with which a server seeks to lead, each with a verb phrase for the story: `proposes epoch 2`. */
-  readonly storyPhrases?: { readonly [kind: string]: (message: never) => string };
-  /** The message kind with which a server starts to follow a leader. The story reports it as a recovery. */
-  readonly followKind?: string;
-  /**
-   * Rewords a node's note for the story, which omits an empty one. The stored note is part of the run's digest.
-   * @default unchanged
-   */
-  rewordNote?(note: string): string;
   /**
    * Whether a message is a request whose replies the sender needs in order to decide the slot.
    * @default true for the first message kind of each phase, unless the message's `slot` field names another slot

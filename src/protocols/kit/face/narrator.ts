@@ -4,6 +4,7 @@
  */
 import type { RecordedEffect } from '../effects.ts';
 import type { NodeId, NodeView, Reply, Saved } from '../protocol.ts';
+import type { Deed } from './deed.ts';
 import { listText } from './listing.ts';
 
 export interface Heard<Message> {
@@ -34,6 +35,8 @@ export interface NodeStep<Message> {
   readonly saved: readonly Saved[];
   readonly effects: readonly RecordedEffect[];
   readonly replies: readonly Reply[];
+  /** The timers that it set, with their delays in µs. */
+  readonly timers: readonly { readonly name: string; readonly after: number }[];
 }
 
 /** What a narrator carries from one step of a node to the next. A log can begin mid-run, where the role is ''. */
@@ -46,8 +49,9 @@ export interface Wording<Known extends Recall = Recall> {
   readonly before: Known;
   /** Names nodes as the receivers or senders of a message: `itself`, `all`, `the others`, `n1 and n2`. */
   who(nodes: readonly NodeId[]): string;
-  /** The node's own notes on the step, in the present tense. */
+  /** The node's own notes on the step, as it wrote them: those before it applied any entry, and those after. */
   readonly notes: readonly string[];
+  readonly laterNotes: readonly string[];
 }
 
 export interface RoleState {
@@ -64,6 +68,8 @@ export interface Narrator<Message = unknown, Known extends Recall = Recall> {
   recall(step: NodeStep<Message>, before: Known): Known;
   /** Returns the line's clauses, with the node as their subject. Empty ones are dropped. */
   tell(step: NodeStep<Message>, wording: Wording<Known>): readonly string[];
+  /** Returns the step's short lines. A step without any is listed only in its node's own log. @default what it sends */
+  deeds?(step: NodeStep<Message>, wording: Wording<Known>): readonly Deed[];
   /** Whether a message only keeps the nodes in touch. @default by its kind (`gossipIn`) */
   isGossip?(message: Message, input: StepInput<Message>): boolean;
   topicOf?(message: Message): string | null;
@@ -162,7 +168,7 @@ export function pronounFor(slots: readonly number[], named: readonly { readonly 
 const RUNS_NAMED_MAX = 3;
 
 /** Words ascending slots: `entry 4`, `entries 4 to 7`, `slots 2, 5 and 6`. */
-export function slotsText(slots: readonly number[], [one, several]: readonly [string, string]): string {
+export function slotsText(slots: readonly number[], [one, several]: readonly [string, string], isBare = false): string {
   const runs: [first: number, last: number][] = [];
   for (const slot of slots) {
     const run = runs.at(-1);
@@ -173,5 +179,5 @@ export function slotsText(slots: readonly number[], [one, several]: readonly [st
   const parts = runs.flatMap(([first, last]) =>
     last > first + 1 ? `${first} to ${last}` : [...new Set([first, last])].map(String),
   );
-  return `${new Set(slots).size === 1 ? one : several} ${listText(parts)}`;
+  return `${isBare ? '' : `${new Set(slots).size === 1 ? one : several} `}${listText(parts)}`;
 }

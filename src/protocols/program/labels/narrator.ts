@@ -1,13 +1,16 @@
 /** The log of a program that decides values, by role and instance. */
+import type { Deed } from '#protocols/kit/face/deed.ts';
 import { messageIn, type Narrator, type NodeStep } from '#protocols/kit/face/narrator.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { formatRank } from '#protocols/kit/votes/rank.ts';
+import { instanceDeeds } from '../../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../../paxos-family/view.ts';
 import type { ProgramMessage } from '../messages.ts';
-import { programClauses, programNarrator } from '../narrator.ts';
+import { programClauses, programDeeds, programNarrator } from '../narrator.ts';
 import type { Label, LabelKind } from './label.ts';
 import { saidIn, shownValue } from './narration.ts';
 import { phases } from './phases.ts';
+import { shownRank } from './shown-rank.ts';
 
 type Step = NodeStep<ProgramMessage>;
 
@@ -39,6 +42,26 @@ function slotOf(step: Step): number {
   return (askedIn(step) ?? messageIn(step)?.labels?.[0] ?? saidIn(step)[0])?.slot ?? 0;
 }
 
+function labelDeed(step: Step, label: Label): Deed {
+  const { slot, value = '' } = label;
+  if (label.is === 'learned') return instanceDeeds.learned({ slot, value });
+  const rank = shownRank(label);
+  // A program's ballot need not name its proposer.
+  const proposer = label.how === 'sent' && step.input.type === 'message' ? step.input.from : rank.node;
+  switch (label.is) {
+    case 'prepare':
+      return instanceDeeds.prepare(slot, rank, askedIn(step)?.value);
+    case 'promise':
+      return instanceDeeds.promise(slot, rank, proposer, label.vote?.value);
+    case 'accept':
+      return instanceDeeds.accept({ slot, value, rank });
+    case 'accepted':
+      return instanceDeeds.accepted({ slot, value, rank });
+    case 'nack':
+      return instanceDeeds.nack(slot, rank, proposer);
+  }
+}
+
 function proposerState({ proposing }: PaxosSlot): string | null {
   if (proposing === null) return null;
   const ballot = formatRank(proposing.ballot);
@@ -63,6 +86,7 @@ export const decidingProgramNarrator: Narrator<ProgramMessage> = {
       ...step.replies.map(({ ok, text }) => (ok ? 'answers the client' : `answers: ${namedText(text)}`)),
     ];
   },
+  deeds: (step) => [...saidIn(step).map((label) => labelDeed(step, label)), ...programDeeds(step)],
   slotOf,
   state({ slots }, up) {
     const latest = (textOf: (slot: PaxosSlot) => string | null, none: string): string => {

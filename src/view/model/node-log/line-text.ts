@@ -6,6 +6,7 @@ import type { LossCause } from '#cluster/events/events.ts';
 import { settingTexts } from '#cluster/results/setting-changes.ts';
 import { tellViolations } from '#cluster/world/violations.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
+import type { Wording } from '#protocols/kit/face/narrator.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
@@ -40,29 +41,6 @@ export interface LineContext {
 const NAMED_MAX = 7;
 /** A reply that came this long before its line is dated, µs. */
 const LATE_US = 5_000_000;
-
-/** Nodes store their notes in the past tense, and the log is in the present. */
-const PRESENT: Readonly<Record<string, string>> = {
-  'did not': 'does not',
-  'had to': 'has to',
-  'and deleted': 'and deletes',
-  'it had': 'it has',
-  became: 'becomes',
-  called: 'calls',
-  closed: 'closes',
-  gave: 'gives',
-  got: 'gets',
-  ignored: 'ignores',
-  installed: 'installs',
-  loaded: 'loads',
-  printed: 'prints',
-  sent: 'sends',
-  started: 'starts',
-  stepped: 'steps',
-  timed: 'times',
-  took: 'takes',
-};
-const PAST = new RegExp(`^(?:${Object.keys(PRESENT).join('|')})\\b|(?<=\\d[,:] )(?:and deleted|it had)\\b`, 'g');
 
 const lossTexts: Readonly<Record<LossCause, string>> = {
   loss: 'Lost on the way',
@@ -113,6 +91,8 @@ export class LineWriter {
   /** Words an act from its event. The period's name does not fit if it covers several acts, and a comparison has none. */
   #actSentence(row: LogRow): string {
     const { event } = row;
+    // A crash's error can be a program's own text.
+    if (event.type === 'crash') return sentence(this.#protocol, row);
     if ((event.type !== 'network' && event.type !== 'link') || event.settings === null)
       return withDurations(sentence(this.#protocol, row));
     const subject = event.type === 'link' ? `the link ${directionText(event)}` : 'the network';
@@ -134,13 +114,9 @@ export class LineWriter {
     const node = line.node!;
     const narrator = this.#narrators(node);
     const step = readLoggedStep(this.#protocol, node, rows);
-    // What a program prints is the user's own text.
-    const stored = faceOf(this.#protocol).isOpaque ? namedText : plainText;
-    const notes = step.effects.flatMap((effect) =>
-      effect.type === 'note' ? withDurations(stored(effect.text)).replace(PAST, (verb) => PRESENT[verb]!) : [],
-    );
-    const who = (nodes: readonly NodeId[]): string => whoText(node, nodes, servers);
-    const clauses = narrator.tell(step, { before: line.before, who, notes }).filter(Boolean);
+    const wording = wordingOf(this.#protocol, line, step, servers);
+    const { who } = wording;
+    const clauses = narrator.tell(step, wording).filter(Boolean);
     const opening = openingOf(rows, step);
     const text = [opening, ...clauses].filter(Boolean).join('; ') || this.#idle(step, rows, who);
     const decides = step.effects.some(
@@ -153,7 +129,11 @@ export class LineWriter {
       slot: narrator.slotOf?.(step) ?? 0,
       text: oneLine(text),
       remark: [delayOf(rows), waitOf(line, rows), ...lossesOf(told, fates)].filter(Boolean).join('. '),
-      tone: opening.startsWith('restarts') ? 'fault' : decides ? 'decision' : 'plain',
+      tone: rows.some(({ event }) => event.type === 'start' && event.disk !== 'new')
+        ? 'fault'
+        : decides
+          ? 'decision'
+          : 'plain',
     };
   }
 
@@ -173,6 +153,26 @@ export class LineWriter {
     if (input.type === 'message' && saved.length + sent.length === 0) return `${cause}, and does not reply`;
     return [cause, ...(saved.length > 0 ? ['saves its state'] : []), ...sends].join('; ');
   }
+}
+
+/** Returns what a narrator needs to word a line's step. */
+export function wordingOf(
+  protocol: AnyProtocol,
+  line: LogLine,
+  { effects }: ReadStep,
+  servers: readonly NodeId[],
+): Wording {
+  // What a program prints is the user's own text.
+  const stored = faceOf(protocol).isOpaque ? namedText : plainText;
+  const applied = effects.findIndex(({ type }) => type === 'apply');
+  const notesIn = (part: typeof effects) =>
+    part.flatMap((effect) => (effect.type === 'note' ? stored(effect.text) : []));
+  return {
+    before: line.before,
+    who: (nodes) => whoText(line.node!, nodes, servers),
+    notes: notesIn(applied < 0 ? effects : effects.slice(0, applied)),
+    laterNotes: notesIn(applied < 0 ? [] : effects.slice(applied)),
+  };
 }
 
 /** The inputs that all protocols word alike. */
@@ -218,5 +218,7 @@ function lossesOf(sent: ReadStep['sent'], rows: readonly LineRow[]): string[] {
     const text = event.type === 'lost' ? lost : 'Held up until TCP resends';
     byText.set(text, (byText.get(text) ?? new Set<NodeId>()).add(to));
   }
-  return [...byText].map(([text, to]) => `${text}: to ${nodeList([...to].sort((a, b) => a - b))}`);
+  return [...byText].map(
+    ([text, to]) => `${text}: to ${to.size > NAMED_MAX ? `${to.size} nodes` : nodeList([...to].sort((a, b) => a - b))}`,
+  );
 }

@@ -12,6 +12,8 @@ export type LineKind = 'step' | 'count' | 'gossip' | 'act' | 'violation';
 export interface LineRow extends LogRow {
   /** Set on the loss of a packet whose link was still open when it left. */
   readonly isCutInFlight?: true;
+  /** Set on a crash that came before the node's disk had synced. */
+  readonly losesSave?: true;
 }
 
 export interface LogLine {
@@ -27,7 +29,7 @@ export interface LogLine {
   readonly before: Recall;
   readonly after: Recall;
   /** The events that the line tells, in the order in which they are read. */
-  readonly rows: LogRow[];
+  readonly rows: LineRow[];
   /** Events that came too late to matter, and what became of the line's packets. */
   readonly later: LineRow[];
   /** The later line that has taken this one over. In the past before that line, this one still stands. */

@@ -3,6 +3,7 @@
  * act. It needs no world, so it can begin at any event.
  */
 import type { LogRow } from '#view/text/log.ts';
+import { createSaves, savedBy } from '#cluster/disk/saves.ts';
 import { isStep, type EventType } from '#cluster/events/events.ts';
 import { topologyAfter, type Topology } from '#cluster/network/bridges.ts';
 import { connected, directionKey } from '#cluster/network/topology.ts';
@@ -23,6 +24,8 @@ export class LogLines {
   /** The first event that the lines can have, and each later one before which events are missing. */
   first = 0;
   readonly gaps: number[] = [];
+  /** The packets that the user dropped. They belong to the lines that sent them, which can be much earlier. */
+  readonly drops: LogRow[] = [];
   readonly #protocol: AnyProtocol;
   readonly #narrators: ReturnType<typeof narratorsOf>;
   readonly #only: NodeId | null;
@@ -33,6 +36,7 @@ export class LogLines {
   #step: LogRow[] = [];
   #stepper: NodeId | null = null;
   #next = -1;
+  #saves = createSaves();
   /** The latest step By hand. */
   #byHand: LogLine | null = null;
   /** The partition and the cuts, as far as the events at hand show them. */
@@ -47,10 +51,18 @@ export class LogLines {
     this.#only = only;
   }
 
+  /** The number of events up to the latest that was taken. */
+  get end(): number {
+    return Math.max(0, this.#next);
+  }
+
   take(row: LogRow): void {
     const { event } = row;
     if (event.seq !== this.#next) this.#skip(event.seq);
     this.#next = event.seq + 1;
+    const losesSave = event.type === 'crash' && this.#saves.waiting.has(event.node);
+    savedBy(this.#saves, event);
+    if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped') this.drops.push(row);
     if (FATES.has(event.type)) return this.#takeFate(row);
     const node = 'node' in event ? event.node : null;
     if (node === null || !EFFECTS.has(event.type) || node !== this.#stepper) this.endStep();
@@ -62,7 +74,7 @@ export class LogLines {
       else if (event.type === 'start' && event.disk !== 'new') this.#add('act', node, [row]);
     } else if (event.type === 'standing') {
       if (this.#lists(event.node)) this.#join(this.#linesOf(event.node).latest, event.node, row);
-    } else this.#takeAct(row, node);
+    } else this.#takeAct(losesSave ? { losesSave, ...row } : row, node);
   }
 
   /** Call it when the events at hand end with a whole step. */
@@ -83,6 +95,10 @@ export class LogLines {
     const dropped = this.lines.splice(0, count);
     if (count > 0) this.first = seq;
     this.gaps.splice(0, countBelow(this.gaps, this.first));
+    this.drops.splice(
+      0,
+      countBelow(this.drops, this.first, ({ event }) => event.seq),
+    );
     for (const line of dropped) line.isSealed = true;
     return dropped;
   }
@@ -97,6 +113,7 @@ export class LogLines {
     this.endStep();
     for (const lines of this.#nodes.values()) lines.forget();
     this.#senders.clear();
+    this.#saves = createSaves();
   }
 
   #takeFate(row: LogRow): void {
@@ -130,7 +147,7 @@ export class LogLines {
     return line ?? this.#linesOf(node).fold([row]);
   }
 
-  #takeAct(row: LogRow, node: NodeId | null): void {
+  #takeAct(row: LineRow, node: NodeId | null): void {
     const { event } = row;
     const last = this.lines.at(-1);
     const kind = event.type === 'violation' ? 'violation' : 'act';

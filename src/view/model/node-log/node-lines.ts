@@ -12,7 +12,7 @@ const COUNTED_MAX = 64;
 /** How many topics and saves are remembered. A reply to an older topic gets a line of its own. */
 const REMEMBERED_MAX = 256;
 /** Requests by which an act or a step By hand reaches the nodes. It has a line of its own. */
-const RELAYED: readonly string[] = ['configure', 'resume', 'prompt'];
+export const RELAYED: readonly string[] = ['configure', 'resume', 'prompt'];
 
 export const UNKNOWN: Recall = { role: '' };
 

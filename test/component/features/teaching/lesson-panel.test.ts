@@ -25,11 +25,11 @@ const FACT =
   /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^(?:Proposer|Learner): |It can be committed in a later/;
 /** In its log, a node also says what it learns, and which votes it has counted. */
 const LOGGED_FACT = /\blearns (?:from|that) |\bhas (?:a vote|votes) /;
-const LOG_LINE = '.line > .summary';
+const LOG_LINE = ':is(.line, .brief) > .summary';
 /** The lesson's own words, the legend's definitions of the messages, and the name of the quorum system. */
 const EXEMPT = '.lesson-panel, #stage .legend, [data-setting="Quorums"] [role="combobox"]';
 const MARKS =
-  '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, li.chosen, li.aborted, li.broken';
+  '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, .is-decision, .is-lost, .is-broken';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);

@@ -11,7 +11,7 @@ import { useSelection } from '#renderer/stores/selection.ts';
 import { tallyIn } from '#protocols/log-service/members/joint.ts';
 import { eventually } from '#test/support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
-import { unfoldStory } from '../../support/unfold-story.ts';
+import { unfoldLine, unfoldStory } from '../../support/unfold-story.ts';
 import { opened, fullHeadline } from '../../support/headline.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
@@ -132,15 +132,15 @@ describe('the story', () => {
     ['raft-deaf-leader', 21, 'CheckQuorum: on'],
     ['stale-read', 20, 'That is stale: new was written before the read began.'],
     ['lying-disk', 7, 'went back on its promise'],
-    ['broken-memory', 4, 'Red is only believed to be chosen'],
-    ['lost-disk', 14, 'Members n1 n2 n3 (new disk)'],
-    ['figure-8', 20, 'It had c1: put x = red there, and the leader does not.'],
+    ['broken-memory', 4, 'red is only believed to be chosen'],
+    ['lost-disk', 14, 'members n1 n2 n3 (new disk)'],
+    ['figure-8', 20, 'discards entry 2'],
     ['zab-broken-connection', 16, 'follows n3'],
   ])('the story describes %s at %i s', async (name, seconds, text) => {
     await playedTo(name, seconds);
     show(StoryPanel);
     await unfoldStory();
-    expect(one('[aria-label="Story"]').textContent).toContain(text);
+    expect(one('.story').textContent).toContain(text);
   });
 });
 
@@ -152,13 +152,8 @@ it('the story groups packets that were dropped by hand', async () => {
     await on.run.command({ type: 'packet', packet, action: 'drop' });
   await play(on, 1000);
   show(StoryPanel);
-  await eventually(() =>
-    expect(one('[aria-label="Story"]').textContent.match(/Dropped by hand|prepare/g)).toEqual([
-      'Dropped by hand',
-      'prepare',
-      'prepare',
-    ]),
-  );
+  await settled();
+  expect((await unfoldLine('Dropped by hand: 2 packets')).match(/prepare/g)).toHaveLength(2);
 });
 
 describe('an island', () => {

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { effectScope, shallowRef } from 'vue';
+import LineList from '#renderer/panels/log/LineList.vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { useLineWindow } from '#renderer/panels/log/use-line-window.ts';
 import NodePanel from '#renderer/panels/side/NodePanel.vue';
@@ -7,8 +8,9 @@ import SidePanel from '#renderer/panels/side/SidePanel.vue';
 import { useFuture } from '#renderer/stores/future.ts';
 import { runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
+import { logLines, unfoldLine } from '../../support/unfold-story.ts';
 import { begin } from '../../support/laws.ts';
-import { clear, one, pick, play, scene, settled, show } from '../../support/mounting.ts';
+import { clear, flushThrottled, one, pick, play, scene, settled, show } from '../../support/mounting.ts';
 
 const SECOND = 1_000_000;
 const propose = (at: string, node: number, value: string, slot = 1) => ({ at, type: 'propose', node, value, slot });
@@ -37,12 +39,8 @@ describe('a node’s log', () => {
     const on = await played([propose('1 s', 1, 'red')], 5, 4);
     show(NodePanel);
     await settled();
-    expect(lines().slice(1)).toEqual([
-      'acceptor promises 1.1 to n1',
-      'acceptor accepts "red" in 1.1',
-      'learner has votes in 1.1 from itself, n1 and n2: "red" is chosen',
-    ]);
-    expect(one('h3').textContent).toBe('Instance 1');
+    expect(logLines().slice(1)).toEqual(['acceptor promises 1.1', 'acceptor accepts red', 'learner learns red']);
+    expect(one('h4').textContent).toBe('Instance 1');
     expect(states()).toEqual([
       ...['Proposer', 'idle'],
       ...['Acceptor', 'promised 1.1, accepted "red" in 1.1 (instance 1)'],
@@ -50,12 +48,12 @@ describe('a node’s log', () => {
     ]);
     on.selection.selectNode(1);
     await settled();
-    expect(lines().slice(1)).toEqual([
-      'proposer wants "red"; prepares 1.1',
-      'acceptor promises 1.1 to itself',
-      'proposer has promises for 1.1 from itself, n2 and n3; asks all to accept "red" in 1.1',
-      'acceptor accepts "red" in 1.1',
-      'learner has votes in 1.1 from itself, n2 and n3: "red" is chosen; answers the client',
+    expect(logLines().slice(1)).toEqual([
+      'proposer wants red, prepares 1.1',
+      'acceptor promises 1.1',
+      'proposer asks to accept red',
+      'acceptor accepts red',
+      'learner learns red',
     ]);
   });
 
@@ -64,14 +62,18 @@ describe('a node’s log', () => {
     const on = await played([split, propose('2 s', 1, 'red')], 3, 1);
     show(NodePanel);
     await settled();
-    expect(lines().slice(1)).toEqual([
+    expect(logLines().slice(1)).toEqual([
       'n1 n2 | n3 n4 n5',
-      'proposer wants "red"; prepares 1.1 Lost at the cut: to n3, n4 and n5',
-      'acceptor promises 1.1 to itself',
+      'proposer wants red, prepares 1.1. Lost at the cut: to n3, n4 and n5',
+      'acceptor promises 1.1',
       'proposer has promises for 1.1 from itself and n2',
     ]);
     await play(on, 4 * SECOND);
-    expect(lines()[4]).toMatch(/^proposer has promises for 1.1 from only itself and n2; times out; prepares 2.1/);
+    await flushThrottled();
+    expect(logLines()[2]).toMatch(/^proposer prepares 2.1, its 2nd try/);
+    expect(await unfoldLine('2nd try')).toContain(
+      'has promises for 1.1 from only itself and n2; times out; prepares 2.1',
+    );
   });
 
   it('a slow disk does not split a step, and a crash after the save leaves only the save', SLOW, async () => {
@@ -102,11 +104,11 @@ describe('a node’s log', () => {
         'n4 saved promised 1.1, accepted nothing (instance 1)',
         'n4 → n1 promise',
       ]);
-      expect([lines('.edge'), lines('.ahead').length]).toEqual([['acceptor promises 1.1 to n1'], 2]);
+      expect([logLines('.edge'), logLines('.ahead').length]).toEqual([['acceptor promises 1.1'], 2]);
       expect(states()[3]).toBe('promised 1.1, accepted nothing (instance 1)');
       useFuture().askWhile(() => true);
       await settled();
-      expect(lines('.ahead')).toEqual([]);
+      expect(logLines('.ahead')).toEqual([]);
     },
   );
 
@@ -115,14 +117,14 @@ describe('a node’s log', () => {
     on.selection.selectNode(2);
     show(NodePanel);
     await settled();
-    const [first, list] = [all('.time')[0]!.textContent, one('.scroller')];
+    const [first, list] = [all('time')[0]!.textContent, one('.scroller')];
     Object.defineProperty(list, 'scrollHeight', { configurable: true, value: 9999 });
     list.dispatchEvent(new WheelEvent('wheel', { deltaY: -50 }));
     await play(on, 20 * SECOND);
-    expect([all('.time')[0]!.textContent, one('.pill').textContent]).toEqual([first, expect.stringMatching(/\d+ new/)]);
+    expect([all('time')[0]!.textContent, one('.pill').textContent]).toEqual([first, expect.stringMatching(/\d+ new/)]);
     one('.pill').click();
     await settled();
-    expect(all('.time')[0]!.textContent).not.toBe(first);
+    expect(all('time')[0]!.textContent).not.toBe(first);
     expect(all('.pill')).toEqual([]);
   });
 
@@ -157,7 +159,7 @@ describe('a node’s log', () => {
     await played(commands, 3, 2);
     show(NodePanel);
     await settled();
-    expect(lines().slice(1)).toEqual([
+    expect(logLines().slice(1)).toEqual([
       'The network now has loss 5 % and latency 200 ms',
       'n2 crashed',
       'The link n1 → n2 now has loss 5 %, latency 3 s and duplication 10 %',
@@ -184,13 +186,12 @@ describe('a node’s log', () => {
     scope.stop();
   });
 
-  it('heartbeats are folded until they are asked for', SLOW, async () => {
+  it('heartbeats have no line, and Events can list them', SLOW, async () => {
     await played([], 12, 2, { protocol: 'raft', clients: 0 });
     show(NodePanel);
+    show(LineList, { label: 'Events', gossip: true });
     await settled();
-    expect(lines().join()).not.toContain('heartbeat');
-    one('.text-button').click();
-    await settled();
+    expect(logLines().join()).not.toContain('heartbeat');
     expect(lines().at(-1)).toMatch(/gossip: \d+ (heartbeat|alive)/);
   });
 
@@ -224,4 +225,19 @@ it('Events has the lines of all nodes, and filters them by node and by text', SL
   one('button[aria-label^="Copy the lines"]').click();
   await settled();
   expect(on.bridge.copied).toEqual({ text: '0:01.200\tn4 acceptor promises 1.1 to n1 (instance 1)' });
+});
+
+it('a new run starts without a selected node, its log, or a filter of Events', async () => {
+  const on = await played([], 1, 2);
+  on.ui.tab = 'node';
+  show(SidePanel);
+  show(LogPanel);
+  await pick('[data-filter="nodes"]', 'n4');
+  await on.run.newRun({ protocol: 'paxos', nodes: 5, seed: 2 });
+  await settled();
+  expect([on.selection.node, on.ui.tab, one('[data-filter="nodes"]').textContent]).toEqual([
+    null,
+    'story',
+    'All nodes',
+  ]);
 });

@@ -1,44 +1,20 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import type { StoryEntry } from '#renderer/panels/story/entries.ts';
-import { Story } from '#renderer/panels/story/story.ts';
-import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
+import { describe, expect, it } from 'vitest';
 import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
-import { logRow } from '#view/text/log.ts';
-import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { proofSummaryOf } from '#protocols/proofs.ts';
-import { Reader } from '#util/codec.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
-import { eventsOf } from '#test/support/events.ts';
-import { followPeriods } from '#test/support/follow-periods.ts';
+import { briefLinesOf } from '#test/support/brief-lines.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 import { replayed } from '#test/support/traced.ts';
-import { clear, one, play, scene, settled, show } from '../../support/mounting.ts';
-import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
-
-afterEach(clear);
 
 function told(run: ReturnType<typeof runOf>, seconds: number) {
   const cluster = played({ ...run, until: seconds * SECOND });
   const protocol = protocolNamed(run.header.protocol);
-  const known = { ...replayed(run.header, cluster), protocol };
-  const session = { header: { ...run.header, script: [] }, proven: proofSummaryOf(protocol.name), title: '' };
-  const [story, world] = [new Story(protocol, session), createWorld(run.header)];
-  const account = followPeriods(run.header);
-  const prepared = new Set<string>();
-  for (const event of eventsOf(cluster.scheduler.log)) {
-    story.addRow(logRow(world, event), known.world);
-    applyEvent(world, event);
-    account.take(event);
-    if (event.type === 'send' && protocol.messages[event.kind]!.name === 'prepare')
-      prepared.add(faceOf(protocol).rank(protocol.decode(event.kind, new Reader(event.body)).ballot).text);
-  }
-  return { ...known, prepared: [...prepared], entries: story.entries(known.world, account.periods()) };
+  return { ...replayed(run.header, cluster), protocol, lines: () => briefLinesOf(cluster) };
 }
 
 const scenario = (setup: string, ...commands: string[]) =>
@@ -47,68 +23,8 @@ const propose = (at: number, node: number, value: string, slot = 1) =>
   `at: ${at} s, type: propose, node: n${node}, value: ${value}, slot: ${slot}`;
 const campaign = (at: number, node: number) =>
   `at: ${at} s, type: request, node: n${node}, request: { type: campaign }`;
-const lines = (entries: readonly StoryEntry[]) => entries.map(({ title, detail = '' }) => `${title}: ${detail}`);
-const namedIn = (entries: readonly StoryEntry[]) =>
-  entries.flatMap(({ title }) => /(?:prepares|wins) ballot (\S+)/.exec(title)?.[1] ?? []);
-const DUEL = [propose(0.1, 1, 'red'), propose(0.1, 5, 'blue')];
 
-describe('the story of a duel', () => {
-  it.each([
-    ['Paxos', scenario('protocol: paxos, nodes: 5', ...DUEL)],
-    ['Paxos without nacks', scenario('protocol: paxos, nodes: 5, config: { nacks: false }', ...DUEL)],
-    [
-      'Multi-Paxos',
-      scenario('protocol: multipaxos, nodes: 5', campaign(0.1, 1), campaign(0.2, 5), campaign(1, 1), campaign(1.8, 5)),
-    ],
-  ])('names every ballot of a short duel in %s', (_, run) => {
-    const { entries, prepared } = told(run, 6.4);
-    expect(prepared.length).toBeGreaterThan(1);
-    expect([...new Set(namedIn(entries))]).toEqual(prepared);
-  });
-
-  it('folds all but the last ballot of a long duel, and still counts every ballot', SLOW, () => {
-    const { entries, prepared } = told(
-      scenario('protocol: paxos, nodes: 5, network: { latency: 500 ms }, config: { backoff: false }', ...DUEL),
-      40,
-    );
-    const folded = entries.flatMap(({ title }) => /prepares? (\d+) ballots/.exec(title)?.[1] ?? []);
-    expect([namedIn(entries).length, folded.map(Number)]).toEqual([1, [prepared.length - 1]]);
-  });
-
-  it('a fold of ballots stays within one island and one period, and stands at its first ballot', () => {
-    const { entries } = told(
-      scenario(
-        'protocol: paxos, nodes: 5, network: { latency: 10 ms }, config: { backoff: false }',
-        'at: 0 s, type: partition, groups: [[n1], [n2, n3, n4], [n5]]',
-        ...DUEL,
-        'at: 20 s, type: crash, node: n3',
-      ),
-      60,
-    );
-    const times = entries.map(({ at, span }) => span?.[0].at ?? at);
-    const folds = entries.filter(({ title }) => /prepares? \d+ ballots/.test(title));
-    const sides = folds.map(
-      ({ node, span }) => `n${node} ${span!.map(({ at }) => (at > 20 * SECOND ? 'after' : 'before'))}`,
-    );
-    expect(sides.sort()).toEqual(['n1 after,after', 'n1 before,before', 'n5 after,after', 'n5 before,before']);
-    expect(times).toEqual(times.toSorted((a, b) => a - b));
-  });
-
-  it('the retry that gets through keeps its own entry, after the heal', () => {
-    const { entries, prepared } = told(
-      scenario(
-        'protocol: paxos, nodes: 5, network: { latency: 10 ms }, config: { backoff: false }',
-        'at: 0 s, type: partition, groups: [[n1], [n2, n3, n4], [n5]]',
-        ...DUEL,
-        'at: 1 s, type: crash, node: n5',
-        'at: 19 s, type: partition, groups: [[n1, n2, n3, n4, n5]]',
-      ),
-      25,
-    );
-    expect(entries.some(({ title }) => /^n1 prepares \d+ ballots/.test(title))).toBe(true);
-    expect(namedIn(entries.filter(({ at }) => at > 19 * SECOND))).toEqual([prepared.at(-1)]);
-  });
-
+describe('a duel', () => {
   it('the headline names only the duellists of one island', () => {
     const run = scenario(
       'protocol: paxos, nodes: 5',
@@ -116,15 +32,6 @@ describe('the story of a duel', () => {
       ...[1, 2, 3, 4].map((node) => propose(0.1, node, `v${node}`)),
     );
     expect(situationOf(told(run, 60).world).text).toMatch(/^n1 and n2 keep overtaking each other\./);
-  });
-
-  it('gives the loser an ending, with the vote that defeated it', () => {
-    expect(lines(told(libraryRun('adopted-value'), 9).entries)).toEqual(
-      expect.arrayContaining([
-        'n5 must propose red: n2 reported its vote for red in ballot 1.1. n5 wanted blue.',
-        'Blue lost instance 1 to red: n2 reported its vote for red in ballot 1.1, so n5 had to propose that.',
-      ]),
-    );
   });
 });
 
@@ -141,7 +48,12 @@ describe('a new leader of Multi-Paxos', () => {
 
   it('is told whose vote forces a slot, and Why? goes back to the first leader', () => {
     const known = told(run, 12);
-    expect(lines(known.entries).join('\n')).toMatch(/must propose x = 5: n2 .* for x = 5 in ballot 1\.1 of slot 1\./);
+    expect(known.lines()).toContainEqual(
+      expect.objectContaining({
+        text: 'n3 must propose 1: x=5',
+        reason: 'n2 reported its vote for x = 5 in ballot 1.1.',
+      }),
+    );
     const { reasons } = whyChosen({ ...known, chosen: known.world.chosen.get(1)! });
     expect(reasons.at(-1)!.text).toMatch(/^n1 was free to ask for x = 5 in ballot 1\.1/);
   });
@@ -181,19 +93,6 @@ it('a node that is busy with another instance names it', () => {
     'instance 1',
     'instance 1',
   ]);
-});
-
-it('an entry for events at different times shows the first time and the last', async () => {
-  const on = await scene({ seed: 3, us: SECOND });
-  await play(on, 20 * SECOND);
-  show(StoryPanel);
-  await settled();
-  const times = [1, on.run.world!.chosenCount - 2].map(
-    (slot) => Math.floor(on.run.world!.chosen.get(slot)!.at / 100_000) / 10,
-  );
-  expect(one('.entries li:first-child time').textContent).toBe(
-    times.map((time) => `0:${time.toFixed(1).padStart(4, '0')}`).join('–\n'),
-  );
 });
 
 it('By hand, a proposer counts every promise, only wants its value, and tells heard votes from cast ones', () => {

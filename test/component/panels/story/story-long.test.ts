@@ -4,6 +4,7 @@ import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { eventually } from '#test/support/eventually.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
+import { logLines, unfoldLine } from '../../support/unfold-story.ts';
 import { opened, fullHeadline } from '../../support/headline.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
@@ -25,15 +26,14 @@ const cardsOf = ({ run }: TestScene, slot = 1) =>
   );
 
 describe('the story', () => {
-  it('the story keeps a crash visible after a hundred entries, folds them, and seeks to the crash', SLOW, async () => {
+  it('the story keeps a crash visible after a hundred entries, and seeks to the crash', SLOW, async () => {
     const on = await begun('raft', 5);
     await play(on, 9 * SECOND);
     await on.run.command({ type: 'crash', node: 1 });
     await play(on, 400 * SECOND);
     expect(on.run.world!.chosenCount).toBeGreaterThan(100);
     show(StoryPanel);
-    const folded = expect.stringMatching(`^\\d+ to ${on.run.world!.chosenCount} are committed$`);
-    await eventually(() => expect(texts('.act, .title').slice(-2)).toEqual(['n1 crashed', folded]));
+    await eventually(() => expect(texts('.act').at(-1)).toBe('n1 crashed'));
     one('.story .current .moment').click();
     await eventually(() =>
       expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }),
@@ -67,14 +67,17 @@ describe('the story', () => {
     await eventually(() => expect(texts('.story .act')).toHaveLength(3));
   });
 
-  it('the story has one entry for a proposal that is retried many times', async () => {
+  it('the story has one line for a proposal that is retried many times', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 200 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.act, .title')).toEqual(['n1 | n2 n3', 'You ask n1 for red']));
-    expect(texts('.story .detail')).toEqual(['n1 has 1 of 2 promises, and is cut off from n2 and n3.']);
+    await settled();
+    expect(logLines().slice(-3).join('; ')).toMatch(
+      /^You ask n1 for red; n1 prepares (\d+)\.1, its \1\w\w try; n1 promises \1\.1$/,
+    );
+    expect(await unfoldLine('You ask')).toMatch(/n1 has [01] of 2 promises, and is cut off from n2 and n3\./);
   });
 
   it('the story lists a conditional command of a scenario as next until it has run', async () => {
@@ -97,19 +100,17 @@ describe('the story', () => {
 });
 
 describe('the order of the story', () => {
-  it('the story keeps the tally under the first proposal when a node refuses a second', async () => {
+  it('the story tells why a node refuses a second proposal', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
     for (const value of ['red', 'blue']) await on.run.command({ type: 'propose', node: 1, value, slot: 1 });
     await play(on, 5 * SECOND);
     show(StoryPanel);
-    await eventually(() =>
-      expect(texts('.story .entries li').slice(-3)).toEqual([
-        expect.stringMatching(/^You ask n1 for red.*1 of 2 promises/),
-        expect.stringMatching(/^You ask n1 for blue0:00\.0$/),
-        expect.stringMatching(/^n1 refuses.*already proposing "red" in instance 1\.$/),
-      ]),
+    await settled();
+    expect(logLines().join('; ')).toMatch(
+      /You ask n1 for red; .*You ask n1 for blue\. Blue was refused.*; n1 refuses a request/,
     );
+    expect(await unfoldLine('refuses a request')).toContain('already proposing "red" in instance 1');
   });
 
   it('the story lists an upcoming partition before its healing', async () => {

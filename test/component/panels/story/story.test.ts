@@ -9,11 +9,11 @@ import { isStuck } from '#view/model/why/stuck.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
-import { faceOf } from '#protocols/kits.ts';
-import { sentencesOf } from '#protocols/paxos/machine/sentences.ts';
+import { useFuture } from '#renderer/stores/future.ts';
+import { useNotes } from '#renderer/stores/notes.ts';
 import { eventually } from '#test/support/eventually.ts';
-import { one, play, scene, settled, show, flushThrottled, type TestScene } from '../../support/mounting.ts';
-import { unfoldStory } from '../../support/unfold-story.ts';
+import { flushThrottled, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
+import { logLines, unfoldLine, unfoldStory } from '../../support/unfold-story.ts';
 import { opened, fullHeadline } from '../../support/headline.ts';
 import { clearStage } from '../../stage/stage-scene.ts';
 import { SLOW } from '#test/support/tiers.ts';
@@ -42,10 +42,6 @@ async function twoPhase(): Promise<TestScene> {
 const ask = (on: TestScene, node: number, value: string) => on.run.command({ type: 'propose', node, value, slot: 1 });
 const headline = (on: TestScene) => fullHeadline(on, 1);
 const acts = () => [...document.querySelectorAll('.story .act')].map(({ textContent }) => textContent);
-const told = () =>
-  [...document.querySelectorAll('.story .entries li')].map((entry) =>
-    [...entry.querySelectorAll('.title, .detail')].map(({ textContent }) => textContent),
-  );
 
 describe('the headline', () => {
   it('the headline follows a value from proposal through votes and decision to learning', async () => {
@@ -202,163 +198,65 @@ describe('the headline', () => {
 });
 
 describe('the story', () => {
-  it('the story does not capitalise a node name at the start of a sentence', async () => {
+  it('a decision unfolds to its voters, whose names are not capitalised', async () => {
     const on = await opened('quorums-that-miss');
     await play(on, 6 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(document.body.textContent).toContain('n1 and n2 accepted it in ballot 1.1.'));
-    expect(document.body.textContent).not.toMatch(/N\d/);
+    await settled();
+    expect(await unfoldLine('left is chosen')).toBe('n1 and n2 accepted it in ballot 1.1.');
     expect(['n1 voted', 'c2 asks', 'nobody'].map(capital)).toEqual(['n1 voted', 'c2 asks', 'Nobody']);
   });
 
-  it.each(['red', 'a "b", not its own "c"'])(
-    'the story explains why a proposer abandons its value for %s',
-    async (value) => {
-      const on = await quiet();
-      show(StoryPanel);
-      await on.run.command({
-        type: 'partition',
-        groups: [
-          [1, 2, 3],
-          [4, 5],
-        ],
-      });
-      await ask(on, 1, value);
-      for (let step = 0; step < 200 && !headline(on).includes('Nobody knows'); step++) await play(on, 20_000);
-      await on.run.command({ type: 'crash', node: 1, point: 'now' });
-      await on.run.command({ type: 'partition', groups: [[1], [2, 4, 5], [3]] });
-      await ask(on, 4, 'blue');
-      await play(on, 2 * SECOND);
-      await flushThrottled();
-      expect(told()).toContainEqual([
-        `n4 must propose ${value}`,
-        `n2 reported its vote for ${value} in ballot 1.1. n4 wanted blue.`,
-      ]);
-      expect(told()).toContainEqual(['You ask n4 for blue', `n4 has heard 1 of 3 votes for ${value}, not for blue.`]);
-    },
-  );
-
-  it.each([3, 4, 8])('the story rewords the note of engine %i about an abandoned value', (engine) => {
-    const note = sentencesOf({ engine }).mustPropose(
-      { ballot: { round: 1, node: 1 }, value: 'red' },
-      { round: 2, node: 4 },
-      'blue',
-      1,
-    );
-    expect(faceOf({ name: 'paxos' }).rewordNote!(note)).toBe(
-      'gives up blue: a promise reports a vote for red in ballot 1.1, so red may be chosen already',
-    );
-  });
-
-  it.each([
-    ['paxos', quiet, ['You ask n1 for red', 'Red is chosen', 'You ask n1 for blue', 'Blue is chosen']],
-    ['twophase', twoPhase, ['You ask n1 for red', 'Red is committed', 'You ask n1 for blue', 'Blue is committed']],
-  ])('the story keeps two decisions of %s apart', async (_, begin, titles) => {
-    const on = await begin();
+  it('the log of all nodes is below the periods, grows with the run, and leads to the past', async () => {
+    const on = await quiet();
     show(StoryPanel);
-    for (const [slot, value] of [
-      [1, 'red'],
-      [2, 'blue'],
-    ] as const) {
-      await on.run.command({ type: 'propose', node: 1, value, slot });
-      await play(on, 5 * SECOND);
-    }
+    await ask(on, 1, 'red');
+    await play(on, 1000);
     await flushThrottled();
-    const groups = [...document.querySelectorAll('.story .entries li')];
-    expect(groups.map((group) => group.querySelector('.title')!.textContent)).toEqual(titles);
-    expect(groups.map(({ textContent }) => /blue/i.test(textContent))).toEqual([false, false, true, true]);
-  });
-
-  it("the story places a server's later note after the events that preceded it", async () => {
-    const on = await opened('zab-new-members');
-    show(StoryPanel);
-    await play(on, 12 * SECOND);
+    expect(logLines().slice(-2)).toEqual(['n1 wants red, prepares 1.1', 'n1 promises 1.1']);
+    await play(on, 5 * SECOND);
+    await on.run.command({ type: 'crash', node: 1, point: 'now' });
+    await play(on, SECOND);
     await unfoldStory();
-    const groups = [...document.querySelectorAll('.act, .entry')].map(({ textContent }) => textContent);
-    const placeOf = (words: string): number => groups.findLastIndex((text) => text.includes(words));
-    expect(placeOf(' added')).toBeGreaterThan(0);
-    expect(placeOf('started a membership change')).toBeGreaterThan(placeOf(' added'));
+    const decision = [
+      'You ask n1 for red',
+      'n1 wants red, prepares 1.1',
+      'n1 n2 n3 n4 n5 promise 1.1',
+      'n1 asks to accept red',
+      'n1 n2 n3 n4 n5 accept red',
+      'red is chosen',
+      'n1 n2 n3 n4 n5 learn red',
+    ];
+    expect([acts().at(-1), logLines().slice(-8)]).toEqual(['n1 crashed', [...decision, 'n1 crashed']]);
+    expect(logLines('.unfolded-period').slice(-7)).toEqual(decision);
+    expect(one('.live-log h4').textContent).toBe('Instance 1');
+    expect(one('.live-log .is-decision b').getAttribute('style')).toContain('--value-red');
+    expect(await unfoldLine('promise 1.1')).toContain('n2acceptorpromises 1.1 to n1');
+    expect([logLines('.edge'), logLines('.ahead')]).toEqual([[decision[2]], [...decision.slice(3), 'n1 crashed']]);
   });
 
-  it('the story lists proposals, faults and decisions, and seeks to a clicked line', async () => {
+  it('a value that lost can be proposed again from its line, unless a question hides the line', async () => {
     const on = await quiet();
     show(StoryPanel);
     await ask(on, 1, 'red');
     await play(on, 5 * SECOND);
-    await on.run.command({
-      type: 'partition',
-      groups: [
-        [1, 2, 3],
-        [4, 5],
-      ],
-    });
-    await on.run.command({ type: 'crash', node: 1, point: 'now' });
+    await ask(on, 2, 'blue');
     await play(on, SECOND);
-    await unfoldStory();
-    expect(acts().at(-1)).toBe('n1 n2 n3 | n4 n5; n1 crashed');
-    expect(told()).toEqual([
-      ['You ask n1 for red'],
-      ['Red is chosen', expect.stringMatching(/^n1, n\d and n\d accepted it in ballot 1\.1\.$/)],
-    ]);
-    document.querySelector<HTMLButtonElement>('.story .entries li button')!.click();
+    await flushThrottled();
+    expect(logLines()).toContain('blue lost instance 1 to red');
+    expect(one('.live-log .again').getAttribute('aria-label')).toBe('Propose again: blue');
+    useFuture().askWhile(() => true);
     await settled();
-    expect(on.run.past).not.toBeNull();
-  });
-});
-
-it("the story folds the automatic client's earlier values", async () => {
-  const on = await scene({ seed: 3, us: SECOND });
-  await play(on, 60 * SECOND);
-  show(StoryPanel);
-  await flushThrottled();
-  expect(told()[0]).toEqual([`Instances 1 to ${on.run.world!.chosenCount - 2} are chosen`]);
-  expect(told().length).toBeLessThanOrEqual(4);
-});
-
-describe('the story of a log', () => {
-  const about = (title: RegExp) => told().filter(([first]) => title.test(first!));
-
-  it("the story summarises a client's retries in one entry, until the reply", SLOW, async () => {
-    const on = await scene({ protocol: 'raft', seed: 3, us: 8 * SECOND });
-    show(StoryPanel);
-    for (const node of [1, 2, 3]) await on.run.command({ type: 'crash', node, point: 'now' });
-    await play(on, 40 * SECOND);
-    await flushThrottled();
-    expect(about(/c1.* no answer$/)).toHaveLength(1);
-    expect(acts().at(-1)).toBe('n1, n2 and n3 crashed');
-    for (const node of [1, 2, 3]) await on.run.command({ type: 'restart', node, disk: 'kept' });
-    await play(on, 25 * SECOND);
-    await flushThrottled();
-    expect(about(/no answer$/)).toEqual([]);
+    expect(one('.live-log').textContent).not.toMatch(/lost|chosen|again/);
   });
 
-  it("the story tells the reply to the user's write after its commit", async () => {
-    const on = await scene({ protocol: 'raft', seed: 7, config: { load: { sessions: 0 } }, us: 12 * SECOND });
+  it('a note is a line once the run has reached it', SLOW, async () => {
+    const on = await quiet();
+    const notes = [2, 9].map((at) => ({ at: at * SECOND, seq: 0, text: `At ${at} s` }));
+    useNotes().load(notes);
     show(StoryPanel);
-    const request = { type: 'operate', operation: { type: 'put', key: 'x', value: '42' } };
-    await on.run.command({ type: 'request', node: on.run.clients[0]!, request });
-    await play(on, 8 * SECOND);
+    await play(on, 3 * SECOND);
     await flushThrottled();
-    expect(
-      told()
-        .slice(-3)
-        .map(([title]) => title),
-    ).toEqual(['You send x = 42', 'x = 42 is committed', 'c1 gets a reply: done']);
-  });
-
-  it('the story reports a membership change once, and the removed server', async () => {
-    const on = await scene({ protocol: 'raft', nodes: 3, seed: 9, config: { load: { sessions: 0 } }, us: 12 * SECOND });
-    show(StoryPanel);
-    await on.run.command({
-      type: 'request',
-      node: leaderOf(on.run.world!)!.node,
-      request: { type: 'change-members', add: [], remove: [3] },
-    });
-    await play(on, 4 * SECOND);
-    await on.run.command({ type: 'remove', node: 3 });
-    await play(on, SECOND);
-    await unfoldStory();
-    expect(about(/^(Members|From)/).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
-    expect(acts().filter((act) => act.includes('n3'))).toEqual(['n3 removed']);
+    expect(logLines().filter((line) => line.startsWith('Note'))).toEqual(['Note: At 2 s']);
   });
 });

@@ -28,10 +28,9 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved @
   const expectOpened = async (figure: string) => {
     await expect(view).toBeHidden();
     const elected = 2 + parseFloat(figure) / (figure.endsWith('ms') ? 1000 : 1);
-    await person.story
-      .getByRole('listitem')
-      .filter({ hasText: 'crashed' })
-      .getByRole('button', { name: /wins term/ })
+    await person.log
+      .locator('li:has-text("crashed") ~ li')
+      .getByRole('button', { name: /becomes leader/ })
       .first()
       .click();
     await expect.poll(async () => Math.abs((await person.clock()) / 1000 - elected)).toBeLessThan(0.016);

@@ -19,8 +19,7 @@ import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
 import { checkComparePane, checkDatabasePanel, checkNodePanel } from './servers.ts';
 import { ServiceAudit } from './service.ts';
-import { Story } from '#renderer/panels/story/story.ts';
-import { proofSummaryOf } from '#protocols/proofs.ts';
+import { followLines } from '#test/support/brief-lines.ts';
 import { phaseProgress } from '#view/model/phases.ts';
 import { HEADLINE_MAX, situationOf } from '#view/model/situation.ts';
 import { checkEndings, checkStory } from './story.ts';
@@ -42,13 +41,13 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
   const scene = new AuditScene(header);
   const { world, ledger } = scene;
   const service = new ServiceAudit(scene);
-  const story = new Story(scene.protocol, { header, proven: proofSummaryOf(header.protocol) });
+  const story = followLines(header);
   const account = followPeriods(header);
   const random = createRandom(header.seed);
   const take = (event, row): void => {
     service.take(event);
     account.take(event);
-    story.addRow(row, world);
+    story.take(row);
   };
   for (let continues = true; continues && (world.byHand || world.seq < eventsMax);) {
     continues = scene.advance(nextInteger(random, 1, strideMax), until!, take, true);
@@ -59,7 +58,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
     checkHeadline(scene, focus, false);
     checkSituation(scene);
     const periods = account.periods();
-    checkStory(scene, story.entries(world, periods));
+    checkStory(scene, story.lines(world, periods, { latest: 20 }));
     checkOneIsland(scene, periods.at(-1)!);
     checkLags(scene, periods.at(-1)!);
     checkRecovery(scene, periods.at(-1)!);

@@ -3,7 +3,7 @@ import { chosenEntry } from '#view/model/entries.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { readable } from '#view/model/words.ts';
 import { slotTipFactsOf } from '#renderer/panels/rows/slot-facts.ts';
-import { decisionStatement } from '#renderer/panels/story/decisions.ts';
+import { decisionStatement } from '#view/model/node-log/outcome-lines.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { isSameVote, nodesOf, type LedgerVote } from './ledger.ts';
 import { checkStatement } from './truth.ts';

@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest';
 import { programHeader } from '#cluster/setup/program.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
-import { proofSummaryOf } from '#protocols/proofs.ts';
-import { Story } from '#renderer/panels/story/story.ts';
+import { followLines } from '#test/support/brief-lines.ts';
 import { checkAttempts } from '#test/property/view/claims/attempts.ts';
 import { checkHeadline, checkSituation } from '#test/property/view/claims/audit.ts';
 import { LabelledScene } from '#test/property/view/claims/labelled-scene.ts';
@@ -43,17 +42,17 @@ it.for(VARIANTS)('the table, headline, story and Why? are true of the variant %s
   const choices = { nodes: 3, seed: 1, network, client: { enabled: false } };
   const header = { ...programHeader({ command, mode: 'lock-step', instances: 3, ...choices }), script };
   const scene = new LabelledScene(header, programsIn(variantsFolder, command));
-  const story = new Story(scene.protocol, { header, proven: proofSummaryOf(header.protocol) });
+  const story = followLines(header);
   const account = followPeriods(header);
   const take = (event, row): void => {
     scene.takeLabels(event);
     account.take(event);
-    story.addRow(row, scene.world);
+    story.take(row);
   };
   while (scene.advance(5, 25e6, take)) {
     checkAttempts(scene, SLOTS);
     checkSituation(scene);
-    checkStory(scene, story.entries(scene.world, account.periods()));
+    checkStory(scene, story.lines(scene.world, account.periods(), { latest: 20 }));
     checkEndings(scene);
     for (const report of reportsInFlight(scene)) checkStatement(scene, 'packet', report);
     for (const slot of SLOTS) {

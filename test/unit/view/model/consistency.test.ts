@@ -1,16 +1,9 @@
 /** Moments at which the headline, *Why?*, the story and the rows could contradict each other. */
 import { expect, it } from 'vitest';
-import { decisionEntries } from '#renderer/panels/story/decisions.ts';
-import { withoutVerdicts } from '#renderer/panels/story/entries.ts';
-import { Story } from '#renderer/panels/story/story.ts';
-import { logRow } from '#view/text/log.ts';
-import { readEvents } from '#cluster/events/event-log.ts';
-import { applyEvent, createWorld } from '#cluster/world/world.ts';
-import { FIRST_LOG_MARK } from '#features/search/explore/replay-path.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { proofSummaryOf } from '#protocols/proofs.ts';
 import { withNames } from '#util/names.ts';
 import { ownValueOf } from '#view/model/own-value.ts';
+import { briefLinesOf } from '#test/support/brief-lines.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyStuck } from '#view/model/why/stuck.ts';
@@ -28,17 +21,14 @@ function moment(setup: string, commands: readonly string[], seconds: number) {
   const cluster = played(run);
   const protocol = protocolNamed(run.header.protocol);
   const known = { ...replayed(run.header, cluster), protocol };
-  function told(isLesson = false) {
-    const world = createWorld(run.header);
-    const session = { header: { ...run.header, script: [] }, proven: proofSummaryOf(protocol.name), title: '' };
-    const story = new Story(protocol, session, isLesson);
-    for (const event of readEvents(cluster.scheduler.log.since(FIRST_LOG_MARK)!)) {
-      story.addRow(logRow(world, event), known.world);
-      applyEvent(world, event);
-    }
-    return story.entries(known.world, []);
-  }
-  return { ...known, told, titles: (isLesson = false) => told(isLesson).map(({ title }) => title) };
+  return {
+    ...known,
+    titles: (isLesson = false) =>
+      briefLinesOf(
+        { scheduler: { header: { ...run.header, script: [] }, log: cluster.scheduler.log } },
+        { isLesson },
+      ).map(({ text }) => text),
+  };
 }
 
 const crash = (at: number, node: number) => `at: ${at} s, type: crash, node: n${node}`;
@@ -83,7 +73,7 @@ it('a later election leaves the followers of an earlier one in the story', () =>
       .titles()
       .filter((title) => / follows? /.test(title));
   const before = follows(15, crash(3, 5));
-  const after = follows(30, crash(3, 5), crash(15, Number(before[0]!.at(-1))));
+  const after = follows(30, crash(3, 5), crash(15, Number(before.at(-1)!.at(-1))));
   expect(after.length).toBeGreaterThan(before.length);
   expect(after.slice(0, before.length)).toEqual(before);
 });
@@ -97,7 +87,7 @@ it.each([
   expect(drawHeading(column!, 300, 20, (value) => value)).toContain(text);
 });
 
-it('an abort has another colour than a commit in the rows, and a line of its own in the story', () => {
+it('an abort has the colour of a warning in the rows, and a line of its own in the story', () => {
   const commands = [propose(1, 1), propose(2, 2), crash(3, 3), ...[3, 4, 5, 6].map((slot) => propose(3 * slot, slot))];
   const run = moment(TWO_PHASE, commands, 22);
   const { columns } = rowsTable(run.world, { width: 2000, height: 200 });
@@ -105,21 +95,14 @@ it('an abort has another colour than a commit in the rows, and a line of its own
     .slice(1, 3)
     .map((one) => [/fill="(.*?)"/.exec(drawHeading(one, 99, 20, null))![1], one.cells[0]!.hue]);
   expect(hues).toEqual([
-    ['--value-blue', '--value-blue'],
-    ['--paint-orange', '--value-orange'],
+    ['--chosen', '--chosen'],
+    ['--warn', '--warn'],
   ]);
-  expect(columns.slice(1, 3).map((one) => drawHeading(one, 99, 20, null).includes('data-tick'))).toEqual([true, false]);
-  expect(
-    decisionEntries(
-      run.world,
-      () => 0,
-      () => false,
-    ).slice(0, 2),
-  ).toMatchObject([
-    { title: 'Transactions 1 and 2 are committed', tone: 'chosen' },
-    { title: 'Transactions 3 and 4 are aborted', tone: 'aborted' },
+  expect(run.titles().flatMap((text) => / is (committed|aborted)$/.exec(text)?.[1] ?? [])).toEqual([
+    'committed',
+    'committed',
+    ...Array(4).fill('aborted'),
   ]);
-  expect(JSON.stringify(withoutVerdicts(run.told()))).not.toContain('aborted');
 });
 
 it('only the transaction that the coordinator’s crash interrupted names it', () => {
@@ -132,7 +115,7 @@ it('only the transaction that the coordinator’s crash interrupted names it', (
 
 it('a lesson’s request is not told as the user’s', () => {
   const { titles } = moment(TWO_PHASE, [propose(1, 1)], 2);
-  expect([titles(false)[0], titles(true)[0]]).toEqual(['You ask n1 for v1', 'n1 wants v1']);
+  expect([titles(false)[1], titles(true)[1]]).toEqual(['You ask n1 for v1', 'n1 asks to prepare v1']);
 });
 
 it('a snapshot’s band says where the log begins, and breaks at an outlined column', () => {
@@ -170,7 +153,7 @@ it('a proposer that knows of fewer votes than are cast has “heard” them', ()
   expect(reasonAt(1.45)).toMatch(/^n1 has 2 of 3 votes/);
 });
 
-it('the story keeps the spelling of a name in the ballot that overtook another', () => {
+it('the story keeps the spelling of a name in a ballot that was overtaken', () => {
   const names = ['Oslo', 'Lima', 'Perth'];
   const rivals = [
     'at: 1 s, type: propose, node: Oslo, value: a, slot: 1',
@@ -178,6 +161,5 @@ it('the story keeps the spelling of a name in the ballot that overtook another',
     crash(1.24, 3),
   ];
   const run = moment(`protocol: paxos, names: [${names.join(', ')}]`, rivals, 12);
-  const details = withNames(names, () => run.told().map(({ detail }) => detail));
-  expect(details).toContain('Ballot 1.Oslo was overtaken by 1.Perth.');
+  expect(withNames(names, () => run.titles())).toContain('Oslo gives up 1.Oslo');
 });
