@@ -13,6 +13,7 @@ import { chosenStatement, conflictOf, isDecided } from '#view/model/chosen.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { islandStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
+import { repeatText } from '#view/model/repeats.ts';
 import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
 import { fateOf, slotWord } from '#view/model/words.ts';
 import { inRank, readable } from '#protocols/kit/face/face.ts';
@@ -87,7 +88,7 @@ export class Announcer {
         return `${title}: ${detail.text}.`;
       }
       const { value, fate } = fateOf(faceIn(world), readable(faceIn(world), one.value));
-      return `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${value} is ${fate}.` : chosenStatement(world, one).text}`;
+      return `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${repeatText(world, one.slot) ?? `${value} is ${fate}`}.` : chosenStatement(world, one).text}`;
     });
   }
 

@@ -3,7 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { UserRequest } from '#cluster/world/world.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { isScripted, ownValueOf, rivalsOfLatest, type OwnValue } from '#view/model/own-value.ts';
+import { isScripted, isTraced, ownValueOf, rivalsOfLatest, type OwnValue } from '#view/model/own-value.ts';
 import {
   freshSlot,
   hasFreshSlot,
@@ -29,7 +29,9 @@ export const useOwnValue = defineStore('own-value', () => {
     const { world, session } = run;
     // Events do not tell a lesson's requests from the user's.
     if (world === null || session === null || run.withholds || lesson.shown) return before?.length === 0 ? before : [];
-    const own = world.userRequests.filter(({ wanted }) => !isScripted(session.header, wanted));
+    const own = world.userRequests.filter(
+      (one) => !isScripted(session.header, one.wanted) && !isTraced(session.header, world, one),
+    );
     const next = rivalsOfLatest(world, own).map((one) => ownValueOf(world, one));
     return JSON.stringify(before) === JSON.stringify(next) ? before! : next;
   });

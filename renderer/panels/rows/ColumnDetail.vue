@@ -10,6 +10,7 @@ import { clusterOf } from '#view/model/cluster.ts';
 import { chosenEntry } from '#view/model/entries.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { countText } from '#view/model/moment-text.ts';
+import { repeatText } from '#view/model/repeats.ts';
 import { latestSlot, slotOf } from '#view/model/slots.ts';
 import { rankPhrase, readable, slotWord } from '#view/model/words.ts';
 import NodeDot from '../../components/NodeDot.vue';
@@ -30,6 +31,7 @@ const why = useWhy();
 const slot = computed(() => (run.world === null ? 0 : (selection.slot ?? latestSlot(run.world))));
 const name = computed(() => `${slotWord(run.protocol)} ${slot.value}`);
 const chosen = computed(() => (run.withholds ? null : (run.world?.chosen.get(slot.value) ?? null)));
+const repeat = computed(() => chosen.value && repeatText(run.world!, slot.value));
 const voters = stableList(() => (chosen.value?.rank ? [...votersFor(run.world!, chosen.value)] : []));
 const outcome = computed(() => {
   const [world, { face }, decision] = [run.world!, run, chosen.value];
@@ -84,6 +86,7 @@ const leader = computed(() => {
     <p v-if="slot === 0" class="muted-text">{{ run.face.table.none }}</p>
     <template v-else>
       <p v-if="!run.withholds" class="line outcome" :role="chosen?.conflict ? 'alert' : undefined">{{ outcome }}</p>
+      <p v-if="repeat !== null" class="line semibold">{{ capital(repeat) }}.</p>
       <p v-if="chosen !== null && isDecided(chosen)" class="line voters muted-text">
         <template v-if="chosen.quorum.length > 0">
           {{ capital(run.face.words.held) }} by

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { capital } from '#util/format.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import type { ServerRow, ServerSlotState } from '#view/model/server-rows.ts';
@@ -38,6 +39,7 @@ const what = computed(() => {
       /></span>
     </p>
     <p><span :class="facts.value === null ? 'none' : 'value'">{{ what }}</span></p>
+    <p v-if="facts.repeat !== null">{{ capital(facts.repeat) }}</p>
     <p v-if="facts.value === 'no-op' && face.entries?.noOpMeaning" class="none">{{ face.entries.noOpMeaning }}</p>
     <p v-if="facts.own !== null && facts.chosen" class="none">
       {{ face.words.held }} {{ beforeRank(facts.own, 'in') }}<RankTag :rank="facts.own" inside />

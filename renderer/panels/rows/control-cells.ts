@@ -36,7 +36,7 @@ export function entryCellText(
   const cell = columnAt(table, slot)?.cells[row];
   const where = `${table.controls!.rows[row]!.name}, ${slotName} ${slot}`;
   if (!cell) return `${where}: ${slot <= table.rows[row]!.forgotten ? 'too old to show' : 'empty'}.`;
-  const fate = cell.state === 'removed' ? 'removed' : !cell.isDashed && `known to be ${words.chosen}`;
+  const fate = cell.state === 'removed' ? 'removed' : !cell.isOutlined && `known to be ${words.chosen}`;
   return `${where}: ${[cell.label, cell.rank && `${words.rank} ${cell.rank}`, fate].filter(Boolean).join(', ')}.`;
 }
 

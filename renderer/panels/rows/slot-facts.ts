@@ -6,6 +6,7 @@ import { nameOf, type NodeId, type ValueSort } from '#protocols/kit/protocol.ts'
 import { compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import { faceIn, rankOf } from '#view/model/cluster.ts';
 import { chosenEntry, isChosenEntry, replacedAt } from '#view/model/entries.ts';
+import { repeatText } from '#view/model/repeats.ts';
 import { stateOf, type ServerRow, type ServerSlotState } from '#view/model/server-rows.ts';
 import { readable } from '#view/model/words.ts';
 import type { Column, TableRow } from '#view/stage/rows/table.ts';
@@ -19,6 +20,8 @@ export interface SlotTipFacts {
   /** The term or epoch in which the entry was appended, for protocols with `Face.entries`. */
   readonly own: ShownRank | null;
   readonly chosen: boolean;
+  /** `repeat of slot 5, no effect` */
+  readonly repeat: string | null;
   readonly voters: readonly NodeId[];
   readonly applied: readonly NodeId[];
 }
@@ -77,6 +80,7 @@ export function slotTipFactsOf(
       rank,
       own: face.entries === undefined ? null : rank,
       chosen,
+      repeat: null,
       voters: votes.filter((other) => isSameVote(other, vote!)).map(({ node }) => node),
       applied: withholds ? applied : [],
     };
@@ -100,6 +104,7 @@ export function slotTipFactsOf(
     rank: rankOf(face, known?.rank ?? holders[0]?.rank ?? null),
     own: face.entries === undefined ? null : rankOf(face, chosenEntry(world, slot) ?? holders[0]?.rank ?? null),
     chosen,
+    repeat: withholds ? null : repeatText(world, slot),
     voters: [...holders, ...earlier]
       .map(({ node }) => node)
       .filter((node) => credited?.includes(node) ?? true)
@@ -145,7 +150,7 @@ export function slotFactsText(
   state: ServerSlotState,
   entries: readonly EntryFacts[],
 ): string {
-  const { slot, value, rank, own, chosen, voters, applied } = facts;
+  const { slot, value, rank, own, chosen, repeat, voters, applied } = facts;
   const { words } = face;
   const at =
     row === undefined
@@ -156,12 +161,12 @@ export function slotFactsText(
   const how = rank === null ? '' : `${first}, ${chosen ? words.chosen : words.held} in ${words.rank} ${rank.text}`;
   const by = voters.length === 0 ? '' : `; ${words.held} by ${nodeList(voters)}`;
   const where = applied.length === 0 ? '' : `; applied by ${nodeList(applied)}`;
-  return `${slotName} ${slot}, ${at}${what}${how}${by}${where}`;
+  return `${slotName} ${slot}, ${at}${what}${repeat === null ? '' : ` (${repeat})`}${how}${by}${where}`;
 }
 
 export function rowText(row: TableRow, furthest: number, slotName: string, isOpaque = false): string {
   const { node, up, leading, memberStatus, snapshot, applied, highest } = row;
-  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : isOpaque ? ', down' : ', down; on its disk'}`;
+  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.place && `, ${row.place}`}${up ? '' : isOpaque ? ', down' : ', down; on its disk'}`;
   if (row.isUnreported) return `${nameOf(node)}${up ? '' : ', down'}: no log reported`;
   if (memberStatus === null) return `${who}: highest known ${slotName} is ${highest}`;
   const state = memberStatus === 'member' ? '' : `${memberStatus}, without a vote; `;

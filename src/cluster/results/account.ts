@@ -127,6 +127,8 @@ export class Account {
         else open.catchUps.set(record.node, { ...catchUp, left: 0 });
         return;
       }
+      case 'repeat':
+        return this.#countAt(record.node, (tally) => tally.addRepeat(record));
       case 'discarded':
         return this.#countAt(record.node, (tally) => tally.addDiscarded(record));
       case 'doubt':

@@ -1,6 +1,6 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { Latencies } from './latencies.ts';
-import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Sample, ToldValue } from './period.ts';
+import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Repeat, Sample, ToldValue } from './period.ts';
 import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
 
 /** A sentence names no more values than this. */
@@ -59,6 +59,7 @@ export class IslandTally {
   #latestDiscards: readonly DiscardStep[] = [];
   #slowestRead = 0;
   #chosen: IslandRow['chosen'] = NONE;
+  #repeats: IslandRow['repeats'] = null;
   #losers: IslandRow['losers'] = NONE;
   #lateWinners: IslandRow['lateWinners'] = NONE;
   #own: IslandRow['own'] = NONE;
@@ -75,6 +76,10 @@ export class IslandTally {
   addChosen(count: number, told?: ToldValue): void {
     const { some } = told === undefined ? this.#chosen : withItem(this.#chosen, told);
     this.#chosen = { count: this.#chosen.count + count, some };
+  }
+
+  addRepeat({ slot, first }: Repeat): void {
+    this.#repeats = { slot, first, count: (this.#repeats?.count ?? 0) + 1 };
   }
 
   addDiscarded({ seq, at, node, entries, operations: told }: Extract<ServiceRecord, { type: 'discarded' }>): void {
@@ -152,6 +157,7 @@ export class IslandTally {
       blocked: blocked.blocked(),
       unblocked: this.unblocked.blocked(),
       chosen: this.#chosen,
+      repeats: this.#repeats,
       losers: this.#losers,
       lateWinners: this.#lateWinners,
       pending,

@@ -162,6 +162,7 @@ class IslandStory {
       ...givenUpSentences(row, this.#isCurrent),
       ...this.#blocked(),
       this.#decisions(),
+      this.#repeats(),
       this.#behind(),
       this.#earlier(),
       loserSentence(row),
@@ -195,6 +196,15 @@ class IslandStory {
     if (this.#isSplit && quorum && aborts === 0) return `${this.#who} ${verb === 'chosen' ? 'chose' : verb} ${what}.`;
     const late = quorum || this.#period.violations.length > 0 ? '' : ', with the help of earlier votes';
     return `${capital(what)} ${was(chosen.count)} ${verb}${where}${late}${aborted && `, and ${aborted}`}.`;
+  }
+
+  #repeats(): string {
+    const { repeats } = this.#row;
+    if (repeats === null) return '';
+    const noun = slotWord(faceOf(this.#protocol), this.#protocol);
+    return repeats.count === 1
+      ? `${capital(noun)} ${repeats.slot} repeats the request in ${noun} ${repeats.first}, and has no effect.`
+      : `${plural(repeats.count, noun)} repeat earlier requests, and have no effect.`;
   }
 
   #behind(): string {

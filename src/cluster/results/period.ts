@@ -70,6 +70,8 @@ export interface IslandRow extends Island {
   readonly unblocked: Blocked;
   /** Clients' values whose deciding vote was cast here. A retry that enters a log again does not count. */
   readonly chosen: Sample<ToldValue>;
+  /** How many such retries were decided here, and the latest; `null` if none was. */
+  readonly repeats: (Repeat & { readonly count: number }) | null;
   /** Proposals, of any period, that were told here that another value was chosen. */
   readonly losers: Sample<ToldValue & { readonly winner: string }>;
   /** Proposals of earlier periods that were told here that they won. */
@@ -108,6 +110,12 @@ export interface CatchUp {
   readonly left: number;
   /** From the start of the period to the last one learned. */
   readonly us: number;
+}
+
+/** A slot that holds the same request of a client as the earlier slot `first`, and so has no effect. */
+export interface Repeat {
+  readonly slot: number;
+  readonly first: number;
 }
 
 export interface Discards {

@@ -3,7 +3,7 @@ import type { Topology } from '../network/bridges.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import type { Change } from './changes.ts';
-import type { DiscardedEntry, FailedCheck, Island, ToldValue } from './period.ts';
+import type { DiscardedEntry, FailedCheck, Island, Repeat, ToldValue } from './period.ts';
 
 export interface ServiceRequest {
   /** The client or, in a protocol without clients, the server that was asked. */
@@ -55,6 +55,7 @@ export type RecordBody =
   | ({ readonly type: 'aborted' } & Decision)
   /** A second value was chosen in a slot, or a transaction got a second outcome. */
   | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined; readonly isAbort?: boolean }
+  | ({ readonly type: 'repeat'; readonly node: NodeId } & Repeat)
   /** A change of the leader that can reach a quorum. */
   | { readonly type: 'leader'; readonly leader: NodeId | null }
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */

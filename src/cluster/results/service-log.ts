@@ -1,4 +1,5 @@
 import type { EventPlace, RunEvent } from '../events/events.ts';
+import { repeatRevealedBy } from '../world/repeats.ts';
 import type { ChosenWorld, World } from '../world/world.ts';
 import { isAborted } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
@@ -134,7 +135,12 @@ export class ServiceLog {
     this.chosenCount = world.chosenCount;
     for (const { slot, value, sort, conflict } of isReported ? [world.chosen.get(event.slot)!] : chosen) {
       if (conflict === null) this.catchUps.decided(slot, origin === 'given' ? null : node, world);
-      if (sort !== 'command' || (conflict === null && this.isRetry(value))) continue;
+      if (sort !== 'command') continue;
+      if (conflict === null && this.isRetry(value)) {
+        const repeat = origin === 'votes' && repeatRevealedBy(world, slot);
+        if (repeat) this.record({ type: 'repeat', node, ...repeat });
+        continue;
+      }
       const told = this.protocol.leaders ? undefined : (conflict?.value ?? face.outcome?.(value).value ?? value);
       if (conflict !== null) this.record({ type: 'conflict', node, value: told });
       else this.record({ type: isAborted(face, value) ? 'aborted' : 'decided', count: 1, node, value: told, origin });

@@ -24,3 +24,11 @@ export function markRepeats(world: World, { value }: ChosenWorld): void {
   const repeats = Math.min(...copies.map((copy) => copy.repeats ?? copy.slot));
   for (const copy of copies) if (copy.slot > repeats) world.chosen.set(copy.slot, { ...copy, repeats });
 }
+
+/** Returns the repeat that a slot's decision has brought about: the slot itself, or a later one that was decided first. */
+export function repeatRevealedBy({ chosen }: World, slot: number): { slot: number; first: number } | null {
+  const first = chosen.get(slot)?.repeats;
+  if (first !== undefined) return { slot, first };
+  const later = [...chosen.values()].flatMap((other) => (other.repeats === slot ? other.slot : []));
+  return later.length === 0 ? null : { slot: Math.min(...later), first: slot };
+}

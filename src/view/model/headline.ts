@@ -15,6 +15,7 @@ import { islandLacks, islandStatus, lastChance, leaderObstacle } from './islands
 import { leaderOf } from './leader.ts';
 import { slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
+import { repeatText } from './repeats.ts';
 import { isSlotRecent, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
 import {
@@ -180,11 +181,12 @@ function conflictLine(world: World, chosen: ChosenWorld, other: string): Headlin
   return { lead: say`${title}.`, tone: 'broken', what: say``, why: say`${detail}. That must never happen.` };
 }
 
-const isChosen = phrase('chosen', ({ slot, value }, protocol: AnyProtocol, rivals: readonly string[]) => {
+const isChosen = phrase('chosen', ({ slot, value }, world: World, rivals: readonly string[]) => {
+  const protocol = protocolNamed(world.protocol);
   const face = faceOf(protocol);
   const { value: subject, fate } = fateOf(face, readable(face, value));
   if (isMembershipChange({ protocol: protocol.name }, value)) return `A change of members is ${fate}`;
-  const clause = hidesVotes(face) ? subject : commandClause(face, value);
+  const clause = repeatText(world, slot) ?? (hidesVotes(face) ? subject : commandClause(face, value));
   return clause === null
     ? `${nameOfValue(subject, rivals)} is ${fate}`
     : `${capital(slotWord(protocol))} ${slot} is ${fate}: ${abridged(clause, VALUE_MAX)}`;
@@ -194,8 +196,7 @@ const isChosen = phrase('chosen', ({ slot, value }, protocol: AnyProtocol, rival
 export function briefDecision(world: World, chosen: ChosenWorld, remark: Statement = say``): Statement | null {
   const { slot, value, conflict } = chosen;
   if (conflict !== null || !isDecided(chosen) || !isBrief(fateOf(faceIn(world), value).value)) return null;
-  const protocol = protocolNamed(world.protocol);
-  return say`${isChosen({ slot, value }, protocol, [])}${slotPlace(world, chosen)}${remark}.`;
+  return say`${isChosen({ slot, value }, world, [])}${slotPlace(world, chosen)}${remark}.`;
 }
 
 /** An early slot can be decided after later ones. */
@@ -215,7 +216,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
     };
   const protocol = protocolNamed(world.protocol);
   const line = {
-    lead: say`${isChosen({ slot, value }, protocol, rivals)}${slotPlace(world, chosen)}.`,
+    lead: say`${isChosen({ slot, value }, world, rivals)}${slotPlace(world, chosen)}.`,
     tone: 'chosen' as const,
     what: knowIt(knowersOf(world, chosen)),
   };

@@ -7,9 +7,11 @@ import type { World } from '#cluster/world/world.ts';
 import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
+import type { TraceStep } from '#protocols/kit/trace.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { describeOperation, type Operation } from '#protocols/log-service/operation.ts';
 import { capital } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
 import { faceIn } from './cluster.ts';
 import { proposalEnding, VALUE_MAX, type Ending } from './endings.ts';
 import { abridged, isPlainWord, slotWord } from './words.ts';
@@ -49,6 +51,13 @@ export function isScripted({ script = [] }: Pick<RunHeader, 'script'>, wanted: s
     const asked = command.type === 'request' && (command.request.operation ?? command.request.value);
     return Boolean(asked) && bare(asked as string | Operation) === bare(wanted);
   });
+}
+
+/** Whether a step of the run's trace has made this request. Such a step need not name its value. */
+export function isTraced({ script = [] }: Pick<RunHeader, 'script'>, { steps }: World, { seq }: UserRequest): boolean {
+  const played = steps.find((one) => one.seq <= seq && seq < (one.end ?? Infinity));
+  const isPlayed = ({ leaders: _leaders, ...step }: TraceStep): boolean => sameJson(step, played!.step);
+  return played !== undefined && script.some(({ command }) => command.type === 'step' && isPlayed(command.step));
 }
 
 export function ownValueOf(world: World, own: UserRequest): OwnValue {
@@ -95,8 +104,10 @@ function writeFate(world: World, own: UserRequest): Fate {
   const isEntry = face.entries !== undefined;
   const chosen =
     own.evicted ?? [...world.chosen.values()].find((one) => concerns(own, one) && chosenValues(one)[0] === one.value);
-  if (reply?.ok === false && reply.outcome !== 'unknown') return ['lost', chosen?.slot ?? null, 'was refused'];
-  if (chosen) return ['chosen', chosen.slot, `is ${face.words.chosen} ${isEntry ? 'as' : 'in'} ${word} ${chosen.slot}`];
+  // A retry can be decided before the first copy, which is the one that takes effect.
+  const first = chosen?.repeats ?? chosen?.slot ?? null;
+  if (reply?.ok === false && reply.outcome !== 'unknown') return ['lost', first, 'was refused'];
+  if (chosen) return ['chosen', first, `is ${face.words.chosen} ${isEntry ? 'as' : 'in'} ${word} ${first}`];
   if (reply?.ok) return [face.isOpaque ? 'chosen' : 'open', null, 'was answered'];
   const copiesBy = (read: typeof face.held | undefined) =>
     [...world.nodes.values()].flatMap(({ node, view }) =>

@@ -7,6 +7,7 @@ import { conflictOf, knowersOf } from './chosen.ts';
 import { faceIn } from './cluster.ts';
 import { groundsOf } from './grounds.ts';
 import { carrierOf, chosenEntry } from './entries.ts';
+import { repeatText } from './repeats.ts';
 import { readable } from './words.ts';
 
 type ValueFormatter = (value: string) => string;
@@ -51,7 +52,8 @@ export function summaryLines(world: World, chosen: ChosenWorld): Statement[] {
     isDecided(chosen) || world.votes === null
       ? say`${isChosen({ slot, value }, face, name)}${within}${holders}`
       : isBelieved({ slot, value }, face, name);
-  const line = say`${fact}; ${knownTo(knowersOf(world, chosen))}`;
+  const repeat = repeatText(world, slot);
+  const line = say`${fact}; ${knownTo(knowersOf(world, chosen))}${repeat === null ? '' : `; ${repeat}`}`;
   if (conflict === null) return [line];
   const { title, detail } = conflictOf(world, chosen, name);
   return [line, say`         AGREEMENT IS BROKEN: ${title.toLowerCase()}: ${detail}`];

@@ -58,7 +58,7 @@ test('a dragged-away Raft leader stays where it is dropped and takes a write, wh
   const index = Number(await page.locator('[data-log-note="diverge"]').getAttribute('data-index'));
   const cell = (node: number) => page.locator(`[data-log-cell="${node}:${index}"]`);
   await expect(cell(old)).toHaveAttribute('data-rank', '1');
-  await expect(cell(old)).toHaveAttribute('data-dashed');
+  await expect(cell(old)).toHaveAttribute('data-outlined');
   await expect(cell(next)).toHaveText(/^[2-9]\s*no-op/);
   await expectReadable(person, 'two leaders', [...FRAME, '[data-log-note="diverge"]']);
   await expectAccessible(person, 'two leaders');

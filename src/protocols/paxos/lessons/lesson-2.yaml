@@ -36,7 +36,7 @@ steps:
     for: 500 ms
     explain: >
       Each acceptor promises to refuse all lower ballots from now on. Its promise also reports the last vote that it
-      cast, which so far is none. The table shows a promise in grey until n1 has it.
+      cast, which so far is none. The table shows a promise faintly until n1 has it.
 
   - say: Four promises are on their way, and n1 already has its own. Lose two of them by dragging n4 and n5 away, each to its own island.
     point: [n4, n5]
@@ -130,7 +130,7 @@ steps:
         why: The promises do not conflict. Refusing everything below 1.5 also keeps the promise to n1.
     for: 500 ms
     explain: >
-      The table says “refused for 1.5”. Such a refusal is called a nack. The acceptors told n5 that they had not voted,
+      They refused, since they had promised 1.5. Such a refusal is a nack. The acceptors told n5 that they had not voted,
       and their promise keeps an older ballot from changing that behind its back.
 
   - say: Now the accepts of n5 are in flight. Which value does n1, which asked first, end up with?

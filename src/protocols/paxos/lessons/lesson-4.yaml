@@ -64,8 +64,8 @@ steps:
     for: 800 ms
     expect: [n5 accepts red in ballot 2.5, n3 promises ballot 3.1, 4 nacks to n5 sent]
     explain: >
-      n5 asked for red, because n1 had reported that vote, its dot in ballot 1.1. But n1 had already prepared ballot 3.1,
-      so the others refused.
+      n5 asked for red, because n1 had reported that vote, its ring in ballot 1.1. But n1 had already prepared
+      ballot 3.1, so the others refused.
 
   - say: All servers are up, and no message is lost. Where will we be in 15 seconds?
     point: [n1, n5, logs]
@@ -83,8 +83,8 @@ steps:
     for: 15 s
     expect: [n5 accepts red, n1 accepts red, n3 promises ballot 33.1, never a check violated]
     explain: >
-      Each proposer’s phase 1 ruins the other’s phase 2: this is a duel, whose old ballots shrink to rings for promises
-      and dots for votes. Safety means that nothing bad happens, and it holds. Liveness means that something good
+      Each proposer’s phase 1 ruins the other’s phase 2: this is a duel, shown with a dot for each promise
+      and a ring for each vote. Safety means that nothing bad happens, and it holds. Liveness means that something good
       eventually happens, and it does not.
 
   - say: End the duel. Do whatever you like, and run the cluster until a value is chosen.

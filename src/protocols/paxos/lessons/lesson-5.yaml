@@ -67,7 +67,7 @@ steps:
     do:
       - { type: restart, node: n3, disk: erased }
     explain: >
-      The table marks the vote of n3 as forgotten. To the others n3 looks healthy, and from now on it will follow every
+      n3 has forgotten its vote for red. To the others n3 looks healthy, and from now on it will follow every
       rule.
 
   - say: Only one of three acceptors has lost its disk. n5 proposes blue. What happens?
@@ -127,7 +127,7 @@ steps:
     for: 900 ms
     expect: [blue chosen, never red chosen]
     explain: >
-      The promise was on disk too, so the table says “refused for 1.5”. Whatever others may rely on is saved before the
+      The promise was on disk too, so the older ballot was refused. Whatever others may rely on is saved before the
       message leaves.
 
   - say: >

@@ -7,6 +7,7 @@ import type { ChosenWorld, World } from '#cluster/world/world.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { repeatText } from '#view/model/repeats.ts';
 import { fateOf, readable, slotWord } from '#view/model/words.ts';
 import { resultsLines } from './results-table.ts';
 import { LiveStory, storyLines } from './story-printer.ts';
@@ -78,7 +79,9 @@ export class AccountReport {
     if (event.type === 'violation' && this.#world.violations.length === 1) return ['A rule is broken'];
     return (isFirstReport ? [this.#world.chosen.get(event.slot)!] : chosen).map((one) => {
       const { value, fate } = fateOf(face, one.conflict?.value ?? one.value);
-      return `${capital(slotWord(this.#protocol))} ${one.slot}: "${readable(face, value)}" is ${fate}${one.conflict ? ' as well' : ''}`;
+      const repeat = repeatText(this.#world, one.slot);
+      const remark = one.conflict ? ' as well' : repeat === null ? '' : `; ${repeat}`;
+      return `${capital(slotWord(this.#protocol))} ${one.slot}: "${readable(face, value)}" is ${fate}${remark}`;
     });
   }
 

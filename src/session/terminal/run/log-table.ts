@@ -8,6 +8,7 @@ import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { printableLine } from '#util/printable.ts';
 import { faceIn } from '#view/model/cluster.ts';
+import { repeatOf } from '#view/model/repeats.ts';
 import { logRows, type LogTableCell } from './log-rows.ts';
 import { COLUMNS_MAX, wrap } from './wrap.ts';
 
@@ -25,7 +26,9 @@ const rankText = (world: World, rank: Rank): string => faceIn(world).rank(rank).
 
 function cellText(world: World, servers: readonly ServerLog[], held: LogTableCell, count: number): string {
   if (typeof held === 'string') return ABSENT[held];
-  const command = count > 1 ? `×${count}` : printableLine(entryCommandText(world, held, servers));
+  const first = held.isCommitted ? repeatOf(world, held.slot) : null;
+  const own = first === null ? printableLine(entryCommandText(world, held, servers)) : `repeat of ${first}`;
+  const command = count > 1 ? `×${count}` : own;
   // A bare term could be taken for an index.
   const initial = logRulesOf(world)!.hasGaps ? '' : faceIn(world).words.rank.charAt(0);
   const rank = rankText(world, held.rank);

@@ -2,28 +2,33 @@
 import { chosenValues, isDecided } from '#cluster/world/credits.ts';
 import type { World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { valueInk } from '#view/picture/inks.ts';
-import { namesColour } from '#view/picture/value-palette.ts';
+import { entryInk, NEUTRAL_INK, outcomeInk, termInk, valueInk } from '#view/picture/inks.ts';
 import { faceIn } from '../../model/cluster.ts';
+import { repeatOf } from '../../model/repeats.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { isAborted } from '../../model/words.ts';
 import { answerLabel, labelOf } from './labels.ts';
 import { logCell, type DrawnLogCell } from './logs.ts';
-import { NEUTRAL, type RankColour, type RankColours } from './rank-colour.ts';
 
-export interface Cell extends RankColour {
+/** For a decision that shows no value. */
+export const DECIDED_INK = '--text-2';
+
+export interface Cell {
+  /** A design token: the colour of its value or term. */
+  readonly hue: string;
   /** `stored` stands for both `chosen` and `held` while verdicts are withheld. */
   readonly state: DrawnLogCell['state'] | 'stored' | 'promised' | 'learned' | 'folded';
-  /** Not yet: a promise without a vote, or an entry that the server does not know to be chosen. */
-  readonly isDashed: boolean;
+  /** As on the stage: the server holds this, but does not know it to be decided. */
+  readonly isOutlined: boolean;
+  readonly isRepeat?: boolean;
   readonly rank: string;
   readonly label: string;
   /** The words before and after the label that make it a phrase, such as `accepted kiwi in 1.1`. Longest first. */
   readonly phrases?: readonly (readonly [string, string])[];
   /** The hue of the entry that this one has overwritten. */
   readonly replaced?: string;
-  /** An underline in the colour of its leader or verdict, if `hue` is that of its value. */
+  /** An underline in the colour of its term, if `hue` is that of its value. */
   readonly stripe?: string | undefined;
 }
 
@@ -33,8 +38,8 @@ export interface ColumnContents {
   readonly hue: string;
   /** The chosen value, or both values of a conflict. */
   readonly values: readonly string[];
-  /** The colour of the chosen value, within the heading. */
-  readonly valueHue?: string | undefined;
+  /** Whether the heading may stand for an abort, which gets no tick. */
+  readonly hasAbort: boolean;
   /** Whether a server has learned a value although none is chosen, as when votes are not saved. */
   readonly isOnlyLearned?: boolean | undefined;
   readonly cells: readonly (Cell | null)[];
@@ -43,25 +48,25 @@ export interface ColumnContents {
 export interface CellSource {
   readonly world: World;
   readonly rows: readonly ServerRow[];
-  readonly colourOf: RankColours;
   readonly withholds: boolean;
 }
 
-const hueOf = (world: World, value: string): string => (isAborted(faceIn(world), value) ? '--warn' : '--chosen');
+const decidedInk = (world: World, slot: number, value: string): string =>
+  faceIn(world).outcome ? outcomeInk(!isAborted(faceIn(world), value)) : valueInk(world, { slot, value });
 
-/** In a log, the hue tells the terms apart. So a value shows its colour only if it names one, or has a rival. */
-function valueHueOf(world: World, slot: number, value: string): string | undefined {
-  const rivals = world.attempts?.slots.get(slot)?.values.length ?? 0;
-  const isShown = namesColour(value) || (value !== '' && rivals > (hasLog(world) ? 1 : 0));
-  return isShown ? valueInk(world, { slot, value }) : undefined;
-}
-
-/** The colour of decided slots: grey if they may hold both commits and aborts. */
-function decidedHue(world: World, from: number, to: number): string {
-  if (faceIn(world).outcome === undefined) return '--chosen';
-  const decided = [...world.chosen.values()].filter(({ slot }) => from <= slot && slot <= to);
-  const hues = [...new Set(decided.map(({ value }) => hueOf(world, value)))];
-  return hues.length === 1 && decided.length > to - from ? hues[0]! : '--text-2';
+/** The look of decided slots. Only a heading that stands for one value, or one kind of outcome, has a colour. */
+function headingLook(world: World, from: number, to: number): Pick<ColumnContents, 'hue' | 'hasAbort'> {
+  const face = faceIn(world);
+  if (hasLog(world) || (from < to && face.outcome === undefined)) return { hue: DECIDED_INK, hasAbort: false };
+  const decided = (from === to ? [world.chosen.get(from) ?? []].flat() : [...world.chosen.values()]).filter(
+    ({ slot }) => from <= slot && slot <= to,
+  );
+  const hues = [...new Set(decided.map(({ slot, value }) => decidedInk(world, slot, value)))];
+  const isKnown = decided.length > to - from;
+  return {
+    hue: hues.length === 1 && isKnown ? hues[0]! : DECIDED_INK,
+    hasAbort: face.outcome !== undefined && (!isKnown || decided.some(({ value }) => isAborted(face, value))),
+  };
 }
 
 /** Whether the slots form a log, rather than being decided independently. */
@@ -81,10 +86,8 @@ export function slotContents(source: CellSource, slot: number, isUnfolded = fals
         .map((cell) => (isUnfolded && cell?.state !== 'learned' ? null : cell));
   return {
     verdict: values.length > 1 ? 'conflict' : verdictOn(source, slot, slot),
-    hue: decidedHue(world, slot, slot),
+    ...headingLook(world, slot, slot),
     values,
-    valueHue:
-      values.length === 1 && faceIn(world).outcome === undefined ? valueHueOf(world, slot, values[0]!) : undefined,
     isOnlyLearned:
       values.length === 0 && faceIn(world).outcome === undefined && cells.some((cell) => cell?.state === 'learned'),
     cells,
@@ -93,8 +96,7 @@ export function slotContents(source: CellSource, slot: number, isUnfolded = fals
 
 /** Summarises the slots `from` to `to`. The cost is bounded by the world's records, not by the number of slots. */
 export function foldContents(source: CellSource, from: number, to: number): ColumnContents {
-  const { world, rows, colourOf } = source;
-  const hue = decidedHue(world, from, to);
+  const { world, rows } = source;
   const cells = rows.map((row): Cell | null => {
     const last = Math.min(to, row.highest);
     if (last < from || to <= row.snapshot) return null;
@@ -105,14 +107,14 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
       if (from > world.forgottenUpTo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
       let slot = Math.max(from, world.forgottenUpTo + 1);
       while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
-      return { ...fold, ...(slot > last && last > world.forgottenUpTo ? { hue } : NEUTRAL), isDashed: false };
+      return { ...fold, hue: NEUTRAL_INK, isOutlined: slot <= last };
     }
     const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
     const isOneRank = a && b && a.round === b.round && a.node === b.node;
     const isMixed = from <= row.applied && row.applied < last;
-    return { ...fold, ...colourOf(isOneRank && !isMixed ? a : null), isDashed: from > row.applied };
+    return { ...fold, hue: termInk(world, isOneRank && !isMixed ? a : null), isOutlined: from > row.applied };
   });
-  return { verdict: verdictOn(source, from, to), hue, values: [], cells };
+  return { verdict: verdictOn(source, from, to), ...headingLook(world, from, to), values: [], cells };
 }
 
 function verdictOn({ world, rows, withholds }: CellSource, from: number, to: number): ColumnContents['verdict'] {
@@ -129,25 +131,31 @@ function verdictOn({ world, rows, withholds }: CellSource, from: number, to: num
   return open === 0 ? 'chosen' : 'open';
 }
 
-function entryCells({ world, rows, colourOf, withholds }: CellSource, slot: number): (Cell | null)[] {
+function entryCells({ world, rows, withholds }: CellSource, slot: number): (Cell | null)[] {
   const face = faceIn(world);
   const entries = rows.map((row) => logCell(world, row, slot));
   const values = [...new Set(entries.flatMap((entry) => entry?.value || []))];
   const labels = new Map(values.map((value) => [value, labelOf(face, value, values)]));
   const answers = new Map(values.map((value) => [value, answerLabel(world, value)]));
+  const first = repeatOf(world, slot);
   return entries.map((entry, i) => {
     if (entry === null) return null;
     const { state, rank, value, replaced } = entry;
     const isApplied = slot <= rows[i]!.applied;
-    const ofRank = colourOf(state === 'removed' ? null : rank);
-    const hue = state === 'removed' ? undefined : valueHueOf(world, slot, value);
+    const isRepeat = first !== null && state === 'chosen' && !withholds;
+    const ofTerm = termInk(world, state === 'removed' ? null : rank);
+    const hue = state === 'removed' || isRepeat ? NEUTRAL_INK : entryInk(world, { slot, value, rank });
+    // A repeat gives no ID, whether or not it may be called one.
+    const label = (isApplied && first === null && answers.get(value)) || (labels.get(value) ?? '');
     return {
-      ...(hue === undefined ? ofRank : { hue, stripe: ofRank.hue }),
+      hue,
+      ...(hue !== ofTerm && rank !== null && { stripe: ofTerm }),
       state: withholds && (state === 'chosen' || state === 'held') ? 'stored' : state,
-      isDashed: !isApplied && !rows[i]!.slots.get(slot)?.chosen,
+      isOutlined: !isApplied && !rows[i]!.slots.get(slot)?.chosen,
+      ...(isRepeat && { isRepeat }),
       rank: rank === null ? '' : face.rank(rank).text,
-      label: state === 'hole' ? 'missed' : (isApplied && answers.get(value)) || (labels.get(value) ?? ''),
-      ...(replaced && { replaced: colourOf(replaced).hue }),
+      label: state === 'hole' ? 'missed' : isRepeat ? `repeat of ${first}` : label,
+      ...(replaced && { replaced: termInk(world, replaced) }),
     };
   });
 }
@@ -167,11 +175,9 @@ function instanceCell(source: CellSource, row: ServerRow, slot: number, heading:
   const learned = learnedBy(world, row, slot);
   if (learned !== undefined) {
     const { value, fate } = face.outcome?.(learned) ?? { value: learned, fate: 'learned' };
-    const cell = { hue: hueOf(world, learned), state: 'learned', isDashed: false, rank: '' } as const;
+    const cell = { hue: decidedInk(world, slot, learned), state: 'learned', isOutlined: false, rank: '' } as const;
     if (heading.length === 1 && heading[0] === learned) return { ...cell, label: fate };
-    const hue = source.withholds || learned === heading[0] ? cell.hue : '--danger';
-    const own = face.outcome === undefined ? valueHueOf(world, slot, learned) : undefined;
-    return { ...cell, hue: own ?? hue, stripe: own && hue, label: value, phrases: [[`${fate} `, '']] };
+    return { ...cell, label: value, phrases: [[`${fate} `, '']] };
   }
   const view = row.slots.get(slot);
   if (view === undefined) return null;
@@ -180,14 +186,17 @@ function instanceCell(source: CellSource, row: ServerRow, slot: number, heading:
   const promise = said?.rank?.text ?? '';
   if (held === null) {
     if (said === undefined || promise + said.text === '') return null;
-    const hue = said.rank === null ? NEUTRAL.hue : `--node-${said.rank.node}`;
     const phrases = [[`${said.what} `, promise]] as const;
-    return { hue, state: 'promised', isDashed: true, rank: promise, label: said.text, phrases };
+    return { hue: NEUTRAL_INK, state: 'promised', isOutlined: true, rank: promise, label: said.text, phrases };
   }
   const rank = held.rank === null ? '' : face.rank(held.rank).text;
   const after = (rank && ` in ${rank}`) + (promise === rank || promise === '' ? '' : `, ${said!.what} ${promise}`);
-  const phrases = [`${face.words.held} `, ''].map((before) => [before, after] as const);
+  const phrases = [
+    [`${face.words.held} `, after],
+    ['', after],
+    ['', rank && ` in ${rank}`],
+  ] as const;
   const state = source.withholds ? 'stored' : 'held';
-  const hue = valueInk(world, { slot, value: held.value });
-  return { hue, state, isDashed: held.rank === null, rank, label: held.value, phrases };
+  const hue = face.outcome ? outcomeInk(true) : valueInk(world, { slot, value: held.value });
+  return { hue, state, isOutlined: true, rank, label: held.value, phrases };
 }

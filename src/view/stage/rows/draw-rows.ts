@@ -13,6 +13,7 @@ import { MARGIN, type Column, type ColumnNote, type RowsTable, type TableRow } f
 const GAP = 3;
 const QUIET = { fill: '--text-2' };
 const MARK = { fill: '--text', stroke: '--surface', 'stroke-width': 1.25 };
+const SHORE = { stroke: '--text-3', 'stroke-dasharray': '6 4', 'data-shore': '' };
 const CROWN = 'M1 5L0-4l4 3 3-5 3 5 4-3-1 9z';
 
 /** Whether a note marks the left edge of its column, rather than the whole column. */
@@ -45,7 +46,8 @@ export function drawRows(table: RowsTable, top = 0): RowsLayers {
         'data-log-cell': from === to ? `${node}:${from}` : undefined,
         'data-state': cell.state,
         'data-rank': cell.rank || undefined,
-        'data-dashed': cell.isDashed ? '' : undefined,
+        'data-outlined': cell.isOutlined ? '' : undefined,
+        'data-repeat': cell.isRepeat ? '' : undefined,
         'data-full': text.text.includes(cell.label) ? undefined : cell.label,
       };
       const draw = (): string => element('g', data, drawCell(cell, text, width - GAP, height - gap));
@@ -65,7 +67,7 @@ export function drawRows(table: RowsTable, top = 0): RowsLayers {
     return layer(`heading ${place}`, NOTES_HEIGHT, markup);
   });
   const [titleLeft, titleSize] = table.isNarrow ? [2, 12] : [table.nameLeft, 14];
-  const title = line(titleLeft, height / 2 + 1, titleSize, { ...BOLD, fill: '--chosen-text' }, span(table.heading));
+  const title = line(titleLeft, height / 2 + 1, titleSize, { ...BOLD, fill: '--text' }, span(table.heading));
   const attempts = table.unfolded.map((one, place) => drawAttempts({ rows, gap, top }, one, place));
   const controls = drawLogControls(table, gap, top);
   return {
@@ -121,6 +123,9 @@ function drawRow(table: RowsTable, row: TableRow, index: number, gap: number): s
     'g',
     { 'data-row': node, 'data-leading': row.leading ?? undefined, 'data-water': row.isOnWater ? '' : undefined },
     row.isOnWater ? element('rect', { y: -1, width, height: height + 2, fill: '--sea' }) : '',
+    index > 0 && table.rows[index - 1]!.island !== row.island
+      ? element('path', { d: `M0 -2.5H${width}`, ...SHORE })
+      : '',
     controls === null ? drawName(table, row, size) : drawServer(table, row, index),
     row.isUnreported ? line(table.left + 8, y, size, QUIET, unreported) : '',
     // The snapshot may reach further, because a log keeps some of the entries that it covers.
@@ -130,28 +135,28 @@ function drawRow(table: RowsTable, row: TableRow, index: number, gap: number): s
 }
 
 function drawName({ isNarrow, nameLeft, left }: RowsTable, row: TableRow, size: number): string {
-  const { node, up } = row;
+  const { up } = row;
   const y = row.height / 2;
-  const colour = `--node-${node}`;
   const room = (left - nameLeft - 2) / size;
+  const isStacked = isNarrow && row.height >= 4 * LINE_OFFSET;
   const [name, status] = isNarrow
-    ? [nameAndStatus({ ...row, status: '' }, room)[0], abridger([])(row.status, room)]
+    ? [nameAndStatus({ ...row, status: '' }, room)[0], isStacked ? abridger([])(row.status, room) : '']
     : nameAndStatus(row, room);
   const offset = isNarrow && status !== '' ? LINE_OFFSET : 0;
   const indent = isNarrow ? 0 : Math.max(32, row.name === null ? 0 : 1.13 * size * emsOf(`${name} `));
   return [
-    line(nameLeft, y - offset, size, { ...BOLD, fill: up ? colour : '--text-3' }, span(name)),
+    line(nameLeft, y - offset, size, { ...BOLD, fill: up ? '--text' : '--text-3' }, span(name)),
     line(nameLeft + indent, y + offset, size, { fill: up ? '--text-2' : '--danger' }, status),
-    row.isCutOff && row.leading !== null && row.name === null
-      ? translated(left - 26, y - offset, element('path', { d: CROWN, fill: colour }))
+    row.isApart && row.leading !== null && row.name === null
+      ? translated(left - 20, y - offset, element('path', { d: CROWN, fill: '--text' }))
       : '',
   ].join('');
 }
 
 /** Returns a server's name, as on its disc, and its status, in `room` ems. A long name leaves only bad news. */
-function nameAndStatus({ node, name, status, up, isCutOff }: TableRow, room: number): [string, string] {
+function nameAndStatus({ node, name, status, up, isApart }: TableRow, room: number): [string, string] {
   if (name === null) return [nameOf(node), status];
-  const rest = !up || isCutOff || 1.13 * emsOf(`${name} `) + emsOf(status) <= room ? status : '';
+  const rest = !up || isApart || 1.13 * emsOf(`${name} `) + emsOf(status) <= room ? status : '';
   const ems = Math.max(1, (room - emsOf(rest && ` ${rest}`)) / 1.13);
   return [emsOf(name) <= ems ? name : (initialsOf(node) ?? abridger([])(name, ems)), rest];
 }

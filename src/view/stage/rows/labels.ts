@@ -4,6 +4,7 @@ import type { Face } from '#protocols/kit/face/face.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { graphemesOf } from '#util/graphemes.ts';
 import { widthBound } from '#view/picture/shapes.ts';
+import { forgetsSessions } from '#protocols/log-service/broken-rules.ts';
 import { sortOf } from '#protocols/log-service/command.ts';
 import { readable, withoutClient } from '../../model/words.ts';
 
@@ -36,6 +37,9 @@ export function labelOf(face: Face, value: string, inSlot: readonly string[]): s
 /** Returns `c1 ID 7` for a `begin` whose client has received its transaction ID; otherwise `null`. */
 export function answerLabel(world: World, value: string): string | null {
   if (!value.endsWith(' begin')) return null;
+  // Where a retry takes effect again, the client's answer does not tell which copy gave that ID.
+  if (forgetsSessions(world.mutant) && [...world.chosen.values()].filter((one) => one.value === value).length > 1)
+    return null;
   const number = Number(/#(\d+)/.exec(value)?.[1]);
   for (const { client, session, sequence, result } of world.operations.values()) {
     if (sequence !== number || value !== `${nameOf(client)}.${session}#${sequence} begin`) continue;

@@ -20,14 +20,17 @@ export function rowsLegend(world: World): Item[] {
       ? []
       : [
           [
-            'Dashed or a ring',
-            `A promise, in the colour of its ${words.proposer} or reported value; grey if it did not arrive in time.`,
+            'Dashed or a dot',
+            'A promise, in the colour of the vote that it reports, if any. It is faint if it did not arrive in time.',
           ],
-          ['Solid or a dot', 'A vote, in its value’s colour.'],
+          [
+            'Outline or a ring',
+            isLog ? 'A vote.' : 'A vote, in its value’s colour. Filled: the server has learned the value.',
+          ],
           ['Arrow', `From a vote to the promise that reported it, and so forced the value of a later ${words.rank}.`],
           [
             '× and –',
-            `Beside rings and dots, a lost request and a refused one. Click the ${words.rank} to see it in words.`,
+            `Beside dots and rings, a lost request and a refused one. Click the ${words.rank} to see it in words.`,
           ],
           ['+5', `Five folded ${pluralOf(words.rank)}. Click to see them.`],
         ];
@@ -35,7 +38,7 @@ export function rowsLegend(world: World): Item[] {
     ['Bar before a name', 'Ask and Copy act for this leader or candidate.'],
     [
       'Frame',
-      `The shown step has written the entry. Red: overwritten or removed. Teal: now known to be ${words.chosen}.`,
+      `The shown step has written the entry. Red: overwritten or removed. Grey: now known to be ${words.chosen}.`,
     ],
     ['Small arrow', 'The leader’s log differs here. Click to copy it.'],
     ['Small tick', 'The leader does not know of this copy. Click to confirm it.'],
@@ -45,13 +48,13 @@ export function rowsLegend(world: World): Item[] {
     words.rank !== '' &&
       (isLog || phases === undefined) && [
         'Number',
-        `The ${words.rank} of the ${entries || isOpaque ? 'entry' : 'server’s own vote'}, in its ${isLog ? 'leader' : words.proposer}’s colour.`,
+        `The ${words.rank} of the ${entries || isOpaque ? 'entry' : 'server’s own vote'}${isLog ? `. Each ${words.rank} has its colour` : ''}.`,
       ],
-    (isLog || phases === undefined) && ['Dashed', unknown],
+    (isLog || phases === undefined) && ['Outline', unknown],
     outcome !== undefined
-      ? ['Heading', 'Teal is committed, amber is aborted. A grey fold may hold both.']
+      ? ['Heading', 'Blue with a tick is committed, orange is aborted. A grey fold may hold both.']
       : [
-          'Teal heading',
+          'Heading with a tick',
           isOpaque && !world.attempts?.slots.size
             ? `A server reported it as ${words.chosen}.`
             : `It is ${words.chosen}, known or not.`,
@@ -60,8 +63,10 @@ export function rowsLegend(world: World): Item[] {
     ['Shaded row', `The server’s island has no ${isOpaque ? 'majority' : 'quorum'}.`],
     isLog && [
       'Underline',
-      `The leader’s colour, under a value that ${phases === undefined ? '' : 'has a rival or '}names its own.`,
+      `The ${words.rank}’s colour, under a value that ${phases === undefined ? '' : 'has a rival or '}names its own.`,
     ],
+    isLog && !isOpaque && ['Repeat of 5', 'A client’s retry entered the log again. It has no effect.'],
+    ['Dashed line', 'The rows above and below it are on different islands.'],
     ['1…8', 'Folded columns. Click to see them.'],
     isLog && phases !== undefined && ['A column', `Click it to see its ${pluralOf(words.rank)}.`],
     ...(isLog ? attempts : []),

@@ -17,6 +17,8 @@ export const NOTES_HEIGHT = 15;
 export const HEAD_HEIGHT = 40;
 /** The line below the heading that names the phases of unfolded slots. */
 export const PHASES_HEIGHT = 14;
+/** The tick of a decision, with its gap. */
+export const TICK_WIDTH = 13;
 /** Above this many servers, rows are thin and show no values. */
 export const FULL_ROWS_MAX = 7;
 const ROW = { min: 18, thinMin: 14, phased: 28, tall: 28, usual: 31, max: 40 };
@@ -28,7 +30,12 @@ export interface PlacedRow extends ServerRow {
   readonly height: number;
   /** The row's island has no quorum. */
   readonly isOnWater: boolean;
-  readonly isCutOff: boolean;
+  /** The index of the row's island, largest first. */
+  readonly island: number;
+  /** Whether the cluster is split, and the row's island is not its main one. */
+  readonly isApart: boolean;
+  /** `cut off`, or `island 2` if no island is the main one; empty unless the row is apart. */
+  readonly place: string;
   readonly status: string;
   /** The user's name for the server. */
   readonly name: string | null;
@@ -65,19 +72,31 @@ export function placeRows(world: World, room: number, withholds: boolean, head: 
         rows.map(({ node }) => node),
       ).able,
   );
-  // The main island is the first with a quorum, or else the largest. An even split has none.
-  const main = able.includes(true) || islands[0]?.length === islands[1]?.length ? able.indexOf(true) : 0;
+  // The main island is the first with a quorum, or else the one with most of the servers. There may be none.
+  const main = able.includes(true) || 2 * (islands[0]?.length ?? 0) <= servers.length ? able.indexOf(true) : 0;
   let count = 0;
   return islands.flatMap((rows, i) =>
     rows.map((row): PlacedRow => {
-      const isCutOff = i !== main;
+      const isApart = i !== main;
+      const place = !isApart ? '' : main < 0 || able[i] ? `island ${i + 1}` : 'cut off';
       const leading = !hasLog(world) ? null : withholds ? row.leading && 'leader' : row.leading;
       const memberStatus = row.memberStatus === 'member' ? null : row.memberStatus;
       const isDown = !row.up && world.seq > 0;
-      const status = isDown ? 'down' : isCutOff ? 'cut off' : (leading ?? memberStatus ?? dutyOf(world, row.node));
+      const status = isDown ? 'down' : place || (leading ?? memberStatus ?? dutyOf(world, row.node));
       const name = world.names?.[row.node - 1] ?? null;
       const y = head + count++ * height + i * ISLAND_GAP;
-      return { ...row, leading, y, height, isOnWater: !withholds && !able[i] && world.seq > 0, isCutOff, status, name };
+      return {
+        ...row,
+        leading,
+        y,
+        height,
+        isOnWater: !withholds && !able[i] && world.seq > 0,
+        island: i,
+        isApart,
+        place,
+        status,
+        name,
+      };
     }),
   );
 }

@@ -2,8 +2,9 @@
 import type { ViolationWorld, World } from '#cluster/world/world.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { capital } from '#util/format.ts';
-import { valueInk } from '#view/picture/inks.ts';
+import { entryInk } from '#view/picture/inks.ts';
 import type { AttemptList } from '../../model/attempt-list.ts';
+import type { CastVote } from '../../model/attempts.ts';
 import { hasLogSteps, type PickedServer } from '../../model/acting-server.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent } from '../../model/server-rows.ts';
@@ -28,7 +29,6 @@ import {
   placeRows,
   type PlacedRow,
 } from './placed-rows.ts';
-import { ledRanks, rankColours } from './rank-colour.ts';
 import { hidesVotes } from '#protocols/kit/face/face.ts';
 
 const NAMES_WIDTH = 134;
@@ -93,8 +93,8 @@ export interface UnfoldedSlot {
   readonly columns: readonly AttemptColumn[];
   readonly wording: Wording;
   readonly brief: Wording['shown'];
-  /** Returns the design token of a value's colour. */
-  inkOf(value: string): string;
+  /** Returns the design token of a vote's colour. */
+  inkOf(vote: CastVote): string;
   readonly unsent: readonly UnsentPhase[];
 }
 
@@ -140,7 +140,14 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const hasPhases = face.phases !== undefined && (!isLog || (request.selected ?? request.attempt ?? null) !== null);
   const headHeight = HEAD_HEIGHT + (hasPhases ? PHASES_HEIGHT : 0);
   const isNarrow = width < NARROW.width;
-  const placed = placeRows(world, height, withholds, headHeight, isNarrow || request.isTouched === true);
+  // A question needs all rows in sight more than it needs tall ones.
+  const placed = placeRows(
+    world,
+    height,
+    withholds,
+    headHeight,
+    (isNarrow || request.isTouched === true) && !withholds,
+  );
   const { highest } = logExtent(placed);
   const rows = placed.map((row): TableRow => {
     const unviewed = isLog || row.slots.size < VIEWED_MIN ? 0 : row.slots.keys().next().value! - 1;
@@ -159,7 +166,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   let controls = hasLogSteps(world) ? logControls(world, rows, edge, isNarrow, request.picked ?? null, allows) : null;
   const { left, right } = controls ?? { left: isNarrow ? NARROW.namesWidth : NAMES_WIDTH, right: edge };
   const end = controls ? Math.max(last, Math.floor((right - left) / ENTRY_BY_HAND)) : Math.ceil(last / step) * step;
-  const source = { world, rows, withholds, colourOf: rankColours(ledRanks(world)) };
+  const source = { world, rows, withholds };
   const { columns, blocks } = columnsOf(source, request, notes, { end, left, right, controls });
   const excess = isNarrow ? Math.max(0, ...columns.map((column) => column.x + column.width - right)) : 0;
   if (controls !== null && excess > 0) controls = widened(controls, excess);
@@ -179,7 +186,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
       attempts,
       wording,
       brief,
-      inkOf: (value) => valueInk(world, { slot, value }),
+      inkOf: (vote) => entryInk(world, { slot, ...vote }),
       unsent,
       columns: placed,
       caption: captions.find((one) => 12 * emsOf(one) <= room) ?? '',
@@ -220,7 +227,7 @@ function notesOf(world: World, rows: readonly PlacedRow[], request: RowsRequest)
     notes.push({ kind: 'violation', slot: violation.slot, text: violation.note ?? 'a rule is broken here' });
   if (hasLog(world)) {
     const fork = divergence(world, rows);
-    const away = rows.filter(({ up, isCutOff, memberStatus }) => (!up || isCutOff) && memberStatus === 'member');
+    const away = rows.filter(({ up, isApart, memberStatus }) => (!up || isApart) && memberStatus === 'member');
     const slot = Math.min(...away.map((row) => firstMissing(world, row)));
     const nodes = away.filter((row) => firstMissing(world, row) === slot).map(({ node }) => node);
     if (fork !== null) notes.push({ kind: 'diverge', slot: fork, text: 'the logs diverge here' });
@@ -317,13 +324,24 @@ function columnsOf(
       placed.push({ block, x });
       x += block.width;
     }
-    const { verdict, hue, valueHue, values, isOnlyLearned, cells } =
-      from === to ? at(from) : foldContents(source, from, to);
-    const column = { from, to, x, width: width + extra, verdict, hue, valueHue, values, isOnlyLearned, cells };
+    const contents = from === to ? at(from) : foldContents(source, from, to);
+    const { verdict, hue, hasAbort, values, isOnlyLearned } = contents;
+    const cells = block === undefined ? contents.cells : withUnwordedVotes(contents.cells, source, block);
+    const column = { from, to, x, width: width + extra, verdict, hue, hasAbort, values, isOnlyLearned, cells };
     x += column.width;
     return column;
   });
   return { columns, blocks: placed };
+}
+
+/** An unfolded slot's own column also shows the servers' votes, unless the attempts have them all in words. */
+function withUnwordedVotes(cells: Column['cells'], source: CellSource, block: AttemptBlock): Column['cells'] {
+  const isUnworded = ({ node }: CellSource['rows'][number], i: number): boolean => {
+    const latest = block.attempts.voted(node).next().value;
+    return cells[i] === null && latest !== undefined && !hasWords({ detail: block.detailOf(latest) });
+  };
+  if (!source.rows.some(isUnworded)) return cells;
+  return slotContents(source, block.slot).cells.map((cell) => (cell?.state === 'promised' ? null : cell));
 }
 
 const identityOf = (cell: Cell | null): string => (cell === null ? '' : `${cell.rank} ${cell.label}`);

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { PLAIN_WRITES } from '#protocols/log-service/client/config.ts';
@@ -107,7 +109,7 @@ it.each(breadth(['raft'], ['raft', 'zab', 'multipaxos']))(
     await on.run.command({ type: 'request', node: 16, request: { type: 'operate', operation, server } });
     await watchFor(on, 150);
     const [slot] = attributes('data-index', '[data-log-note="diverge"]');
-    expect(attributes('data-log-cell', '[data-dashed]')).toContain(`${server}:${slot}`);
+    expect(attributes('data-log-cell', '[data-outlined]')).toContain(`${server}:${slot}`);
     expect(commandsOf(server)).toContain('x=4242');
     expect(attributes('data-fold')).toHaveLength(2);
     expect(attributes('data-column').at(-1)).toBe(attributes('aria-colcount')[0]);
@@ -180,7 +182,7 @@ it('two chosen values show as a conflict, however old the instance is', async ()
   const conflict = { value: 'other', nodes: [4] };
   chosen.set(2, { ...chosen.get(2)!, conflict, alsoChosen: ['other'], mistaken: [4] });
   show(ServerRows);
-  expect(one('[data-verdict="conflict"]').textContent).toBe(`2${chosen.get(2)!.value} and other`);
+  expect(one('[data-verdict="conflict"]').textContent).toBe(`2!${chosen.get(2)!.value} and other`);
   expect(one('[data-log-cell="4:2"]').textContent).toBe('learned other');
 });
 
@@ -189,4 +191,44 @@ it('under load, the last chosen slot has a column, so that no fold of chosen slo
   const world = (await scene({ protocol: 'multipaxos', seed: 7, config, us: 20 * SECOND })).run.world!;
   const { columns } = rowsTable(world, { width: 500, height: 150, selected: 3 });
   expect(columns.findLast(({ verdict }) => verdict === 'chosen')!.from).toBe(Math.max(...world.chosen.keys()));
+});
+
+it.each([
+  ['1 2|3 4|5', ['island 1', 'island 1', 'island 2', 'island 2', 'island 3']],
+  ['1 4|2|3|5', ['island 1', 'island 1', 'island 2', 'island 3', 'island 4']],
+  ['1 5|2 3 4', ['', '', '', 'cut off', 'cut off']],
+])('the rows of %s are grouped by island, and cut off only from a majority', async (split, statuses) => {
+  const on = await scene({ us: SECOND });
+  show(ServerRows);
+  const groups = split.split('|').map((group) => group.split(' ').map(Number));
+  await on.run.command({ type: 'partition', groups });
+  await watchFor(on, 1);
+  expect([...document.querySelectorAll('[data-row]')].map((row) => row.textContent.slice(2))).toEqual(statuses);
+  expect(attributes('data-shore')).toHaveLength(groups.length - 1);
+});
+
+it.each(['paxos', 'multipaxos', 'raft', 'twophase'])(
+  'the rows of %s give no server a colour, and tick decisions',
+  async (protocol) => {
+    const { run } = await scene({ protocol, seed: 7, us: 20 * SECOND });
+    const layers = drawRows(rowsTable(run.world!, { width: 1064, height: 200 }));
+    const drawn = (part: keyof typeof layers): string[] => layers[part].flatMap(([, , draw]) => draw());
+    expect(drawn('ground').join()).not.toMatch(/--(node|hue|value)-/);
+    const chosen = drawn('head').filter((markup) => /data-column.*data-verdict="chosen"/.test(markup));
+    expect(new Set(chosen.map((markup) => markup.includes('data-tick')))).toEqual(new Set([true]));
+  },
+);
+
+it('a value that a trace proposes is not called the user’s, but one that the user adds is', async () => {
+  const on = await scene();
+  const trace = ['n1 prepares 1 for red with n1, n2', 'n2 prepares 2 for blue with n2, n3'];
+  const text = JSON.stringify({ synod: 1, title: 'Lecture', protocol: 'paxos', nodes: 3, trace });
+  writeFileSync(join(on.bridge.folder, (on.bridge.picked = 'lecture.yaml')), text);
+  await on.files.open();
+  show(ServerRows);
+  await watchFor(on, 1);
+  expect([on.run.world!.userRequests.length, attributes('data-log-note')]).toEqual([2, []]);
+  await on.run.command({ type: 'step', step: { type: 'propose', node: 3, value: 'kiwi' } });
+  await watchFor(on, 0);
+  expect(one('[data-log-note="own"]').textContent).toBe('you asked for kiwi');
 });

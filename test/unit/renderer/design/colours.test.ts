@@ -1,7 +1,7 @@
 /** Checks both themes against the WCAG 2.2 contrast ratios: 4.5 for text, 3 for graphics. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TINT } from '#view/stage/rows/rank-colour.ts';
+import { TINT } from '#view/stage/rows/draw-cell.ts';
 import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
 import { lightInk } from '#view/picture/svg.ts';
 
@@ -168,7 +168,7 @@ it('exports give values and terms the colours of the light theme', () => {
     expect(lightInk(`--${name}`)).toBe(light[name]);
 });
 
-it.each(themes)('a cell of the rows is legible in every hue and shade, also on water, in the %s theme', (_, theme) => {
+it.each(themes)('a cell of the rows is legible in every hue, also on water, in the %s theme', (_, theme) => {
   const ink = Number(/currentColor (\d+)%/.exec(readFileSync('renderer/panels/rows/ServerRows.vue', 'utf8'))![1]) / 100;
   const mix = (a: string, b: string, share: number): string => {
     const [from, to] = [a, b].map((name) => Buffer.from(theme[name]!.slice(1), 'hex')) as [Buffer, Buffer];
@@ -176,5 +176,5 @@ it.each(themes)('a cell of the rows is legible in every hue and shade, also on w
   };
   for (const hue of Object.keys(theme).filter((name) => /^(hue-\d+|value-\w+|chosen|danger|text-3)$/.test(name)))
     for (const ground of ['surface', 'sea'])
-      expect(contrast(mix(hue, 'text', ink), mix(hue, ground, TINT.deep)), hue).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(mix(hue, 'text', ink), mix(hue, ground, TINT)), hue).toBeGreaterThanOrEqual(4.5);
 });

@@ -87,7 +87,7 @@ it.each([
   expect(drawHeading(column!, 300, 20, (value) => value)).toContain(text);
 });
 
-it('an abort has the colour of a warning in the rows, and a line of its own in the story', () => {
+it('an abort has another colour than a commit in the rows, and a line of its own in the story', () => {
   const commands = [propose(1, 1), propose(2, 2), crash(3, 3), ...[3, 4, 5, 6].map((slot) => propose(3 * slot, slot))];
   const run = moment(TWO_PHASE, commands, 22);
   const { columns } = rowsTable(run.world, { width: 2000, height: 200 });
@@ -95,9 +95,10 @@ it('an abort has the colour of a warning in the rows, and a line of its own in t
     .slice(1, 3)
     .map((one) => [/fill="(.*?)"/.exec(drawHeading(one, 99, 20, null))![1], one.cells[0]!.hue]);
   expect(hues).toEqual([
-    ['--chosen', '--chosen'],
-    ['--warn', '--warn'],
+    ['--value-blue', '--value-blue'],
+    ['--paint-orange', '--value-orange'],
   ]);
+  expect(columns.slice(1, 3).map((one) => drawHeading(one, 99, 20, null).includes('data-tick'))).toEqual([true, false]);
   expect(run.titles().flatMap((text) => / is (committed|aborted)$/.exec(text)?.[1] ?? [])).toEqual([
     'committed',
     'committed',

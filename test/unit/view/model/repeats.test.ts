@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { decide } from '#cluster/world/world-log.ts';
 import { CHOSEN_KEPT_MAX, createWorld, forkWorld, type World } from '#cluster/world/world.ts';
+import { ownValueOf } from '#view/model/own-value.ts';
 import { repeatOf } from '#view/model/repeats.ts';
 import { runOf } from '../../../support/scenarios.ts';
 
@@ -30,6 +31,12 @@ it('the higher slot is the repeat although it was chosen first, but not in the p
   const past = forkWorld(world);
   expect(repeatsIn(choose(world, [1, BEGIN]))).toEqual([null, 1]);
   expect(repeatsIn(past)).toEqual([null]);
+});
+
+it('the user’s write is said to be in its first slot, although its repeat was chosen first', () => {
+  const world = choose(worldOf(), [2, BEGIN], [1, BEGIN]);
+  const own = { wanted: { type: 'begin' }, prefix: 'c1.1#3 ', slot: null, reply: null, evicted: null };
+  expect(ownValueOf(world, own as never)).toMatchObject({ slot: 1, sentence: 'Begin is chosen in slot 1' });
 });
 
 it('a repeat outlives the record of its first slot', () => {

@@ -21,7 +21,6 @@ import { packetDrawer } from '#view/stage/svg/draw-packets.ts';
 import { stepArrows } from '#view/stage/step/arrows.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { slotContents } from '#view/stage/rows/cells.ts';
-import { ledRanks, rankColours } from '#view/stage/rows/rank-colour.ts';
 
 it.each([
   [['blue', 'Red', 'dark green', 'c1.1#1 put x = gold'], 'blue red green yellow'],
@@ -158,21 +157,21 @@ it.each([
   const { text: diagram } = await exported(source, { format: 'svg' });
   expect(fills.map((fill) => diagram.match(new RegExp(`<circle[^>]* fill="${fill}"`, 'g'))?.length)).toEqual([1, 3]);
   const { text: film } = await exported(source, { format: 'animation' });
-  const votes = [...film.matchAll(/data-state="voted"><rect[^>]* fill="(#\w+)".*?(\w+)<\/text>/g)];
+  const votes = [...film.matchAll(/data-state="voted"><rect[^>]* stroke="(#\w+)".*?(\w+)<\/text>/g)];
   expect(new Set(votes.map(([, fill, value]) => `${value} ${fill}`))).toEqual(
-    new Set([`${first} ${fills[0]}`, `${second} ${fills[1]}`]),
+    new Set([first, second].map((value, i) => `${value} ${lightInk(`--value-${hues[i]}`)}`)),
   );
 });
 
-it.each(['multipaxos', 'raft', 'zab'])('in %s, only an entry that names a colour gives up its leader’s', (protocol) => {
+it.each(['multipaxos', 'raft', 'zab'])('in %s, only an entry that names a colour gives up its term’s', (protocol) => {
   const trace = ['n3 is elected by n2', 'n3 is asked to put x = blue', 'n3 is asked to put y = 5'];
   const cluster = played(runOf(JSON.stringify({ synod: 1, title: 'Colours', protocol, nodes: 3, trace })));
   const { world } = replayed(cluster.scheduler.header, cluster);
-  const source = { world, rows: serverRows(world), colourOf: rankColours(ledRanks(world)), withholds: false };
+  const source = { world, rows: serverRows(world), withholds: false };
   const cells = [1, 2, 3]
     .map((slot) => slotContents(source, slot).cells[2])
     .filter((cell) => cell?.label.includes('='));
-  expect(cells).toMatchObject([{ hue: '--value-blue', stripe: '--node-3' }, { hue: '--node-3' }]);
+  expect(cells).toMatchObject([{ hue: '--value-blue', stripe: '--hue-1' }, { hue: '--hue-1' }]);
 });
 
 it('the client’s values of neighbouring slots differ in colour, even among six rivals', () => {

@@ -5,8 +5,9 @@ import type { AttemptFacts } from '#view/model/attempts.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { ATTEMPTS_MAX } from '#cluster/world/attempt-log.ts';
 import { abridger, emsOf, labelOf } from '../labels.ts';
+import { TICK_WIDTH } from '../placed-rows.ts';
 import { isControl } from './controls.ts';
-import { cellTexts, headingTexts, phaseText, signText, type Wording } from './words.ts';
+import { cellTexts, headingTexts, isForced, phaseText, signText, type Wording } from './words.ts';
 
 /** From least to most. Neighbours that are `hidden` share one column. */
 export const DETAILS = ['hidden', 'signs', 'short', 'full'] as const;
@@ -31,6 +32,8 @@ export interface AttemptColumn {
   readonly width: number;
   /** The width of phase 1. Phase 2 has the rest. */
   readonly split: number;
+  /** Whether an arrow leads to it from the vote that forced its value. */
+  readonly hasThread: boolean;
 }
 
 export const hasWords = ({ detail }: Pick<AttemptColumn, 'detail'>): boolean => detail === 'short' || detail === 'full';
@@ -44,13 +47,15 @@ export class AttemptBlock {
   readonly evicted: number;
   /** Its values are shortened, but stay distinct from each other. */
   readonly wording: Wording;
-  /** Shortens a value for the line above rings and dots. */
+  /** Shortens a value for the line above dots and rings. */
   readonly brief: Wording['shown'];
   /** By index. An attempt that has no entry is hidden, as all but a few of a long trace are. */
   readonly #details = new Map<number, Detail>();
   readonly #widths = new Map<string, readonly [number, number]>();
   readonly #pinned: number;
   readonly #isByHand: boolean;
+  /** The most important attempt whose value was forced. It has its arrow even without words. */
+  readonly #forced: number | undefined;
 
   /** @param pinned the ID of an attempt that the user points at */
   constructor(world: World, slot: number, withholds: boolean, pinned?: number, isNarrow = false) {
@@ -60,7 +65,9 @@ export class AttemptBlock {
     this.#pinned = pinned === undefined ? -1 : this.attempts.indexOf(pinned);
     this.#isByHand = isControl(world);
     this.evicted = world.attempts?.slots.get(slot)?.evicted ?? 0;
-    const values = [...new Set([...this.byImportance(ATTEMPTS_MAX)].flatMap((i) => valuesOf(this.attempts.at(i)!)))];
+    const important = [...this.byImportance(ATTEMPTS_MAX)];
+    this.#forced = important.find((i) => isForced(this.attempts.at(i)!));
+    const values = [...new Set(important.flatMap((i) => valuesOf(this.attempts.at(i)!)))];
     const label = (value: string): string => (face.phases!.isShared ? labelOf(face, value, values) : value);
     const abridge = abridger(values.map(label));
     const shown = (value: string): string => abridge(label(value), VALUE_EMS_MAX);
@@ -126,9 +133,11 @@ export class AttemptBlock {
       const detail = this.#details.get(from) ?? (to === from + 1 ? 'signs' : 'hidden');
       const [split, width] =
         detail === 'hidden' ? [0, cellTextWidth(`+${to - from}`) + 10] : this.#widthsOf(from, detail);
-      const x = next + ((from === 0 ? this.slot > 1 : hasWords({ detail })) ? THREAD_GAP - GAP : 0);
+      const isThreaded = hasWords({ detail }) || (detail === 'signs' && from === this.#forced);
+      const hasThread = isThreaded && isForced(this.attempts.at(from)!);
+      const x = next + ((from === 0 ? this.slot > 1 : isThreaded) ? THREAD_GAP - GAP : 0);
       next = x + width + GAP;
-      return { from, to, detail, x, width, split };
+      return { from, to, detail, x, width, split, hasThread };
     });
     return { spans, right: next + GAP };
   }
@@ -142,7 +151,7 @@ export class AttemptBlock {
   #measure(facts: AttemptFacts, detail: Detail): readonly [split: number, width: number] {
     const { wording } = this;
     const { face, shown } = wording;
-    const rank = cellTextWidth(face.rank(facts.rank).text);
+    const rank = cellTextWidth(face.rank(facts.rank).text) + (facts.verdict === 'chosen' ? TICK_WIDTH : 0);
     if (detail === 'signs') {
       const width = Math.max(SIGNS_MIN, rank + 8, cellTextWidth(signText(facts, this.brief)));
       return [width / 2, width];

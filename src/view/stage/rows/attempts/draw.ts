@@ -1,23 +1,24 @@
 /** Draws one slot of the *Ballots* table as SVG: a column per ballot, and a row per acceptor. */
+import type { Rank } from '#protocols/kit/votes/rank.ts';
 import type { Phase } from '#protocols/kit/votes/quorum.ts';
-import type { AttemptCell } from '#view/model/attempts.ts';
-import { solidOf } from '#view/picture/value-palette.ts';
+import type { AttemptCell, CastVote } from '#view/model/attempts.ts';
 import { BOLD, CENTRED, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
-import { drawButton } from '../draw-cell.ts';
+import { DECIDED_INK } from '../cells.ts';
+import { drawButton, drawOutline, drawTick, TINT } from '../draw-cell.ts';
 import { emsOf } from '../labels.ts';
-import { HEAD_HEIGHT, NOTES_HEIGHT, type PlacedRow } from '../placed-rows.ts';
-import { TINT } from '../rank-colour.ts';
+import { HEAD_HEIGHT, NOTES_HEIGHT, TICK_WIDTH, type PlacedRow } from '../placed-rows.ts';
 import type { UnfoldedSlot } from '../table.ts';
-import { CELL_PADDING, hasWords, TEXT_SIZE, cellTextWidth, type AttemptColumn } from './block.ts';
-import { cellTexts, headingTexts, isForced, phaseText, signText } from './words.ts';
+import { CELL_PADDING, TEXT_SIZE, cellTextWidth, type AttemptColumn } from './block.ts';
+import { cellTexts, headingTexts, phaseText, signText } from './words.ts';
 
 const GAP = 3;
 const OUTLINED_MIN = 16;
 const HEADING_HEIGHT = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
 const PHASES = [1, 2] as const;
+const PLAIN = '--text-2';
 const QUIET = '--text-3';
 const THREAD = { fill: 'none', stroke: '--text', 'stroke-width': 1.5 };
-const DECIDED = { chosen: '--chosen', conflict: '--danger' } as const;
+const DECIDED = { chosen: DECIDED_INK, conflict: '--danger' } as const;
 
 interface AttemptScene {
   readonly rows: readonly PlacedRow[];
@@ -63,12 +64,8 @@ export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place:
         rows[0]!.height >= 22 && texts.every((text) => 13 * emsOf(text) + CELL_PADDING <= width) ? 13 : TEXT_SIZE;
       return rows.flatMap(({ node, y, height }): SvgLayer[] => {
         const cell = facts.cells[phase - 1]![node];
-        const value = valueIn(cell);
-        const box = {
-          width,
-          height: height - gap,
-          hue: value === undefined ? `--node-${facts.rank.node}` : unfolded.inkOf(value),
-        };
+        const vote = voteIn(cell, facts.rank);
+        const box = { width, height: height - gap, hue: vote === null ? PLAIN : unfolded.inkOf(vote) };
         const isUnsent = phase === 2 && column.detail !== 'signs' && unsent?.voters.includes(node) === true;
         if (cell === undefined && !isUnsent) return [];
         const markup =
@@ -98,10 +95,10 @@ export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place:
   return { cells, head, marks: threads === '' ? [] : [layer('threads', {}, 0, 0, threads)] };
 }
 
-/** Returns the value that a cell votes for or reports. */
-function valueIn(cell: AttemptCell | undefined): string | undefined {
-  if (cell?.state === 'voted') return cell.value;
-  return cell?.state === 'promised' && cell.report !== 'unknown' ? cell.report?.value : undefined;
+/** Returns the vote that a cell casts or reports. */
+function voteIn(cell: AttemptCell | undefined, rank: Rank): CastVote | null {
+  if (cell?.state === 'voted') return { rank, value: cell.value };
+  return cell?.state === 'promised' && cell.report !== 'unknown' ? cell.report : null;
 }
 
 interface CellBox {
@@ -110,7 +107,7 @@ interface CellBox {
   readonly hue: string;
 }
 
-/** A promise is hollow and a vote is solid. A promise that the proposer did not have in time is grey and dotted. */
+/** A promise that the proposer did not have in time is faint and dotted. */
 const isUnused = (cell: AttemptCell): boolean =>
   cell.state === 'promised' && cell.fate !== 'used' && cell.fate !== 'heard' && cell.fate !== 'given';
 
@@ -118,16 +115,15 @@ function drawWords(cell: AttemptCell, { width, height, hue }: CellBox, text: str
   const words = (look: Attributes): string => line(width / 2, height / 2, size, { ...CENTRED, ...look }, span(text));
   const inner = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: Math.min(5, height / 4) };
   if (cell.state === 'voted') {
-    if (cell.isSaved && !cell.isForgotten)
-      return element('rect', { ...inner, fill: solidOf(hue).fill, stroke: hue }) + words({ fill: solidOf(hue).text });
-    return element('rect', { ...inner, fill: '--surface', stroke: hue }) + words({ fill: hue, color: hue });
+    const weight = cell.isSaved && !cell.isForgotten ? 2 : 0.75;
+    return drawOutline(hue, width, height, weight) + words({ fill: hue, color: hue });
   }
   if (cell.state !== 'promised') return words({ fill: QUIET });
   // In a thin row, an outline would run through the letters.
   if (height < OUTLINED_MIN)
     return isUnused(cell)
       ? words({ fill: QUIET })
-      : element('rect', { ...inner, fill: hue, 'fill-opacity': TINT.plain }) + words({ fill: hue, color: hue });
+      : element('rect', { ...inner, fill: hue, 'fill-opacity': TINT / 2 }) + words({ fill: hue, color: hue });
   const outline = isUnused(cell)
     ? { stroke: QUIET, 'stroke-dasharray': '1 3' }
     : { stroke: hue, 'stroke-dasharray': '4 3' };
@@ -135,14 +131,14 @@ function drawWords(cell: AttemptCell, { width, height, hue }: CellBox, text: str
   return element('rect', { ...inner, fill: '--surface', ...outline }) + words(ink);
 }
 
+/** A vote is a ring, as on the stage. A promise is a dot. */
 function drawSign(cell: AttemptCell, { width, height, hue }: CellBox): string {
   const [cx, cy, r] = [width / 2, height / 2, Math.min(5, height / 2 - 1)];
-  if (cell.state === 'voted') return element('circle', { cx, cy, r, fill: solidOf(hue).fill, stroke: hue });
-  if (cell.state === 'promised') {
-    const look = isUnused(cell) ? { stroke: QUIET, 'stroke-dasharray': '1.5 2' } : { stroke: hue, 'stroke-width': 1.5 };
-    return element('circle', { cx, cy, r, fill: '--surface', ...look });
-  }
-  if (cell.state === 'flying' || cell.state === 'saving') return element('circle', { cx, cy, r: 1.5, fill: QUIET });
+  if (cell.state === 'voted')
+    return element('circle', { cx, cy, r, fill: '--surface', stroke: hue, 'stroke-width': 2.5 });
+  if (cell.state === 'promised')
+    return element('circle', { cx, cy, r: 3, fill: isUnused(cell) ? '--line-strong' : PLAIN });
+  if (cell.state === 'flying' || cell.state === 'saving') return element('circle', { cx, cy, r: 1.25, fill: QUIET });
   const d = cell.state === 'lost' ? `M${cx - 3} ${cy - 3}l6 6m0-6l-6 6` : `M${cx - 3.5} ${cy}h7`;
   return element('path', { d, stroke: QUIET, 'stroke-width': 1.25 });
 }
@@ -156,20 +152,22 @@ function drawHeading(column: AttemptColumn, { attempts, wording, brief, inkOf }:
   const box = element('rect', { width, height: HEADING_HEIGHT, rx: 5, fill: fill || '--sunken' });
   if (detail === 'hidden')
     return box + line(width / 2, y, TEXT_SIZE, { ...CENTRED, fill: '--text-2' }, `+${to - from}`);
-  const hue = `--node-${facts.rank.node}`;
-  const ink = fill ? { fill: '--on-node' } : { fill: hue, color: hue };
+  const ink = { fill: fill ? '--on-node' : '--text' };
+  const indent = facts.verdict === 'chosen' ? TICK_WIDTH : 0;
+  const tick = (x: number): string => (indent === 0 ? '' : drawTick(x, y, ink.fill));
   const rank = face.rank(facts.rank).text;
   const below = (x: number, text: string): string =>
     line(x, HEADING_HEIGHT + 8, TEXT_SIZE, { ...CENTRED, fill: QUIET }, span(text));
   if (detail === 'signs')
     return (
       box +
-      line(width / 2, y, TEXT_SIZE, { ...CENTRED, ...BOLD, ...ink }, rank) +
+      tick((width - indent - cellTextWidth(rank)) / 2) +
+      line((width + indent) / 2, y, TEXT_SIZE, { ...CENTRED, ...BOLD, ...ink }, rank) +
       below(width / 2, signText(facts, brief))
     );
   const texts = headingTexts(wording, facts);
   const named = facts.value ?? facts.wanted;
-  const room = width - cellTextWidth(rank) - 22;
+  const room = width - cellTextWidth(rank) - indent - 22;
   const text = texts.find((one) => cellTextWidth(one) <= room) ?? texts.at(-1)!;
   const size = 13 * emsOf(text) + 3 <= room ? 13 : TEXT_SIZE;
   const phases = PHASES.map((phase) => {
@@ -178,13 +176,14 @@ function drawHeading(column: AttemptColumn, { attempts, wording, brief, inkOf }:
   });
   return (
     box +
+    tick(6) +
     line(
-      7,
+      7 + indent,
       y,
       size,
       ink,
       span(rank, { 'font-weight': 700 }),
-      span(text, { dx: 4, fill: fill ? undefined : named ? inkOf(named) : '--text-2' }),
+      span(text, { dx: 4, fill: fill ? undefined : named ? inkOf({ value: named, rank: facts.rank }) : '--text-2' }),
     ) +
     phases.join('')
   );
@@ -199,7 +198,7 @@ function drawThread(
   const { face } = wording;
   const facts = attempts.at(column.from)!;
   const row = rows.find(({ node }) => node === facts.bound?.voter);
-  if (row === undefined || !isForced(facts) || !hasWords(column)) return '';
+  if (row === undefined || !column.hasThread) return '';
   const source = attempts
     .inRank(facts.bound!.rank)
     .find((i) => i < column.from && attempts.at(i)!.cells[1][row.node]?.state === 'voted');
@@ -215,6 +214,6 @@ function drawThread(
     { 'data-thread': `${face.rank(facts.bound!.rank).text}:${face.rank(facts.rank).text}:${row.node}` },
     element('path', { d, ...THREAD }),
     element('path', { d: `M${end + 1} ${middle}l-6-4v8z`, fill: '--text' }),
-    element('rect', { ...frame, ...THREAD }),
+    column.detail === 'signs' ? '' : element('rect', { ...frame, ...THREAD }),
   );
 }

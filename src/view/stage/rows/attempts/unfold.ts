@@ -51,6 +51,9 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
     );
     const { length } = block.attempts;
     if (length === 0) return true;
+    // A question about given votes is best read off the slot's own column, which has room for them if nothing unfolds.
+    const isGiven = (): boolean => [...block.byImportance()].every((i) => block.attempts.at(i)!.isGiven);
+    if (withholds && request.isNarrow && pinned === null && !isControl(world) && isGiven()) return true;
     const slots = [...blocks.map((one) => one.slot), slot];
     const left = roomWith(slots, isWhole ? [slot - 1, slot - 2] : []);
     if (isWhole && length * SIGNS_MIN > left) return false;
@@ -73,11 +76,7 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
     }
   }
 
-  const leading = new Set([
-    ...(pinned ? [pinned.slot] : []),
-    ...picked,
-    ...currentSlots(world, rows, known, withholds),
-  ]);
+  const leading = new Set([...(pinned ? [pinned.slot] : []), ...picked, ...currentSlots(world, rows, known, request)]);
   for (const slot of [...leading].slice(0, LEADING_MAX)) {
     admit(slot, 'signs', false);
     if (blocks.length !== 1) continue;
@@ -99,7 +98,7 @@ function currentSlots(
   world: World,
   rows: readonly ServerRow[],
   known: readonly number[],
-  withholds: boolean,
+  { withholds, marked }: UnfoldRequest,
 ): number[] {
   const face = faceIn(world);
   const isTried = (slot: number): boolean =>
@@ -115,7 +114,7 @@ function currentSlots(
     ...(conflict ? [conflict.slot] : []),
     ...open.slice(0, 1),
     ...latest.map(({ slot }) => slot),
-    ...known.filter(isTried),
+    ...[...marked.filter((slot) => known.includes(slot)), ...known].filter(isTried),
     ...open,
   ];
 }

@@ -92,7 +92,7 @@ export function headingTexts(wording: Wording, facts: AttemptFacts): string[] {
   ];
 }
 
-/** Returns the value that an attempt's dots stand for; empty if it has none. */
+/** Returns the value that an attempt's rings stand for; empty if it has none. */
 export function signText({ value, cells }: AttemptFacts, shown: Wording['shown']): string {
   return cells[1].some((cell) => cell?.state === 'voted') ? shown(value!) : '';
 }

@@ -1,18 +1,19 @@
 /** Draws what the rows of a replicated log gain By hand, as SVG. */
 import { clamp } from '../../layout/geometry.ts';
 import { BOLD, CENTRED, control, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
-import { drawButton } from '../draw-cell.ts';
+import { drawButton, drawTick, TINT } from '../draw-cell.ts';
 import { abridger, emsOf } from '../labels.ts';
 import { HEAD_HEIGHT, LINE_OFFSET, NOTES_HEIGHT } from '../placed-rows.ts';
-import { TINT } from '../rank-colour.ts';
 import type { RowsTable, TableRow } from '../table.ts';
 import { CONTROL_COLUMNS, type LogControls } from './log-controls.ts';
 import type { VoteCell } from './votes.ts';
 
 const GAP = 3;
+/** A narrower entry has no room for a tick beside its text. */
+const TICKED_MIN = 110;
 const HEADING_HEIGHT = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
 const SIGNS = { Copy: 'M0-3v6M-2.5.5L0 3l2.5-2.5', Confirm: 'M-3 0l2 2.5L3-2' };
-const CHANGES = { appended: '--text', overwritten: '--danger', removed: '--danger', committed: '--chosen' };
+const CHANGES = { appended: '--text', overwritten: '--danger', removed: '--danger', committed: '--text-3' };
 
 interface Box {
   readonly width: number;
@@ -30,21 +31,26 @@ export function drawServer({ controls, isNarrow, nameLeft }: RowsTable, row: Tab
   const { acting, statusLeft, left, rows } = controls!;
   const { node, up, height } = row;
   const { name, status, rank } = rows[index]!;
-  const hue = `--node-${node}`;
   const bar = {
     x: Math.max(1, nameLeft - 12),
     y: 2,
     width: 4,
     height: height - 4,
     rx: 2,
-    fill: hue,
+    fill: '--text',
     'data-acting': node,
   };
   const ink = !up ? '--danger' : node === acting ? '--text' : '--text-2';
   const y = height / 2 - (isNarrow ? LINE_OFFSET : 0);
   const named =
     (node === acting ? element('rect', bar) : '') +
-    line(nameLeft, y, isNarrow ? 12 : clamp(height - 2, 12, 14), { ...BOLD, fill: up ? hue : '--text-3' }, span(name));
+    line(
+      nameLeft,
+      y,
+      isNarrow ? 12 : clamp(height - 2, 12, 14),
+      { ...BOLD, fill: up ? '--text' : '--text-3' },
+      span(name),
+    );
   if (!isNarrow) return named + fitted(statusLeft, { width: left - statusLeft - 6, height }, status, { fill: ink });
   const number = rank.find((one) => 12 * emsOf(one) <= left - statusLeft) ?? rank.at(-1) ?? '';
   const role = abridger([])(status.at(-1)!, (left - nameLeft) / 12);
@@ -63,7 +69,7 @@ export function drawLogControls(
 ): Record<'cells' | 'head' | 'marks', SvgLayer[]> {
   const { controls, rows, columns } = table;
   if (controls === null) return { cells: [], head: [], marks: [] };
-  const hue = controls.acting === null ? '--text-2' : `--node-${controls.acting}`;
+  const { hue } = controls;
   const layer = (name: string, data: Attributes, x: number, y: number, markup: string): SvgLayer[] => {
     const drawn = element('g', { transform: `translate(${x} ${top + y})`, ...data }, markup);
     return markup === '' ? [] : [[`controls ${name}`, drawn, () => drawn]];
@@ -103,7 +109,9 @@ export function drawLogControls(
       height: row.height,
       rx: Math.min(6, row.height / 4),
     };
-    const markup = element('rect', { ...frame, fill: 'none', stroke: CHANGES[kind], 'stroke-width': 1.75 });
+    const tick =
+      kind === 'committed' && column.width >= TICKED_MIN ? drawTick(1, (row.height - gap) / 2, '--text') : '';
+    const markup = element('rect', { ...frame, fill: 'none', stroke: CHANGES[kind], 'stroke-width': 1.75 }) + tick;
     return layer(
       `change ${node} ${slot}`,
       { 'data-change': `${node}:${slot}:${kind}` },
@@ -157,7 +165,7 @@ function drawAnswer(box: Box, answer: VoteCell | null, hue: string): string {
     return drawBlank(box) + words({ fill: state === 'refused' ? '--danger' : '--text-2' });
   const look =
     state === 'voted'
-      ? { fill: hue, 'fill-opacity': TINT.plain }
+      ? { fill: hue, 'fill-opacity': TINT }
       : { fill: '--surface', stroke: hue, 'stroke-dasharray': '4 3' };
   return element('rect', { ...rounded(box), ...look }) + words({ fill: hue, color: hue });
 }

@@ -5,6 +5,7 @@ import type { ServerLog } from '#protocols/kit/log-steps.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { actingServer, answersTo, candidateWord, type PickedServer } from '#view/model/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
+import { termInk } from '#view/picture/inks.ts';
 import { clamp } from '../../layout/geometry.ts';
 import { allowedOffers, type StepFilter } from '../attempts/controls.ts';
 import type { Cell, ColumnContents } from '../cells.ts';
@@ -41,6 +42,8 @@ export interface ControlRow extends Record<ControlColumn, CellControl> {
 export interface LogControls {
   /** The leader or candidate for which clicks act. */
   readonly acting: NodeId | null;
+  /** The colour of its term; grey until it has one. */
+  readonly hue: string;
   readonly heading: readonly string[];
   readonly statusLeft: number;
   /** The entries lie between these. */
@@ -67,6 +70,7 @@ export function logControls(
   const entryAt = entryControls(world, acting);
   const hasPower = width >= SLIM.withPower;
   const logs = serverLogs(world);
+  const own = logs.find(({ node }) => node === acting);
   const names = placed.map(({ node }) => nameOf(node));
   const abridge = abridger(names);
   const rows = placed.map((row, i): ControlRow => {
@@ -89,6 +93,7 @@ export function logControls(
   const buttons = width - (hasPower ? 2 : 1) * button;
   return {
     acting,
+    hue: termInk(world, own?.role === 'leader' || own?.role === 'candidate' ? own.rank : null),
     heading: votesHeading(world, acting),
     statusLeft,
     left: isNarrow
@@ -124,7 +129,7 @@ export function widened(controls: LogControls, by: number): LogControls {
 
 function statusOf(
   world: World,
-  { leading, memberStatus, isCutOff }: PlacedRow,
+  { leading, memberStatus, place }: PlacedRow,
   { role, rank }: ServerLog,
 ): Pick<ControlRow, 'status' | 'rank'> {
   const face = faceIn(world);
@@ -138,7 +143,7 @@ function statusOf(
   const number = rank && face.rank(rank).text;
   const ranks = number === null ? [] : [`${face.words.rank} ${number}`, number];
   const texts = [...ranks.map((text) => `${word}, ${text}`), word];
-  return { status: isCutOff && role !== 'down' ? [`${texts[0]}, cut off`, ...texts] : texts, rank: ranks };
+  return { status: place !== '' && role !== 'down' ? [`${texts[0]}, ${place}`, ...texts] : texts, rank: ranks };
 }
 
 /** Spells out the entries' ranks if all have the room, and names the rank that the shown step has overwritten. */
