@@ -128,6 +128,17 @@ it('terms that follow each other differ, and keep their colours as the run goes 
   );
 });
 
+it('a term has one colour, whether or not its leader is known', () => {
+  const rank = { round: 9, node: 3 };
+  const terms = [{ round: 1, node: 3 }, rank].map((one, seq) => ({ node: 3, rank: one, from: 0, seq, until: null }));
+  const world = { ...createWorld(headerWith({ protocol: 'raft' })), terms };
+  expect([rank, { round: 9, node: 0 }, null].map((one) => termInk(world, one))).toEqual([
+    '--hue-2',
+    '--hue-2',
+    '--text-3',
+  ]);
+});
+
 it('in a transaction, a yes looks like a commit, and a no like an abort', () => {
   const { world, trace, protocol } = traced({
     protocol: 'twophase',

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { faceOf } from '#protocols/kits.ts';
 import { fold, slotsFrom, spanText, totalWidth } from '#view/stage/rows/folding.ts';
 import { abridger, emsOf, labelOf } from '#view/stage/rows/labels.ts';
-import { rankColours } from '#view/stage/rows/rank-colour.ts';
 
 it('100,000 slots fold around the wanted ones, and only those are measured', () => {
   const measured: number[] = [];
@@ -43,18 +42,4 @@ it('long values stay different when abridged, and no number is cut', () => {
     expect(texts.map((text) => /\d+/.exec(text)![0])).toEqual(['123', '124', '123', '124']);
     expect(Math.max(...texts.map(emsOf))).toBeLessThanOrEqual(ems + 0.4);
   }
-});
-
-it('a term has its leader’s hue, and differs from its neighbours', () => {
-  const led = [
-    { round: 1, node: 3 },
-    { round: 3, node: 3 },
-    { round: 4, node: 3 },
-    { round: 7, node: 6 },
-  ];
-  const colourOf = rankColours([...led, ...led, { round: 2, node: 5 }]);
-  expect(led.map((rank) => colourOf(rank).hue)).toEqual(['--node-3', '--node-3', '--node-3', '--node-6']);
-  expect(led.map((rank) => colourOf(rank).isDeep)).toEqual([false, true, false, false]);
-  expect(colourOf({ round: 3, node: 0 })).toEqual(colourOf(led[1]!));
-  expect(new Set([4, 5, 6, 7].map((round) => colourOf({ round, node: 0 }).hue)).size).toBe(4);
 });
