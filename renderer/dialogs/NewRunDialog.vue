@@ -2,6 +2,7 @@
 import { SlidersHorizontal } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
+import { DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import { givenProtocols } from '#cluster/setup/given.ts';
 import { applyPresets } from '#cluster/setup/presets.ts';
 import { programClients } from '#cluster/setup/program.ts';
@@ -200,7 +201,11 @@ function startProtocol(): Promise<boolean> {
     ...(hasClients.value
       ? { clients: clients.value }
       : {
-          client: { enabled: busyClient.value, demo: true, ...(timing !== null && { interval: timing.clientTimeout }) },
+          client: {
+            enabled: busyClient.value,
+            ...DEMO_CLIENT,
+            ...(timing !== null && { interval: timing.clientTimeout }),
+          },
         }),
   });
 }

@@ -1,3 +1,4 @@
+import { DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import type { Transport } from '#cluster/setup/deployment.ts';
 import { applyPresets, timingFor } from '#cluster/setup/presets.ts';
 import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
@@ -62,7 +63,7 @@ export function defaultRun(
     nodes: roles?.length ?? nodes ?? SCENARIO_NODES_DEFAULT,
     seed,
     network,
-    ...(protocol.propose !== null && { client: { demo: true } }),
+    ...(protocol.propose !== null && { client: DEMO_CLIENT }),
     ...applyPresets({ ...presets, config }, roundTrip),
     ...(mutant != null && { mutant }),
     ...(clients != null && protocol.clients > 0 && { clients }),

@@ -14,6 +14,8 @@ export const proposalWords: readonly string[] = [
 ]; // prettier-ignore
 
 const STREAM = 0x434c;
+/** The share of the usual spread that a steady client's gaps keep. */
+const STEADY_SPREAD = 0.3;
 
 /** A proposal with priority, made at `at` (µs). */
 export interface Reservation {
@@ -123,7 +125,8 @@ export class AutoClient {
   }
 
   private gap(): number {
-    const { interval } = this.settings;
-    return Math.floor(interval / 2) + nextInteger(this.random, 0, interval);
+    const { interval, steady } = this.settings;
+    const gap = Math.floor(interval / 2) + nextInteger(this.random, 0, interval);
+    return steady ? interval + Math.round((gap - interval) * STEADY_SPREAD) : gap;
   }
 }

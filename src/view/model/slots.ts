@@ -1,4 +1,3 @@
-import { highestTally } from '#cluster/world/votes.ts';
 import type { ChosenWorld, NodeWorld, World } from '#cluster/world/world.ts';
 import type { ReplyTally } from '#protocols/kit/face/face.ts';
 import type { NodeId, SlotView } from '#protocols/kit/protocol.ts';
@@ -8,9 +7,6 @@ import { clusterOf, faceIn } from './cluster.ts';
 
 /** How long a log decision counts as recent, µs: the time until all nodes know it on the default network. */
 export const RECENT_US = 3_000_000;
-
-/** How long the focus may rest on a decision, µs: half a second to learn it, and two to look at it. */
-const REST_US = 2_500_000;
 
 /** Returns a node's view of a slot, or null. */
 export function slotOf(node: NodeWorld, slot: number): SlotView | null {
@@ -47,21 +43,9 @@ export function slotInFocus(world: World, selected: number | null): number {
 
 /** Returns the slot with the latest activity. In a leaderless protocol, this need not be the highest slot. */
 function activeSlot(world: World, highest: number): number {
-  if (protocolNamed(world.protocol).leaders) return highest;
-  if (!world.chosen.has(highest)) return restingSlot(world, highest) ?? highest;
+  if (!world.chosen.has(highest) || protocolNamed(world.protocol).leaders) return highest;
   const open = latestAttempt(world)?.slot ?? 0;
   return open > world.forgottenUpTo ? open : latestDecision(world)!.slot;
-}
-
-/**
- * The built-in client may ask again just after a decision. The focus rests on that decision, so that it can be read,
- * until the next slot has its first vote. Returns `null` if it need not.
- */
-function restingSlot(world: World, next: number): number | null {
-  const { client, hasClientProposedLast, byHand, votes } = world;
-  const last = world.chosen.get(next - 1);
-  if (!client.demo || !hasClientProposedLast || byHand || votes === null || last === undefined) return null;
-  return world.at - last.at < REST_US && highestTally(votes, next) === undefined ? last.slot : null;
 }
 
 export function latestDecision(world: World): ChosenWorld | undefined {

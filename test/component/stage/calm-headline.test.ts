@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { defaultRunStart } from '#session/run/runs.ts';
 import { AutoClient } from '#cluster/client/client.ts';
-import { clientDefaults } from '#cluster/client/client-settings.ts';
+import { clientDefaults, DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import { protocols } from '#protocols/kits.ts';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
 import { breadth } from '#test/support/breadth.ts';
@@ -35,7 +35,7 @@ async function watchDefaultRun(seed: number, protocol: string, ms: number) {
 /** Returns the seed, of the first 20,000, whose client makes its first six proposals soonest. */
 function busiestSeed(): number {
   const times = Array.from({ length: 20_000 }, (_, seed) => {
-    const client = new AutoClient(seed, clientDefaults);
+    const client = new AutoClient(seed, { ...clientDefaults, ...DEMO_CLIENT });
     for (let turn = 0; turn < 5; turn++) {
       client.tick(client.next, [1], () => true);
       client.nextWord(1);

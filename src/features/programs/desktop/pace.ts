@@ -1,3 +1,4 @@
+import { DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import { SPEED_MIN } from '#cluster/events/frames.ts';
 import { defaultNetwork } from '#cluster/network/settings.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
@@ -13,7 +14,7 @@ export function paceOf({ mode, instances }: ProgramTraits, { clients, paused = f
   if (mode === 'wall-clock') return { header: {}, playback: {} };
   if (instances)
     return {
-      header: { network: defaultNetwork(), client: { enabled: !oneDecision, demo: true } },
+      header: { network: defaultNetwork(), client: { enabled: !oneDecision, ...DEMO_CLIENT } },
       playback: { paused },
     };
   // A program that nobody asks acts on its own timers, which assume a fast network. So its clock is slowed instead.

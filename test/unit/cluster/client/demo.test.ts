@@ -100,7 +100,7 @@ it('a split does not wake a client that is off', () => {
 });
 
 it('without a split it keeps the pace of a scenario’s client, which a split does not hurry', () => {
-  const ofFile = () => new Played(headerWith({ nodes: 5, seed: 7, client: {} }));
+  const ofFile = () => new Played(headerWith({ nodes: 5, seed: 7, client: { steady: true } }));
   const after = (run: Played, command: Command) =>
     turns(
       run
@@ -110,6 +110,15 @@ it('without a split it keeps the pace of a scenario’s client, which a split do
     );
   expect(after(begin(7), HEAL)).toEqual(after(ofFile(), HEAL));
   expect(after(ofFile(), MINORITY)).toEqual(after(ofFile(), HEAL));
+});
+
+it.each(SEEDS)('the discs of the default run rest on each decision for about two seconds: seed %i', (seed) => {
+  const run = begin(seed).runUntil(60 * S);
+  const rests = asked(run)
+    .slice(1)
+    .map(({ at }, i) => (at - Math.min(...run.world.chosen.get(i + 1)!.knownTo.values())) / S);
+  expect(rests.length).toBeGreaterThan(9);
+  expect(rests.filter((rest) => rest < 1.7 || rest > 4.2)).toEqual([]);
 });
 
 it('a client that is restored from a checkpoint continues in the same way', () => {
