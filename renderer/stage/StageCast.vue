@@ -24,7 +24,7 @@ const { wordings, width, fontSize, heal } = defineProps<{
 }>();
 
 /** The room for the footer's buttons on one side, px. From `WIDE` on, the footer offers *By hand*. */
-const CORNER = { none: 28, legend: 80, one: 88, two: 180 };
+const CORNER = { none: 28, legend: 80, legendApart: 104, one: 88, two: 180 };
 const WIDE = 800;
 /** Beside a line, the strip keeps at least this much room, and this distance, px. */
 const STRIP = { least: 150, gap: 16 };
@@ -53,7 +53,7 @@ watch([() => run.session?.run, () => run.worldVersion, () => run.withholds, () =
 const size = computed(() => clamp(width / 50, 12, fontSize));
 const stripSize = computed(() => Math.round(Math.min(size.value, 14)));
 const free = computed(() => {
-  const left = ui.presenting ? CORNER.none : CORNER.legend;
+  const left = ui.presenting ? CORNER.none : width < WIDE ? CORNER.legend : CORNER.legendApart;
   const right = width - (ui.presenting ? CORNER.none : byHand.active || width >= WIDE ? CORNER.two : CORNER.one);
   if (heal === null) return { left, right };
   const [before, after] = [heal - HEAL_SIZE.width / 2 - 6, heal + HEAL_SIZE.width / 2 + 6];

@@ -67,8 +67,8 @@ it('the stage names each role at every size, on a slide, and beside a full plate
     const card = cardOf(world, world.nodes.get(at + 1)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
     for (const look of [...looks, ...slideLooks].filter((one) => (one.isBare ? one.plateWidth > 0 : one.radius >= 20)))
       for (const shown of look.form === 'tiny' ? [card] : [card, { ...card, ...busy }]) {
-        const { lines, tag } = figureOf(shown, look);
-        expect([...lines, tag].filter((line) => line?.text === role)).toHaveLength(1);
+        const { lines, tags } = figureOf(shown, look);
+        expect([...lines, ...tags].filter((line) => line?.text === role)).toHaveLength(1);
       }
   }
   expect(rolesLine(world, hasRoomForRoles(looks.at(-1)!))).toBe(

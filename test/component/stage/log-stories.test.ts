@@ -29,7 +29,7 @@ it('a ZAB membership change needs a majority of both the old and the new members
   expect(countTexts(islandStatus(world, on.run.actors))[0]).toBe(
     '3 of 3 old and 4 of 4 new members, a majority of each needed',
   );
-  expect(cardsOf(on)[2]!.vote).toBe('members');
+  expect(cardsOf(on)[2]!.name).toContain('logged members,');
 });
 
 it('a joint configuration is named in full', async () => {
@@ -38,10 +38,11 @@ it('a joint configuration is named in full', async () => {
   );
 });
 
-it('the vote badges show an entry that has a majority but is not committed', async () => {
+it('the ribbons outline an entry that has a majority but is not committed', async () => {
   const on = await at('figure-8', 12.9);
   expect(fullHeadline(on)).toMatch(/^3 of 5 have entry 2, but it is not committed\./);
-  expect(cardsOf(on).filter(({ vote }) => vote.includes('red'))).toHaveLength(3);
+  const squares = cardsOf(on).map(({ ribbon }) => ribbon.find(({ slot }) => slot === 2)!);
+  expect(squares.filter(({ state, ink }) => state === 'held' && ink === '--value-red')).toHaveLength(3);
 });
 
 it('the headline reports a decision while a deposed leader still believes that it leads', async () => {
@@ -49,7 +50,12 @@ it('the headline reports a decision while a deposed leader still believes that i
   expect(fullHeadline(on)).toMatch(
     /^Slot \d+ is chosen: c2 sets x = "new side"\. Nobody knows it yet\. n4 leads with ballot 2\.4\..* n1 still believes that it leads\.$/,
   );
-  expect(cardsOf(on).map(({ vote }) => vote)).toEqual(expect.arrayContaining(['x = "old side"', 'x = "new side"']));
+  const names = cardsOf(on).map(({ name }) => name);
+  for (const side of ['old', 'new']) expect(names.join()).toContain(`accepted x = "${side} side"`);
+  expect(cardsOf(on).flatMap(({ node, disc }) => (disc.state === 'filled' ? `n${node} ${disc.rank}` : []))).toEqual([
+    'n1 1.1',
+    'n4 2.4',
+  ]);
 });
 
 it('the headline says that a new leader re-proposes a slot that it does not know to be chosen', async () => {
@@ -72,7 +78,7 @@ it('a server without a vote in the selected slot still shows its promise for all
   const world = (await at('two-leaders', 10.7)).run.world!;
   expect(
     cardOf(world, world.nodes.get(3)!, { slot: 1, picked: true, now: world.at, leaving: new Map() }),
-  ).toMatchObject({ vote: '', rows: [{ label: 'promised', rank: '2.4' }, {}] });
+  ).toMatchObject({ name: expect.not.stringContaining('accepted'), rows: [{ label: 'promised', rank: '2.4' }, {}] });
 });
 
 it('a restart while paused shows at once, and no time passes', async () => {

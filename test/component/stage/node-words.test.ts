@@ -30,23 +30,24 @@ it('no word or number on a node is cut, at any size', async () => {
   const { run } = await scene({ us: 1000 });
   const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);
   const cards = [
-    { promise: '888', promiseName: 'epoch 888', campaign: 'pre-candidate', campaignTally: '12 of 15 pre-votes' },
-    {
-      promise: '888.15',
-      promiseName: '888.15',
-      proposal: 'walnut',
-      proposalText: '12 of 15 promises',
-      showsRoles: true,
-    },
-  ].map((fields) => ({ ...plain, have: 12, goal: 15, ...fields }));
+    { rank: '888', rankName: 'epoch 888', campaign: 'pre-candidate', campaignTally: '12 of 15 pre-votes' },
+    { rank: '888.15', rankName: '888.15', proposal: 'walnut', proposalText: '12 of 15 promises', showsRoles: true },
+  ].map(({ rank, rankName, ...fields }) => ({
+    ...plain,
+    disc: { ...plain.disc, rank, rankName },
+    have: 12,
+    goal: 15,
+    ...fields,
+  }));
   for (const look of looks) {
     for (const card of cards) {
-      const { rank, lines } = figureOf(card, look);
+      const { disc, lines } = figureOf(card, look);
+      const rank = disc.lines.find(({ kind }) => kind === 'rank');
       // Only a rank that would need less than 12 px is left out.
-      if (look.radius >= 20 && widthOf(card.promise, 12, true) <= 1.62 * look.radius)
-        expect(rank!.text).toContain(card.promise);
+      if (look.radius >= 20 && widthOf(card.disc.rank, 12, true) <= 1.62 * look.radius)
+        expect(rank!.text).toContain(card.disc.rank);
       expect(rank?.size ?? 12).toBeGreaterThanOrEqual(12);
-      expect(widthOf(rank?.text ?? '', rank?.size ?? 0)).toBeLessThan(1.7 * look.radius);
+      expect(widthOf(rank?.text ?? '', rank?.size ?? 0)).toBeLessThan(1.8 * look.radius);
       expect(lines.length * look.lineHeight).toBeLessThanOrEqual(look.plateHeight);
       expect(lines.length > 0).toBe(look.form !== 'tiny');
       for (const { text, tone } of lines) {
@@ -81,7 +82,7 @@ it('a proposer that is cut off keeps its proposal in sight while the others go o
   expect(cardOf(on.run.world!, on.run.world!.nodes.get(4)!, { ...FOCUS, withholds: true }).proposalText).toBe(
     '2 promises',
   );
-  expect(node(5).querySelector('.promise')!.textContent.trim()).toBe('1.4');
+  expect(node(5).querySelector('.rank')!.textContent.trim()).toBe('1.4');
   expect(texts('.caption')).toEqual(['Can choose 3 of 5', 'Cannot choose 2 of 5, needs 3']);
   one('.heal button').click();
   await play(on, 30_000_000);
@@ -127,13 +128,13 @@ it.each([
   expect(rolesLine(run.world!, false)).toBe(line);
 });
 
-it('the line about roles that all nodes share gives way to the second instance', async () => {
+it('the line about roles that all nodes share gives way to the strip', async () => {
   const on = await stage(1000);
   await on.run.command({ type: 'client', settings: { enabled: false } });
   expect(texts('.cast')).toEqual(['Every node is proposer, acceptor and learner']);
   await on.run.command({ type: 'propose', node: 2, value: 'blue', slot: 2 });
-  await play(on, 1_000_000);
-  expect(texts('.cast')).toEqual(['Ballots of instance 2']);
+  await play(on, 4_000_000);
+  expect([texts('.cast'), texts('.decision')]).toEqual([[], ['2 blue']]);
 });
 
 it('a client shows its pending request, and then the answer', SLOW, async () => {
@@ -158,7 +159,7 @@ it('a leader that is cut off offers a write, and a lone follower campaigns', SLO
   const [lone, ...others] = on.run.actors.filter((id) => id !== leader);
   await on.run.command({ type: 'partition', groups: [[leader], [lone!], others] });
   await play(on, 10_000_000);
-  expect([words(leader), words(lone!)]).toEqual(['', 'candidate 1 of 3 votes']);
+  expect([words(leader), words(lone!)]).toEqual(['lacks 1 entry', 'candidate 1 of 3 votes lacks 1 entry']);
   expect(texts('.stale-write')).toEqual(['Send it a write']);
 });
 

@@ -76,6 +76,6 @@ describe.each([
     expect(headlineOf(world(), slot, false, false, true).rest).toMatch(/ leads /);
     expect(
       cardOf(world(), world().nodes.get(leader)!, { slot, picked: false, fast: true, now: 0, leaving: new Map() }),
-    ).toMatchObject({ vote: '', decider: false, goal: 0 });
+    ).toMatchObject({ name: expect.not.stringContaining('x = 3'), decider: false, goal: 0 });
   });
 });

@@ -36,15 +36,19 @@ const card = ({ run }: TestScene, node: number) =>
 it('a vote is shown and counted only once it is synced', async () => {
   const on = await begun('paxos');
   await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
-  for (let step = 0; step < 100 && card(on, 1).vote === ''; step++) await play(on, 0.05 * SECOND);
+  for (let step = 0; step < 100 && card(on, 1).disc.word === ''; step++) await play(on, 0.05 * SECOND);
   await slow(on, [2, 3]);
   await play(on, SECOND);
   expect(fullHeadline(on)).toBe(
     'n1 needs one more vote. n1 has voted for red in ballot 1.1. A quorum is 2 of 3. n2 and n3 wait for their disks.',
   );
-  expect(card(on, 2)).toMatchObject({ vote: '', saving: true, name: expect.stringContaining('waits for its disk') });
+  expect(card(on, 2)).toMatchObject({
+    disc: { state: 'neutral' },
+    saving: true,
+    name: expect.stringContaining('waits for its disk'),
+  });
   await play(on, 3 * SECOND);
-  expect([card(on, 2).vote, fullHeadline(on)]).toEqual(['red', expect.stringMatching(/^Red is chosen/)]);
+  expect([card(on, 2).disc.word, fullHeadline(on)]).toEqual(['red', expect.stringMatching(/^Red is chosen/)]);
 });
 
 it('a coordinator shows no outcome that a crash could still undo', async () => {

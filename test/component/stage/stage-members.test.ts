@@ -73,7 +73,7 @@ describe('leaders on the stage', () => {
     // Turns checkQuorum off, so that the first leader does not step down.
     const made = await cluster(undefined, { ...quiet, checkQuorum: false });
     const first = made.run.world!.terms.at(-1)!.node;
-    expect(node(first).querySelector('.promise')!.textContent.trim()).toMatch(new RegExp(`^\\d+\\.${first}$`));
+    expect(node(first).querySelector('.rank')!.textContent.trim()).toMatch(new RegExp(`^\\d+\\.${first}$`));
     await made.run.command({
       type: 'partition',
       groups: [[first, 16], [1, 2, 3, 4, 5, 17].filter((other) => other !== first)],

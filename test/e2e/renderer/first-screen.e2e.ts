@@ -20,7 +20,7 @@ test('the first screen shows stage, ballots and story, takes a value, loss and l
   await expect(page.locator('.headline .now')).toContainText('Mine is chosen');
   await expect(person.rows.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'mine');
   await expect(person.rows.locator('[data-log-cell="3:1"]')).toHaveText('learned');
-  await expect(app.node(3).locator('.promise')).toHaveText('1.1');
+  await expect(app.node(3).locator('.word')).toHaveText('✓ mine');
   await expect(person.log).toContainText('mine is chosen');
   await expectReadable(person, 'the first screen', [...FRAME, '.story']);
   await expectAccessible(person, 'the first screen');

@@ -40,7 +40,7 @@ const forms = {
 const RADII = [54, 48, 42, 36, 32, 29, 26, 23, 20, 18, 16, 14, 12];
 
 /** A ribbon has this many squares, this far apart. It hangs below the timer ring. */
-export const RIBBON = { slots: 8, gap: 2, top: 9, radiusMin: 20 };
+export const RIBBON = { slots: 8, gap: 2, top: 8, radiusMin: 20 };
 /** A tag overlaps its disc's rim. The smallest discs keep no room for one. */
 export const TAG = { height: 15, onRim: 3, radiusMin: 16 };
 /** A smaller disc has its value in a tag, which takes the place of its ribbon. */
@@ -70,7 +70,7 @@ function lookOf(form: NodeForm, radius: number): NodeLook {
     plateHeight: lines * lineHeight,
     plateGap: radius < 26 ? 9 : 12,
     ...footOf(radius),
-    pad: Math.max(9, Math.round(radius / 2)),
+    pad: Math.max(9, Math.round(radius / 3)),
   };
 }
 

@@ -2,7 +2,7 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { clamp, overlaps, rectAround, type Rect } from './geometry.ts';
 import { roomOf, type StageLayout } from './layout.ts';
 import { keptIn } from './pack.ts';
-import { discRect, rectsOf, type Side } from './plate.ts';
+import { discRect, footRect, plateDrop, rectsOf, type Side } from './plate.ts';
 import { HEAL_SIZE } from './water.ts';
 
 const OFFER_SIZE = { width: 112, height: 28 };
@@ -25,17 +25,19 @@ export function offerRect(layout: StageLayout, node: NodeId, hasWords: boolean):
   const controls = [...nodes].map(([one, at]) => discRect(look, { node: one, ...at }));
   if (heal !== null) controls.push(rectAround(heal, HEAL_SIZE));
   const words = [
-    ...[...nodes].flatMap(([one, at]) => (one === node && !hasWords ? [] : rectsOf(look, { node: one, ...at }))),
+    ...[...nodes].flatMap(([one, at]) =>
+      one === node && !hasWords ? (footRect(look, { node, ...at }) ?? []) : rectsOf(look, { node: one, ...at }),
+    ),
     ...islands.map(({ caption }) => caption),
   ];
-  const covers = (rects: readonly Rect[], own: Rect): number => Number(rects.some((rect) => overlaps(rect, own)));
-  const cost = (rect: Rect): number => 2 * covers(controls, rect) + covers(words, rect);
+  const covers = (rects: readonly Rect[], own: Rect): number => rects.filter((rect) => overlaps(rect, own)).length;
+  const cost = (rect: Rect): number => 10 * covers(controls, rect) + covers(words, rect);
   const out = look.radius + look.plateGap;
   return [WAYS[place.side], ...Object.values(WAYS)]
     .map(([dx, dy]) => {
       const wanted = {
         x: place.x + dx * (out + OFFER_SIZE.width / 2),
-        y: place.y + dy * (out + OFFER_SIZE.height / 2),
+        y: place.y + dy * (out + OFFER_SIZE.height / 2) + (dy > 0 ? plateDrop(look) : 0),
       };
       return rectAround(keptIn({ ...OFFER_SIZE, wanted, weight: 1 }, room), OFFER_SIZE);
     })

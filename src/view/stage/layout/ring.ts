@@ -2,7 +2,7 @@
 import type { Region } from '#cluster/network/regions.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { placeClients } from './client-placement.ts';
-import { boundingBox, overlaps, type Point, type Rect } from './geometry.ts';
+import { boundingBox, clamp, overlaps, type Point, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
 import { discRect, footRect, plateDrop, plateRect, rectsOf, type Resident, type Side } from './plate.ts';
 import { padded } from './shore.ts';
@@ -188,7 +188,11 @@ function withPlates(
   const feet = discs.map((disc) => footRect(look, disc));
   for (const [i, foot] of feet.entries()) {
     if (foot === null) continue;
-    if (taken.some((rect, j) => j !== i && overlaps(foot, rect, CLEARANCE))) return null;
+    const meetsDisc = ({ x, y }: Point, j: number): boolean =>
+      j !== i &&
+      Math.hypot(x - clamp(x, foot.left, foot.right), y - clamp(y, foot.top, foot.bottom)) <
+        look.radius + 2 * CLEARANCE;
+    if (discs.some(meetsDisc) || taken.slice(discs.length).some((rect) => overlaps(foot, rect, CLEARANCE))) return null;
     taken.push(foot);
   }
   const places: Resident[] = [];

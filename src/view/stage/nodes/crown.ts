@@ -10,11 +10,11 @@ import { leadingOf } from '../../model/leader.ts';
  */
 export function hasCrown(world: World, { node, view }: NodeWorld, withholds: boolean): boolean {
   if (leadingOf(world, node) === null) return false;
-  if (view?.replica !== undefined) return true;
+  if (view === null || view.replica !== undefined) return true;
   const { votes } = world;
   if (withholds || votes === null) return false;
   const face = faceIn(world);
-  return view!.slots.some((own) => {
+  return view.slots.some((own) => {
     const { rank, bid } = face.attempt(clusterOf(world), own, node) ?? {};
     // Only a bid for promises has supporters.
     if (rank == null || bid === undefined || bid.supporters !== undefined) return false;

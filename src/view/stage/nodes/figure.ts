@@ -131,7 +131,7 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): T
   const hasFoot = !hasRibbon(card, look) && text.alias === '';
   const places = [...(hasFoot ? [foot] : []), ...(hasFoot && (hasPlate || isSmallest) ? [] : [head])];
   const tags: Tag[] = [];
-  for (const news of newsOf(card, look, text, said)) {
+  for (const news of newsOf(card, look, text)) {
     const place = places[tags.length];
     if (place === undefined) break;
     const fits = (words: string): boolean => wordWidth(words, look.fontMin ?? SIZE_MIN) + 6 <= place.width;
@@ -139,14 +139,18 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): T
     const words = wordings[0] === '' ? undefined : wordings.find(fits);
     if (words !== undefined) tags.push({ text: words, tone, y: place.y });
   }
-  return tags;
+  // On the smallest discs, a role would cover the neighbours, and is left to the line under the stage.
+  const { mainRole } = card;
+  const free = look.isBare || said.includes(mainRole) ? undefined : places[tags.length];
+  const fitsRole = widthOf(mainRole, SIZE_MIN, true) <= 2 * radius + 29;
+  return free !== undefined && fitsRole ? [...tags, { text: mainRole, tone: 'quiet', y: free.y }] : tags;
 }
 
 type News = (fits: (words: string) => boolean) => Remark;
 
 /** Returns what a tag may say, most important first. */
-function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText, said: string): News[] {
-  const { disc, mainRole } = card;
+function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
+  const { disc } = card;
   const short = (value: string, fits: (words: string) => boolean): string =>
     fittedValue(value, card.values ?? '', fits);
   const has = (kind: string): boolean => lines.some((line) => line.kind === kind);
@@ -158,7 +162,6 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText, said: strin
   const whole = disc.hasTick && !has('tick') ? [`${TICK} ${disc.word}`] : withRank;
   // The crown says that a server leads.
   const word = has('word') || card.counts ? '' : disc.word;
-  const isRoleTold = look.isBare === true || said.includes(mainRole);
   return [
     (fits) => [card.rival === '' ? 'held' : 'danger', word && (whole[0] ?? word), short(word, fits)],
     () => ['quiet', hasPlate ? '' : disc.aside, withInitials(disc.aside)],
@@ -167,6 +170,5 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText, said: strin
     () => ['quiet', isTold || card.campaignTally === '' ? '' : outOf(card.have, card.goal)],
     () => ['quiet', isTold || card.up || card.starting ? '' : 'down'],
     () => ['quiet', isTold ? '' : card.memberStatus],
-    () => ['quiet', isRoleTold ? '' : mainRole],
   ];
 }

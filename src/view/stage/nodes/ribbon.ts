@@ -28,9 +28,12 @@ export interface Progress {
 }
 
 export function progressOf(world: World): Progress {
-  const used = new Set([...world.chosen.keys()].sort((a, b) => a - b).slice(-RIBBON.slots));
-  for (const { view } of world.nodes.values())
-    for (const { slot } of view?.slots ?? []) if (slot <= (view!.replica?.highest ?? Infinity)) used.add(slot);
+  const used = new Set(world.chosen.keys());
+  for (const { view } of world.nodes.values()) {
+    const end = view?.replica?.highest;
+    if (end === undefined) for (const { slot } of view?.slots ?? []) used.add(slot);
+    else for (let slot = Math.max(1, end - RIBBON.slots + 1); slot <= end; slot++) used.add(slot);
+  }
   const slots = [...used].sort((a, b) => a - b).slice(-RIBBON.slots);
   const isSingle = slots.length === 1 && !protocolNamed(world.protocol).leaders;
   return { slots: isSingle ? [] : slots, decisions: decisionsIn(world) };

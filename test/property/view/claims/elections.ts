@@ -206,10 +206,19 @@ export function checkPromises(scene: AuditScene, slot: number): void {
   if (!scene.isSound || face.promised === undefined) return;
   for (const node of cluster.scheduler.servers.filter((one) => scene.isSteady(one))) {
     const card = cardOf(world, world.nodes.get(node)!, { slot, picked: false, now: world.at, leaving: new Map() });
-    const saved = promiseOn(
-      Object.fromEntries(cluster.stored(node).map(({ key, value }) => [key, value])),
-      card.promiseSlot,
-    );
-    scene.equal('node: promise', card.promise, saved.round === 0 ? '' : face.rank(saved).text, node);
+    const { state, rank, aside } = card.disc;
+    // A disc that has learned a value shows no rank, and one that follows a leader shows that leader's.
+    if (state === 'filled' && !card.counts) continue;
+    const own = state === 'neutral' && card.otherSlot !== '' ? Number(card.otherSlot.split(' ')[1]) : slot;
+    const saved = promiseOn(Object.fromEntries(cluster.stored(node).map(({ key, value }) => [key, value])), own);
+    const promise = saved.round === 0 ? '' : face.rank(saved).text;
+    if (state !== 'neutral' && aside === '')
+      scene.recordClaim(
+        'node: no higher promise',
+        promise === rank ||
+          (card.counts && face.rank(saved).order <= face.rank(cluster.views.get(node)!.replica!.leaderRank!).order),
+        node,
+      );
+    else scene.equal('node: promise', state === 'neutral' ? rank : aside.split(' ')[1], promise, node);
   }
 }

@@ -5,6 +5,7 @@ import { completeNetwork } from '#cluster/network/settings.ts';
 import { followLines } from '#test/support/brief-lines.ts';
 import { checkAttempts } from '#test/property/view/claims/attempts.ts';
 import { checkHeadline, checkSituation } from '#test/property/view/claims/audit.ts';
+import { checkDiscs } from '#test/property/view/claims/discs.ts';
 import { LabelledScene } from '#test/property/view/claims/labelled-scene.ts';
 import { checkChosen } from '#test/property/view/claims/panels.ts';
 import { reportsInFlight } from '#test/property/view/claims/phases.ts';
@@ -59,11 +60,19 @@ it.for(VARIANTS)('the table, headline, story and Why? are true of the variant %s
       checkHeadline(scene, slot, true);
       checkChosen(scene, slot);
       checkWhy(scene, slot);
+      checkDiscs(scene, slot);
     }
   }
   expect([...scene.refuted.values()]).toEqual([]);
   expect([...scene.checked]).toEqual(
-    expect.arrayContaining(['cell: voted', 'cell: report', 'why: quorum', 'situation: phase']),
+    expect.arrayContaining([
+      'disc: vote',
+      'disc: learned',
+      'cell: voted',
+      'cell: report',
+      'why: quorum',
+      'situation: phase',
+    ]),
   );
   // These claims rest on the protocol's rules, which a program need not follow.
   expect([...scene.checked].filter((kind) => /final|chance|finishing|enough/.test(kind))).toEqual([]);
