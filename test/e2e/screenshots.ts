@@ -53,9 +53,10 @@ async function openExample(person: Person, folder: string, guide: string, name: 
   await person.menu('open');
 }
 
-test('animation: a partition, a value on each side, the heal, and one winner', async ({ person }) => {
+test('animation: a split, a minority that falls behind, and the heal', async ({ person }) => {
   const { app, page } = person;
-  await app.begin({ seed: 7 });
+  await app.begin(PAXOS);
+  await app.advance(4);
   await person.waitForStillStage();
   // Screenshots do not include the mouse pointer, so this draws one.
   await page.evaluate(() => {
@@ -71,7 +72,7 @@ test('animation: a partition, a value on each side, the heal, and one winner', a
   const play = async (seconds: number) => {
     for (; seconds > 0; seconds -= 0.4) {
       await app.advance(0.4);
-      await film(200);
+      await film(140);
     }
   };
   const press = async (name: string | RegExp) => {
@@ -81,38 +82,31 @@ test('animation: a partition, a value on each side, the heal, and one winner', a
     await page.mouse.move(0, 0);
     await person.waitForStillStage();
   };
-  const propose = async (node: number, value: string) => {
-    await app.node(node).locator('.disc').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: /^Propose/ }).hover();
-    await film(700);
-    await page.getByRole('menuitem', { name: /^Propose/ }).click();
-    await page.getByRole('dialog').getByLabel('Value').fill(value);
-    await film(900);
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog')).toHaveCount(0);
-    await page.mouse.move(0, 0);
-    await person.blur();
+  const drag = async (node: number, to: { x: number; y: number }) => {
+    const from = await app.centre(node);
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    for (let step = 0; step <= 8; step++) {
+      const share = (1 - Math.cos((step / 8) * Math.PI)) / 2;
+      await page.mouse.move(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+      await film(step % 8 === 0 ? 300 : 70);
+    }
+    await page.mouse.up();
+    await person.waitForStillStage();
   };
+  const lacks = page.locator('button[data-node][aria-label*="lacks"]');
+  const allKnow = async (count: number) => (await page.locator('[data-disc="filled"]').count()) === count;
   await film(800);
-  const from = await app.centre(5);
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  for (let step = 0; step <= 10; step++) {
-    const share = (1 - Math.cos((step / 10) * Math.PI)) / 2;
-    await page.mouse.move(from.x + (WATER.x - from.x) * share, from.y + (WATER.y - from.y) * share);
-    await film(step % 10 === 0 ? 500 : 70);
-  }
-  await page.mouse.up();
-  await person.waitForStillStage();
-  await propose(5, 'blue');
-  await play(1);
-  await propose(1, 'red');
-  await play(3);
-  await expect(person.rows.locator('[data-outcome="chosen"]')).toContainText('red');
+  await play(4.4);
+  await drag(5, WATER);
+  await drag(4, await app.centre(5));
+  await page.mouse.move(0, 0);
+  await play(12);
+  while (!(await allKnow(3))) await play(0.4);
+  await expect(lacks).toHaveCount(2);
+  await film(2000);
   await press(/^Heal/);
-  const learned = person.rows.locator('[data-log-cell="5:1"]');
-  while ((await learned.count()) === 0) await play(0.4);
-  await play(2);
+  while ((await lacks.count()) > 0 || !(await allKnow(5))) await play(0.4);
   await film(4000);
   writeFileSync(join(docs, 'pictures/partition.gif'), gifOf(frames));
 });
