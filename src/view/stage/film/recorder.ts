@@ -32,9 +32,9 @@ import { aboveRegionBar } from '../regions.ts';
 /** A picture's headline has a second line, and a third if a rule is broken, px. */
 const HEADLINE_HEIGHT = 88;
 
-const STAGE = { width: 1100, height: 660 };
+const STAGE = { width: 1100, height: 660 + STRIP_HEIGHT };
 /** The stage is lower in a protocol with rows, to leave room for them below it. */
-const STAGE_WITH_LOGS = { ...STAGE, height: 540 };
+const STAGE_WITH_LOGS = { ...STAGE, height: 540 + STRIP_HEIGHT };
 const LOGS_TOP = STAGE_WITH_LOGS.height + 20;
 /** The logs advance this many columns at a time, because a cell that moves is stored again. */
 const LOGS_STEP = 5;

@@ -17,7 +17,7 @@ export function hasCrown(world: World, { node, view }: NodeWorld, withholds: boo
   return view.slots.some((own) => {
     const { rank, bid } = face.attempt(clusterOf(world), own, node) ?? {};
     // Only a bid for promises has supporters.
-    if (rank == null || bid === undefined || bid.supporters !== undefined) return false;
+    if (own.chosen !== null || rank == null || bid === undefined || bid.supporters !== undefined) return false;
     const voters = votersAt(votes, own.slot);
     const isLoyal = (voter: number): boolean => {
       const its = world.nodes.get(voter)?.view;

@@ -29,7 +29,10 @@ export function figureOf(card: NodeCard, look: NodeLook) {
   const lines = linesOf(card, look);
   const said = lines.map(({ text }) => text).join(' ');
   // Without its slot beside it, a promise would pass for one of the slot in focus.
-  const text = discText(card, look, card.disc.state !== 'neutral' || said.includes(card.otherSlot));
+  const own = discText(card, look, card.disc.state !== 'neutral' || said.includes(card.otherSlot));
+  // Below a small disc, there is room for its value or for its long name. The disc still bears the initials.
+  const hasValueTag = look.radius < WORD_RADIUS_MIN && card.disc.word !== '' && !card.counts;
+  const text = hasValueTag ? { ...own, alias: '' } : own;
   return {
     disc: text,
     lines,

@@ -16,6 +16,8 @@ const INKS: Record<Exclude<Tone, 'proposal' | 'held'>, string> = {
   danger: '--danger',
   warn: '--warn',
 };
+/** Where the window's font is missing, 500 falls back to a regular weight, in which a value still fits its disc. */
+const WEIGHTS = { label: 600, word: 500, tick: 500, rank: undefined };
 const PLAIN = { fill: '--surface', stroke: '--line-strong' };
 
 /** Draws a node as SVG fragments that change independently of each other, in painting order. */
@@ -62,7 +64,7 @@ function drawDisc(
       'stroke-dasharray': down ? `${4 + rim} ${3 + rim / 2}` : isOutside ? `${rim} ${rim}` : undefined,
     }),
     ...lines.map(({ kind, text, size, y }) =>
-      line(0, y, size, { ...CENTRED, ...(kind !== 'rank' && BOLD), fill: solid?.text ?? inks[kind] }, span(text)),
+      line(0, y, size, { ...CENTRED, 'font-weight': WEIGHTS[kind], fill: solid?.text ?? inks[kind] }, span(text)),
     ),
   );
 }
