@@ -8,8 +8,8 @@ import { BriefLog } from '#view/model/node-log/brief-log.ts';
 import { LineWriter } from '#view/model/node-log/line-text.ts';
 import type { LogLine } from '#view/model/node-log/line.ts';
 import { LogLines } from '#view/model/node-log/log-lines.ts';
-import { decisionLines } from '#view/model/node-log/outcome-lines.ts';
 import { shownText } from '#view/model/withheld.ts';
+import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/world/place.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { typedMoment } from './typed-moment.ts';
@@ -57,12 +57,18 @@ export function sentenceEntries(
   const writer = new LineWriter(run.protocol);
   const textOf = (line: LogLine) => writer.text(line, { servers: run.nodes, periods });
   const brief = new BriefLog(run.protocol, { ...session, isLesson, only: null, textOf });
-  // The log may begin later than the periods and the decisions that the window knows.
+  // The log may begin later than the periods that the window knows.
   const acts = periods.flatMap(({ actEnd, from, act }) =>
     actEnd === 0 || actEnd > log.first ? [] : eventLine('act', { seq: actEnd - 1, at: from }, () => ({ words: [act] })),
   );
-  const earlier = [...acts, ...decisionLines(world, 0).filter(({ seq }) => seq < log.first)];
-  return [...earlier, ...brief.lines(log, { world, periods, until: world.seq }).slice(-LINES_MAX)]
+  // A line shortens a log's command, which can be found in full.
+  const decisions = [...(run.hasLogs ? world.chosen.values() : [])].map((one) =>
+    eventLine('decision', one, () => ({
+      words: [`${capital(slotWord(run.protocol))} ${one.slot}`, ':', withoutClient(run.face, one.value)],
+    })),
+  );
+  const lines = brief.lines(log, { world, periods, until: world.seq }).slice(-LINES_MAX);
+  return [...decisions, ...acts, ...lines.filter(({ tone }) => !run.hasLogs || tone !== 'decision')]
     .filter((line) => !run.withholds || !isVerdict(line))
     .reverse()
     .map((line, i) => ({

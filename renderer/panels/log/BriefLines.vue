@@ -225,6 +225,10 @@ svg {
   color: var(--danger);
 }
 
+.is-broken .remark {
+  color: inherit;
+}
+
 .again {
   display: block;
   min-height: 24px;

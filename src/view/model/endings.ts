@@ -138,7 +138,7 @@ function whyLost(world: World, own: UserRequest, chosen: ChosenWorld | null): St
 }
 
 /** Says what the proposer of an unanswered request has, and what keeps it from more. */
-export function awaited(world: World, node: NodeId, slot: number, wanted: string): Statement | undefined {
+function awaited(world: World, node: NodeId, slot: number, wanted: string): Statement | undefined {
   const face = faceIn(world);
   const state = world.nodes.get(node)!;
   if (isFrozen(state, world.at)) return say`${haveStatus({ nodes: [node], status: 'frozen' })}.`;

@@ -166,7 +166,7 @@ it('Find matches decisions and story headings, and ranks adjacent words higher',
   const expected = {
     'put x7': /put x7/,
     'entry 2': /entry 2/i,
-    'n3 wins': /^n3 wins term 1/,
+    'n3 becomes': /^n3 becomes leader/,
     'show everything': /^Events$/,
     gossip: /^Show packets/,
   };

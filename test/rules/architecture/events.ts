@@ -20,6 +20,13 @@ export const events: RuleTable = {
       ],
     },
   ],
+  'src/view/model/node-log/merged-deeds.ts': [
+    {
+      rule: 'no line of the log grows across an act',
+      edit: ['this.#open.clear();', ''],
+      test: ['unit/view/model/brief-log.test.ts', 'a line does not grow across an act'],
+    },
+  ],
   'src/cluster/disk/saves.ts': [
     {
       rule: 'a vote counts only once its disk has synced',

@@ -7,7 +7,7 @@ import { instanceDeeds } from '../../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../../paxos-family/view.ts';
 import type { ProgramMessage } from '../messages.ts';
 import { programClauses, programDeeds, programNarrator } from '../narrator.ts';
-import type { Label, LabelKind } from './label.ts';
+import { instanceText, type Label, type LabelKind } from './label.ts';
 import { saidIn, shownValue } from './narration.ts';
 import { phases } from './phases.ts';
 import { shownRank } from './shown-rank.ts';
@@ -62,6 +62,12 @@ function labelDeed(step: Step, label: Label): Deed {
   }
 }
 
+/** An instance that has a key instead of a number gets no heading, and its tries cannot be told from those of another. */
+function placedDeed(step: Step, label: Label): Deed {
+  const own = labelDeed(step, label);
+  return label.slot > 0 ? own : { words: [...own.words, 'in', instanceText(label)] };
+}
+
 function proposerState({ proposing }: PaxosSlot): string | null {
   if (proposing === null) return null;
   const ballot = formatRank(proposing.ballot);
@@ -86,7 +92,7 @@ export const decidingProgramNarrator: Narrator<ProgramMessage> = {
       ...step.replies.map(({ ok, text }) => (ok ? 'answers the client' : `answers: ${namedText(text)}`)),
     ];
   },
-  deeds: (step) => [...saidIn(step).map((label) => labelDeed(step, label)), ...programDeeds(step)],
+  deeds: (step) => [...saidIn(step).map((label) => placedDeed(step, label)), ...programDeeds(step)],
   slotOf,
   state({ slots }, up) {
     const latest = (textOf: (slot: PaxosSlot) => string | null, none: string): string => {

@@ -117,7 +117,7 @@ export function violationLines(world: World, proven: SessionInfo['proven'], line
       const words = value
         ? [{ slot: told.slot, value }, `is ${faceIn(now).words.chosen} as well`]
         : [breachText(now, proven, told)];
-      return { words, reason: text };
+      return { words, remark: text };
     }
     return eventLine('broken', line, tell, { end: line.end });
   });

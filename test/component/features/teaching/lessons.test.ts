@@ -126,7 +126,7 @@ it('the headline credits a committed entry to the leader’s own term and the vo
 describe('the story', () => {
   it.each([
     ['majority', 2, 'wants red'],
-    ['split-vote', 2, 'n2 is asked to start an election'],
+    ['split-vote', 2, 'n1 n2 n3 are asked to start an election'],
     ['broken-memory', 7, 'restarted'],
     ['lost-promise', 1, 'Loss 100 % on n2 → n1'],
     ['raft-deaf-leader', 21, 'CheckQuorum: on'],

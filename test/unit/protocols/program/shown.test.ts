@@ -29,6 +29,7 @@ import {
   sent,
   vote,
 } from '../../../support/label-steps.ts';
+import { briefLinesOf } from '../../../support/brief-lines.ts';
 import { outcome } from '../../../support/scenarios.ts';
 
 const prepare = (ballot) => sent({ is: 'prepare', ballot });
@@ -61,6 +62,7 @@ function shown(steps, traits = { instances: 1 }) {
       .filter((line) => standsAt(line, world.seq))
       .map((line) => new LineWriter(machine).text(line, { servers: header.nodes, periods: [] }).text)
       .join('\n'),
+    brief: () => briefLinesOf(cluster).map(({ text }) => text),
     meets(condition: string): boolean {
       const scenario = parseScenario(
         `synod: 1\ntitle: Test\nprogram: ./node\nnodes: 3\nuntil: 1 s\nexpect: [${condition}]`,
@@ -87,6 +89,12 @@ describe('a program that decides values', () => {
       expect(pills).toContain(`accept ${text} red`);
     },
   );
+
+  it('its labels give the short lines of the built-in Paxos', () => {
+    expect(shown(chosen([2, 'n3'])).brief().slice(1)).toEqual([
+      'n3 prepares 2.3', 'n1 n2 promise 2.3', 'n3 asks to accept red', 'n1 n3 accept red', 'red is chosen',
+    ]);
+  });
 
   it('neither a reported vote nor a saved record is a vote', () => {
     const { world, meets } = shown([...proposed(1), [1, vote(1, 'red')], [2, save({ 1: { slot: 1 } }), promise(2, 1, 'red')]]);

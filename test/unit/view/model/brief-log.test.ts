@@ -1,8 +1,11 @@
 /** The short lines of the log beside the stage. */
 import { describe, expect, it } from 'vitest';
+import { createWorld } from '#cluster/world/world.ts';
 import { withNames } from '#util/names.ts';
 import { subjectsText } from '#view/model/node-log/brief-line.ts';
+import { logRow, shownSentence } from '#view/text/log.ts';
 import { briefLinesOf } from '#test/support/brief-lines.ts';
+import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
@@ -56,6 +59,11 @@ describe('an uncontested decision', () => {
       'c1 gets a reply: done',
     ]);
   });
+});
+
+it('a line does not grow across an act', () => {
+  const lines = texts(scenario(PAXOS, 1.15, propose(1, 3, 'ocean'), 'at: 1.05 s, type: crash, node: n5'));
+  expect(lines.slice(-3)).toEqual(['n3 promises 1.3', 'n5 crashed', 'n1 n2 n4 promise 1.3']);
 });
 
 describe('retries', () => {
@@ -136,6 +144,25 @@ it.each(['Plan 1: it had to', 'gave 0.25 s', 'put a = b', 'x in instance 1, not 
     expect(steps.join('\n')).toContain(`answers the client: "${value}" is chosen, not "blue"`);
   },
 );
+
+it('what a program prints is shown as it was written', () => {
+  const printed = 'refused n2: it had term 1, and waited for 0.25 s';
+  const run = programRun('wall-clock', (io) => (io.print(printed), () => {}), { nodes: 1 });
+  run.play(0.1);
+  const { protocol, header } = run.cluster.scheduler;
+  const told = [
+    reportedJson(run.cluster, ['steps']).events.map(({ text }) => text),
+    texts(run.cluster, 1),
+    run.eventsOf('note').map((event) => shownSentence(protocol, logRow(createWorld(header), event))),
+  ];
+  for (const lines of told) expect(lines.join('\n')).toContain(printed);
+});
+
+it('a program without labels has a line for each type of message that it sends', () => {
+  const run = programRun('lock-step', primaryCopy());
+  run.play(2);
+  expect(texts(run.cluster)).toContainEqual(expect.stringMatching(/^n\d.* sends? \w+_ok/));
+});
 
 it('many nodes are named by their runs, or else counted', () => {
   const all = Array.from({ length: 15 }, (_, i) => i + 1);
