@@ -17,6 +17,10 @@ import { useLogLines } from './use-log-lines.ts';
 /** The update interval while the run plays, wall ms. A fast run's events are folded more seldom than that. */
 const EVERY_MS = 200;
 
+/** Each update merges the lines anew, so those of all nodes reach back only this many events, to a round number. */
+const EVENTS_MAX = 8000;
+const EVENTS_STEP = 2000;
+
 const { only = null, more = undefined } = defineProps<{
   /** The node whose own log this is. */
   only?: NodeId | null;
@@ -45,19 +49,22 @@ const view = shallowRef<{
 function update(): void {
   const [of, { world }] = [log.value?.of, run];
   if (of === undefined || world === null || brief.value === null) return void (view.value = null);
-  const [until, end] = [Math.min(moment.value, of.end), Math.min(run.horizon, of.end)];
+  const until = Math.min(moment.value, of.end);
+  const reach = only === null ? EVENTS_MAX : Infinity;
+  const from = Math.max(of.first, Math.floor((until - reach) / EVENTS_STEP) * EVENTS_STEP);
+  const end = Math.min(run.horizon, of.end, until + reach);
   const later = run.liveWorld() ?? world;
   const lines = [
-    ...brief.value.lines(of, { world, periods: periods.shown, until }),
+    ...brief.value.lines(of, { world, periods: periods.shown, from, until }),
     ...(end > until ? brief.value.lines(of, { world: later, periods: periods.all, from: until, until: end }) : []),
-    ...(more ?? []).filter(({ seq }) => seq >= of.first && seq < run.horizon),
+    ...(more ?? []).filter(({ seq }) => seq >= from && seq < run.horizon),
   ];
   if (more?.length) lines.sort((a, b) => a.seq - b.seq);
   view.value = {
     lines: run.withholds ? lines.filter((line) => !isVerdict(line)) : lines,
     moment: moment.value,
     worlds: [world, later],
-    first: of.first,
+    first: from,
     gaps: [...of.gaps],
   };
 }

@@ -75,6 +75,11 @@ const moreLines = computed(() => [
   text-wrap: pretty;
 }
 
+/* A scenario's expectations stay in sight for longer. */
+.periods:has(.lesson) {
+  max-height: 58%;
+}
+
 /* A scenario's description, and an earlier period's lines, may take most of the log's room. */
 .periods:not(.begun),
 .periods:has(.unfolded-period) {

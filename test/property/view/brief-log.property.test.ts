@@ -52,7 +52,7 @@ function expectTrueLines(cluster): number {
   const events = [...eventsOf(log)].map((event) =>
     event.type === 'send' ? { ...event, message: protocol.decode(event.kind, new Reader(event.body)) } : event,
   );
-  const lines = briefLinesOf(cluster).map((line) => ({ ...line, deed: line.text.replace(/^(?:[nc]\d )+/, '') }));
+  const lines = briefLinesOf(cluster).map((line) => ({ ...line, deed: line.text.replace(/^(?:[nc]\d[ –])+/, '') }));
   const acts = events.filter(({ type }) => type === 'partition' || type === 'crash').map(({ seq }) => seq);
   const eventsIn = ({ steps }, node: number) =>
     steps.filter((step) => step.node === node).flatMap(({ seq, end }) => events.slice(seq, end));

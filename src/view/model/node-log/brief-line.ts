@@ -77,7 +77,9 @@ export function headingOf(world: World, { slot, rank }: BriefLine): string {
 
 /** Names the subjects of a line: `n1 n2 n3`, `n1–n7 n9`, `11 nodes`. */
 export function subjectsText(nodes: readonly NodeId[], isNamed: boolean): string {
-  if (nodes.length <= NAMED_MAX) return nodes.map(nameOf).join(' ');
+  const isOneRun = nodes.at(-1)! - nodes[0]! === nodes.length - 1;
+  if (nodes.length < NAMED_MAX || (nodes.length === NAMED_MAX && (isNamed || !isOneRun)))
+    return nodes.map(nameOf).join(' ');
   const firsts = nodes.filter((node, at) => nodes[at - 1] !== node - 1);
   const lasts = nodes.filter((node, at) => nodes[at + 1] !== node + 1);
   if (isNamed || firsts.length > 2) return `${nodes.length} nodes`;

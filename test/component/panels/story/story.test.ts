@@ -221,11 +221,11 @@ describe('the story', () => {
     const decision = [
       'You ask n1 for red',
       'n1 wants red, prepares 1.1',
-      'n1 n2 n3 n4 n5 promise 1.1',
+      'n1–n5 promise 1.1',
       'n1 asks to accept red',
-      'n1 n2 n3 n4 n5 accept red',
+      'n1–n5 accept red',
       'red is chosen',
-      'n1 n2 n3 n4 n5 learn red',
+      'n1–n5 learn red',
     ];
     expect([acts().at(-1), logLines().slice(-8)]).toEqual(['n1 crashed', [...decision, 'n1 crashed']]);
     expect(logLines('.unfolded-period').slice(-7)).toEqual(decision);

@@ -29,11 +29,11 @@ describe('an uncontested decision', () => {
   it('takes six lines in Paxos', () => {
     expect(texts(scenario(PAXOS, 3, propose(1, 3, 'ocean'))).slice(1)).toEqual([
       'n3 wants ocean, prepares 1.3',
-      'n1 n2 n3 n4 n5 promise 1.3',
+      'n1–n5 promise 1.3',
       'n3 asks to accept ocean',
-      'n1 n2 n3 n4 n5 accept ocean',
+      'n1–n5 accept ocean',
       'ocean is chosen',
-      'n1 n2 n3 n4 n5 learn ocean',
+      'n1–n5 learn ocean',
     ]);
   });
 
