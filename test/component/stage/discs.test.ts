@@ -4,7 +4,7 @@ import { useSelection } from '#renderer/stores/selection.ts';
 import { looks, slideLooks } from '#view/stage/layout/look.ts';
 import { cardOf, cardsOf } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
-import { wordWidth } from '#view/stage/nodes/fit-text.ts';
+import { firstLetters, wordWidth } from '#view/stage/nodes/fit-text.ts';
 import { drawNode } from '#view/stage/svg/draw-node.ts';
 import { fitStrip, stripOf } from '#view/stage/strip.ts';
 import { one, play, settled, type TestScene } from '../support/mounting.ts';
@@ -112,6 +112,15 @@ it('a long value is shortened to the width of its disc', async () => {
   for (const look of looks)
     for (const { text, size } of figureOf(card, look).disc.lines)
       expect(wordWidth(text, size)).toBeLessThanOrEqual(2 * look.radius);
+});
+
+it.each([
+  ['lotus', [], 3, 'lot'],
+  ['strawberry', ['kiwi'], 6, 'straw…'],
+  ['blueberry', ['blue'], 4, 'eb…y'],
+  ['maple2', ['maple'], 4, '…e2'],
+])('%s beside %j keeps its first letters only if they are its own', (value, rivals, room, shown) => {
+  expect(firstLetters(value, [value, ...rivals].join('\n'), ({ length }) => length <= room)).toBe(shown);
 });
 
 it('an open question hides who is behind, and leaves what each node holds', async () => {

@@ -107,7 +107,7 @@ export interface NodeCard {
   /** Another value that is chosen or learned in the same slot, which violates agreement; otherwise empty. */
   readonly rival: string;
   /**
-   * The slot's long values, one per line. They are needed to abbreviate each value so that it differs from the others.
+   * The slot's values, one per line. They are needed to abbreviate each value so that it differs from the others.
    */
   readonly values?: string;
   /** The slot's value was learned although no quorum chose it. */
@@ -132,8 +132,6 @@ interface CardFault {
   readonly unsafe: boolean;
 }
 
-/** A longer value may have to be abbreviated. */
-const BADGE_LETTERS = 4;
 /** At most this many of a slot's latest values are compared to keep their abbreviations different. */
 const RIVALS_MAX = 16;
 
@@ -265,9 +263,9 @@ export function withValues(cards: readonly NodeCard[], earlier = ''): readonly N
     disc.word,
     chosenBrief,
   ]);
-  const long = new Set([...earlier.split('\n'), ...shownValues].filter(({ length }) => length > BADGE_LETTERS));
-  const values = [...long].slice(-RIVALS_MAX).join('\n');
-  return long.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
+  const all = new Set([...earlier.split('\n'), ...shownValues].filter((value) => value !== ''));
+  const values = [...all].slice(-RIVALS_MAX).join('\n');
+  return all.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
 /** Returns the slot that a node is busy with. A node that is cut off may be stuck before the slot in focus. */

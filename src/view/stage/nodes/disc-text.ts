@@ -6,7 +6,7 @@ import { clamp } from '../layout/geometry.ts';
 import { WORD_RADIUS_MIN, type NodeLook } from '../layout/look.ts';
 import { reachOf } from '../layout/plate.ts';
 import type { NodeCard } from './cards.ts';
-import { fittedValue, SIZE_MIN, widthOf, wordWidth } from './fit-text.ts';
+import { firstLetters, SIZE_MIN, widthOf, wordWidth } from './fit-text.ts';
 
 export interface DiscLine {
   readonly kind: 'label' | 'word' | 'rank' | 'tick';
@@ -79,7 +79,9 @@ function nameOn({ node, title }: NodeCard, size: number, room: number) {
 
 function wordOn(card: NodeCard, hasTick: boolean, [least, most]: readonly [number, number], room: number): Row {
   const ticked = (word: string): string => (hasTick ? `${TICK} ${word}` : word);
-  const text = ticked(fittedValue(card.disc.word, card.values ?? '', (word) => wordWidth(ticked(word), least) <= room));
+  const text = ticked(
+    firstLetters(card.disc.word, card.values ?? '', (word) => wordWidth(ticked(word), least) <= room),
+  );
   return { kind: 'word', text, size: clamp(Math.floor(room / wordWidth(text, 1)), least, most) };
 }
 

@@ -6,7 +6,7 @@ import { plateSize, reachOf } from '../layout/plate.ts';
 import type { NodeCard } from './cards.ts';
 import { discText, TICK, withInitials, type DiscText } from './disc-text.ts';
 import { faultBadges } from './fault-badges.ts';
-import { fittedValue, SIZE_MIN, widthOf, wordWidth, wrapped } from './fit-text.ts';
+import { firstLetters, fittedValue, SIZE_MIN, widthOf, wordWidth, wrapped } from './fit-text.ts';
 import type { Square } from './ribbon.ts';
 
 /** `proposal` wears the colour of the value that the node proposes, and `held` that of its disc. */
@@ -155,7 +155,7 @@ type News = (fits: (words: string) => boolean) => Remark;
 function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
   const { disc } = card;
   const short = (value: string, fits: (words: string) => boolean): string =>
-    fittedValue(value, card.values ?? '', fits);
+    firstLetters(value, card.values ?? '', fits);
   const has = (kind: string): boolean => lines.some((line) => line.kind === kind);
   const hasPlate = look.plateWidth > 0 && !look.isBare;
   /** A slide leaves these to its step and its table. */

@@ -1,4 +1,5 @@
 /** Fits text on the stage by wrapping it or choosing a shorter wording, so that no word or number is cut. */
+import { graphemesOf } from '#util/graphemes.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { abridged, withoutSameStart } from '../../model/words.ts';
 
@@ -46,4 +47,21 @@ export function fittedValue(value: string, rivals: string, fits: (line: string) 
     );
   }
   return text;
+}
+
+/** With fewer letters than this, an ellipsis would take too much of the room. */
+const ELLIPSIS_FROM = 4;
+
+/**
+ * Shortens a value for a disc or a tag. A word keeps its first letters, if no rival begins with them.
+ * @param rivals one value per line
+ */
+export function firstLetters(value: string, rivals: string, fits: (text: string) => boolean): string {
+  if (fits(value)) return value;
+  const letters = /^\p{L}+$/u.test(value) ? graphemesOf(value).slice(0, LETTERS_MAX) : [];
+  const starts = letters.map((_, i) => letters.slice(0, i + 1).join('')).filter((start) => start !== value);
+  const dotted = starts.slice(ELLIPSIS_FROM - 1).findLast((start) => fits(`${start}…`));
+  const start = dotted ?? starts.slice(1).findLast(fits);
+  const isOwn = start !== undefined && !rivals.split('\n').some((other) => other !== value && other.startsWith(start));
+  return isOwn ? `${start}${dotted === undefined ? '' : '…'}` : fittedValue(value, rivals, fits);
 }

@@ -51,7 +51,7 @@ function drawDisc(
   const size = radius - rim / 2;
   return element(
     'g',
-    { 'data-node': node, 'data-disc': disc.state, class: down ? 'down' : undefined },
+    { 'data-disc': disc.state, 'data-node': node, class: down ? 'down' : undefined },
     element('rect', {
       x: -size,
       y: -size,
