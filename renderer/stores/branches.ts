@@ -2,13 +2,16 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { mainMessages } from '#entry/window/contract.ts';
 import type { Branch, Comparison, UndoLabels } from '#cluster/replay/timeline.ts';
+import { placeOfStep, stepAt } from '#cluster/world/place.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';
+import { useTimeline } from './timeline.ts';
 import { useUi } from './ui.ts';
 
 export const useBranches = defineStore('branches', () => {
   const run = useRun();
   const ui = useUi();
+  const timeline = useTimeline();
   const bridge = useBridge();
   const list = shallowRef<readonly Branch[]>([]);
   /** The current branch. Its length is as of the last update. */
@@ -61,8 +64,27 @@ export const useBranches = defineStore('branches', () => {
     return answer.ok ? answer.value : null;
   }
 
+  /** The past place to show again once an undo or a redo has replaced the run `from`. */
+  const kept = shallowRef<{ readonly from: number; readonly seq: number; readonly step: number | null } | null>(null);
+
+  async function retrace(what: string, channel: 'session:undo' | 'session:redo') {
+    const { past, session } = run;
+    const place = past && session && { from: session.run, seq: past.seq, step: stepAt(past.world, past.seq) };
+    const answer = await run.withErrorToast(what, bridge.request(channel, undefined));
+    // An edit of the notes or of a branch's name replaces no run.
+    kept.value = answer.ok && run.session?.run !== place?.from ? place : null;
+    return answer;
+  }
+
+  watch([kept, () => run.frameRun, () => run.liveSeq], ([place, shown, length]) => {
+    if (place === null || shown === place.from || length === 0) return;
+    kept.value = null;
+    if (place.step === null) timeline.seekStep(place.seq);
+    else timeline.seek(placeOfStep(run.liveWorld()!, place.step)?.seq ?? Infinity);
+  });
+
   async function undo(): Promise<void> {
-    const answer = await run.withErrorToast('Undo', bridge.request('session:undo', undefined));
+    const answer = await retrace('Undo', 'session:undo');
     if (!answer.ok) return;
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to undo.', detail: '' });
     else
@@ -75,7 +97,7 @@ export const useBranches = defineStore('branches', () => {
   }
 
   async function redo(): Promise<void> {
-    const answer = await run.withErrorToast('Redo', bridge.request('session:redo', undefined));
+    const answer = await retrace('Redo', 'session:redo');
     if (!answer.ok) return;
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to redo.', detail: '' });
     else ui.toast({ tone: 'done', title: `Redone: ${answer.value}`, detail: '' });

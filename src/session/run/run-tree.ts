@@ -122,8 +122,11 @@ export class RunTree {
   async #applyCommand(command: Command, rest: readonly Command[]): Promise<CommandPlace> {
     const session = this.#host.session();
     const place = await session.command(command, rest);
-    if (whyUnavailable(session.header, 'undo') === null)
-      this.#undo.push({ type: 'command', entry: { ...place, command }, rest });
+    if (whyUnavailable(session.header, 'undo') !== null) return place;
+    const entry = { ...place, command };
+    const step =
+      command.type === 'step' && stepEntries([...session.journal.filter(({ seq }) => seq < place.seq), entry]).length;
+    this.#undo.push({ type: 'command', entry, rest, ...(step && { step }) });
     return place;
   }
 

@@ -1,4 +1,5 @@
 /** The undo and redo stacks, as pure data. `RunTree` applies their actions. */
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
 import { noteEditText, type NoteEdit } from '#cluster/run-file/note-edit.ts';
 import { gestureText } from '#view/text/command-text.ts';
@@ -9,8 +10,13 @@ import type { DeletedBranch } from './branches.ts';
 export const UNDO_DEPTH_MAX = 1000;
 
 export type UndoableAction =
-  /** `rest` are the later commands of the same gesture. */
-  | { readonly type: 'command'; readonly entry: JournalEntry; readonly rest?: readonly Command[] }
+  /** `rest` are the later commands of the same gesture. `step` is the number of a step By hand. */
+  | {
+      readonly type: 'command';
+      readonly entry: JournalEntry;
+      readonly rest?: readonly Command[];
+      readonly step?: number;
+    }
   | { readonly type: 'fork'; readonly from: number; readonly to: number; readonly isEdit?: true }
   | { readonly type: 'delete'; readonly deleted: DeletedBranch }
   | { readonly type: 'rename'; readonly branch: number; readonly before: string }
@@ -66,8 +72,14 @@ export class UndoStack {
 
 export function undoLabel(action: UndoableAction, { names }: RunHeader): string {
   switch (action.type) {
-    case 'command':
-      return withNames(names, () => gestureText([action.entry.command, ...(action.rest ?? [])]));
+    case 'command': {
+      const { entry, rest = [], step } = action;
+      return withNames(names, () =>
+        step !== undefined && entry.command.type === 'step' && rest.length === 0
+          ? `step ${step}, “${stepText(entry.command.step)}”`
+          : gestureText([entry.command, ...rest]),
+      );
+    }
     case 'fork':
       return action.isEdit ? 'edit of the steps' : 'fork';
     case 'delete':

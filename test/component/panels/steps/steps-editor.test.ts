@@ -85,6 +85,21 @@ describe('clicks', () => {
     expect(text()).toBe('n1 prepares 1 for red with n1, n3\n');
   });
 
+  it('are undone by their number, while an earlier step stays on screen', async () => {
+    const { click, byHand, branches, run, ui } = await begin();
+    await click('n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1, n2', 'n3 crashes');
+    await done(byHand.show(1));
+    for (const [retrace, title, total] of [
+      [branches.undo, 'Undone', 2],
+      [branches.redo, 'Redone', 3],
+    ] as const) {
+      await done(retrace());
+      await settled();
+      expect(ui.toasts.at(-1)!.title).toBe(`${title}: step 3, “n3 crashes”`);
+      expect([run.world!.steps.length, run.liveWorld()!.steps.length]).toEqual([1, total]);
+    }
+  });
+
   it('begin a line after a note, and in a new branch', async () => {
     const { click, byHand, notes } = await begin('n1 prepares 1 for red');
     notes.write();
