@@ -14,10 +14,15 @@ const ui = useUi();
 const byHand = useByHand();
 const members = useMembers();
 const card = useTemplateRef<{ readonly element: HTMLElement | null }>('card');
+const column = useTemplateRef<HTMLElement>('column');
+const isDocked = computed(() => members.supportsChanges && ui.membersShown);
+/** A presentation with notes keeps a column free for them throughout, so that the islands stay in place. */
+const hasColumn = computed(() => ui.isPresentation && notes.list.length > 0 && !isDocked.value);
+useCardBounds('column', column);
 useCardBounds(
   'note',
   computed(() => card.value?.element ?? null),
-  [() => ui.presenting, () => byHand.active],
+  [() => ui.presenting, () => byHand.active, hasColumn],
 );
 </script>
 
@@ -25,9 +30,10 @@ useCardBounds(
   <NoteCard
     ref="card"
     :notes="notes"
-    :class="{ presenting: ui.presenting, beside: byHand.active, docked: members.supportsChanges && ui.membersShown }"
+    :class="{ presenting: ui.presenting, beside: byHand.active || hasColumn, docked: isDocked }"
   />
-  <VoteTally />
+  <div v-if="hasColumn" ref="column" class="column" />
+  <VoteTally :is-beside="hasColumn && notes.shown === null" />
 </template>
 
 <style scoped>
@@ -89,6 +95,13 @@ useCardBounds(
 
 /* The labels of a step's arrows need the stage's whole height. */
 @container (min-width: 900px) {
+  .column {
+    position: absolute;
+    inset: 0 24px 0 auto;
+    width: 24%;
+    pointer-events: none;
+  }
+
   .note.beside:not(.docked) {
     inset: 94px 24px 40px auto;
     grid-template-columns: minmax(0, 1fr);

@@ -8,10 +8,15 @@ import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
 import { useCardBounds } from './layout/use-card-bounds.ts';
 
+const props = defineProps<{
+  /** It stands in the column of the notes. */
+  isBeside: boolean;
+}>();
+
 const notes = useNotes();
 const ui = useUi();
 const most = computed(() => Math.max(1, ...(notes.tally?.votes ?? [])));
-useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting]);
+useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting, () => props.isBeside]);
 </script>
 
 <template>
@@ -19,7 +24,7 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
     v-if="notes.tally !== null && !notes.isTallyAway"
     ref="card"
     class="votes"
-    :class="{ large: ui.presenting }"
+    :class="{ large: ui.presenting, beside: isBeside }"
     aria-label="Audience votes"
   >
     <header class="flex-row gap-2 space-between semibold">
@@ -57,6 +62,14 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
   top: min(150px, 28%);
   font-size: 18px;
   line-height: 1.35;
+}
+
+@container (min-width: 900px) {
+  .beside {
+    right: 24px;
+    left: auto;
+    width: 24%;
+  }
 }
 
 b,

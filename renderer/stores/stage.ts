@@ -24,7 +24,7 @@ interface Box {
   readonly bottom: number;
 }
 
-export type CardName = 'tally' | 'note' | 'legend' | 'quorums' | 'held';
+export type CardName = 'tally' | 'note' | 'column' | 'legend' | 'quorums' | 'held';
 
 export const useStage = defineStore('stage', () => {
   const run = useRun();

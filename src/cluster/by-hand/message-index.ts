@@ -101,8 +101,9 @@ export class MessageIndex {
     return highest;
   }
 
-  countTo(node: NodeId): number {
-    return this.lanes.reduce((sum, { to, all }) => sum + (to === node ? all.length : 0), 0);
+  /** @param except the label of messages that do not count */
+  countTo(node: NodeId, except?: string): number {
+    return this.lanes.reduce((sum, { to, label, all }) => sum + (to === node && label !== except ? all.length : 0), 0);
   }
 
   /** The highest packet number; 0 without messages. */

@@ -81,3 +81,34 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await turnWheel(person, -100_000);
   await expect(step(1)).toBeInViewport();
 });
+
+test('the nodes stay in place while notes and votes come and go @slow', async ({ person }, info) => {
+  const { app, page } = person;
+  const file = info.outputPath('notes.yaml');
+  const trace = ['n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1', 'n3 crashes'];
+  const notes = [
+    { step: 1, text: 'A remark.' },
+    { step: 2, text: 'Is red chosen?', answers: ['Yes', 'No'] },
+  ];
+  writeFileSync(file, JSON.stringify({ synod: 1, title: 'Notes', protocol: 'paxos', nodes: 5, trace, notes }));
+  await person.begin({ seed: 1 });
+  await app.chooseFile(file);
+  await app.request('run:open', undefined);
+  await expect(page.getByText('Is red chosen?')).toBeVisible();
+  await person.presenting(async () => {
+    await page.keyboard.press('Home');
+    await expect(page.locator('.headline .progress')).toHaveText('Step 0 of 3');
+    await person.waitForStillStage();
+    const places = await app.positions();
+    for (const [keys, card] of [
+      [['ArrowRight'], page.getByText('A remark.')],
+      [['ArrowRight'], page.getByText('Is red chosen?')],
+      [['1', 'ArrowRight'], page.getByRole('region', { name: 'Audience votes' })],
+    ] as const) {
+      for (const key of keys) await page.keyboard.press(key);
+      await expect(card).toBeVisible();
+      await person.waitForStillStage();
+      expect(await app.positions()).toEqual(places);
+    }
+  });
+});

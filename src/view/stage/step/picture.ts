@@ -12,6 +12,7 @@ import {
   type Point,
   type Rect,
 } from '../layout/geometry.ts';
+import { faceIn } from '../../model/cluster.ts';
 import { NARROW_STAGE, type StageLayout } from '../layout/layout.ts';
 import { discRect, footRect, plateRect, reachOf } from '../layout/plate.ts';
 import { HEAL_SIZE } from '../layout/water.ts';
@@ -86,7 +87,9 @@ export function stepPicture(world: World, layout: StageLayout, cards: readonly N
     [...discs.values()],
     cards.flatMap((card) => wordRects(card, layout)),
   );
-  const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: messagesIn(world).countTo(node) }));
+  // Learners ask around as soon as they start, which is no part of a trace.
+  const gossip = faceIn(world).gossip?.kind;
+  const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: messagesIn(world).countTo(node, gossip) }));
   // Where room is short, the empty counts, which are hidden, choose last.
   if (layout.width < NARROW_STAGE) waiting.sort((a, b) => Number(a.count === 0) - Number(b.count === 0));
   const counts = waiting.map(({ node, disc, count }) => ({

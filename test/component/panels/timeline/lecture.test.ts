@@ -154,9 +154,15 @@ describe('Present', () => {
   });
 });
 
+it('nothing waits before the first step', async () => {
+  await open();
+  await press('Home');
+  expect(new Set(texts('.waiting'))).toEqual(new Set(['0 waiting']));
+});
+
 it('a count lists its messages newest first, and folds those of outdated ranks', async () => {
   await open();
-  one('[aria-label="5 waiting at C"]').click();
+  one('[aria-label="4 waiting at C"]').click();
   await settled();
   expect(texts('.inbox .text')).toEqual(['accept 2.P2 red', 'prepare 2.P2']);
   one('.inbox .fold', '2 outdated').click();
@@ -165,7 +171,7 @@ it('a count lists its messages newest first, and folds those of outdated ranks',
   await settled();
   expect([texts('.arrows text').join(' '), texts('[aria-label$="waiting at C"]')]).toEqual([
     'lost: prepare 1.P1',
-    ['4 waiting'],
+    ['3 waiting'],
   ]);
 });
 
