@@ -5,7 +5,9 @@
 import { onMounted, onUnmounted, shallowRef, type Ref } from 'vue';
 import { allActions, useActions, type Action } from './actions.ts';
 import { belongsToFocus, isTakingKeys, matches, scrollsFocus } from './keys.ts';
+import { focusedNode } from '../stage/gestures/subject.ts';
 import { useNotes } from '../stores/notes.ts';
+import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 
 /** Whether the focus was last moved with Tab rather than the pointer. All stages on screen must agree on it. */
@@ -15,6 +17,7 @@ export function useKeyboard(): { readonly tabbed: Readonly<Ref<boolean>> } {
   const { bind, perform } = useActions();
   const ui = useUi();
   const notes = useNotes();
+  const selection = useSelection();
 
   function point(): void {
     tabbed.value = false;
@@ -48,7 +51,9 @@ export function useKeyboard(): { readonly tabbed: Readonly<Ref<boolean>> } {
   function act(action: Action, event: KeyboardEvent): void {
     event.preventDefault();
     if (event.repeat && action.repeats !== true) return;
-    perform(action.id, undefined, event.key);
+    // Tab reaches a node without selecting it.
+    const focused = action.perNode ? focusedNode(event.target) : null;
+    perform(action.id, selection.node ?? focused ?? undefined, event.key);
   }
 
   function actionOf(event: KeyboardEvent): Action | undefined {

@@ -16,6 +16,8 @@ const props = defineProps<{
   packet: PacketTip | null;
   link: LinkTip | null;
   card: NodeCard | null;
+  /** The keys that the card's node takes; empty unless it has the keyboard's focus. */
+  keys?: string;
   place: NodePlace | null;
   size: ElementSize;
 }>();
@@ -154,6 +156,7 @@ const position = computed(() => {
     <template v-else-if="cardLines !== null">
       <b class="semibold">{{ cardLines.title }}</b>
       <p v-for="line in cardLines.lines" :key="line">{{ line }}</p>
+      <p v-if="keys" class="faint">{{ keys }}</p>
     </template>
   </div>
 </template>

@@ -38,6 +38,7 @@ import { useArrangement } from './layout/use-arrangement.ts';
 import { useCards } from './nodes/use-cards.ts';
 import { DOCK_WIDTH } from './gestures/use-dock.ts';
 import { useGestures } from './gestures/use-gestures.ts';
+import { useStageFocus } from './gestures/use-stage-focus.ts';
 import { useIslands } from './islands/use-islands.ts';
 import { usePreview } from './gestures/use-preview.ts';
 import { useQuorumsOnStage } from './islands/use-quorums.ts';
@@ -113,7 +114,12 @@ const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
 const { islands, memberChange } = useIslands({ shown, layout, preview, held: drag.held, regroup: scene.regroup });
 const roving = computed(() => (run.actors.includes(last.value) ? last.value : run.actors[0]));
-const isInspected = computed(() => ui.tab === 'node' && selection.node === hovered.value);
+const keyboard = useStageFocus(root, roving);
+/** The keys of the node whose tooltip the keyboard has opened. */
+const tipKeys = computed(() =>
+  hovered.value !== null && hovered.value === keyboard.focused.value ? keyboard.keys.value : '',
+);
+const isInspected = computed(() => tipKeys.value === '' && ui.tab === 'node' && selection.node === hovered.value);
 const hoveredCard = computed(() =>
   isInspected.value || tapped.value !== null ? null : (cards.value.find((card) => card.node === hovered.value) ?? null),
 );
@@ -231,6 +237,8 @@ function sideOf(node: NodeId): Side {
         aria-label="Stage"
         data-controls
         v-on="gestures.listeners"
+        @focusin="keyboard.listeners.focusin"
+        @focusout="keyboard.listeners.focusout"
         @contextmenu.capture="gestures.showMenuFor"
       >
         <svg class="ground" aria-hidden="true">
@@ -316,6 +324,7 @@ function sideOf(node: NodeId): Side {
               :held="drag.held.value.includes(card.node)"
               :quorums="marks.get(card.node) ?? ''"
               :tabindex="roving === card.node ? 0 : -1"
+              :aria-description="roving === card.node ? keyboard.keys.value : undefined"
             />
           </div>
           <PartitionActions
@@ -376,6 +385,7 @@ function sideOf(node: NodeId): Side {
           :packet="scene.tip.value"
           :link="scene.linkTip.value"
           :card="hoveredCard"
+          :keys="tipKeys"
           :place="hoveredPlace"
           :size="size"
         />

@@ -148,3 +148,21 @@ test('in a field, letters are text, and Find and Present still work @long', asyn
   await field.press('F5');
   await expect(page.getByRole('banner')).toBeHidden();
 });
+
+test('a focused node tells its keys, and gets the focus of a Heal that vanishes @slow', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 7 });
+  await page.keyboard.press('Tab');
+  await app.node(1).focus();
+  await expect(app.node(1)).toHaveAccessibleDescription(/C: Crash\. I: Isolate/);
+  await expect(page.getByRole('tooltip')).toContainText('I: Isolate');
+  await page.keyboard.press('i');
+  await app.expectIslands([[1], [2, 3, 4, 5]]);
+  await page.keyboard.press('5');
+  await expect(app.node(5)).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: 'Heal' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await app.expectIslands([[1, 2, 3, 4, 5]]);
+  await expect(app.node(5)).toBeFocused();
+});

@@ -1,0 +1,46 @@
+/** Keeps the keyboard's place on the stage, and says which keys the node there takes. */
+import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { allActions, useActions } from '../../actions/actions.ts';
+import { keyNames } from '../../actions/keys.ts';
+import { focusedNode } from './subject.ts';
+
+/** @param roving the node that Tab reaches */
+export function useStageFocus(root: Readonly<Ref<HTMLElement | null>>, roving: Readonly<Ref<NodeId | undefined>>) {
+  const actions = useActions();
+  /** The node that has the keyboard's focus. */
+  const focused = shallowRef<NodeId | null>(null);
+  let control: Element | null = null;
+
+  const focusNode = (): void => root.value?.querySelector<HTMLElement>(`[data-node="${roving.value}"]`)?.focus();
+
+  // A browser need not report that a removed element has lost the focus.
+  const observer = new MutationObserver(() => {
+    if (control?.isConnected && document.activeElement === control) return;
+    observer.disconnect();
+    if (control?.isConnected === false && document.activeElement === document.body) focusNode();
+  });
+
+  function focusin({ target }: FocusEvent): void {
+    focused.value = focusedNode(target);
+    // After a click, a focused node would take the arrow keys from the run.
+    control = (target as Element).matches(':focus-visible') ? (target as Element) : null;
+    if (control !== null) observer.observe(root.value!, { childList: true, subtree: true });
+  }
+
+  const keys = computed(() =>
+    allActions()
+      .filter(({ perNode, chords }) => perNode && chords)
+      .map(({ id }) => actions.bind(id, roving.value ?? null))
+      .filter(({ blocked }) => blocked === null)
+      .map(({ action, title }) => `${keyNames(action.chords![0]!).join('+')}: ${title.replace(/…$/, '')}`)
+      .concat('Arrow keys: Other nodes')
+      .join('. '),
+  );
+
+  // The keys act on the selected node, so the focus follows the selection.
+  watch(roving, () => focused.value !== null && focusNode(), { flush: 'post' });
+  onUnmounted(() => observer.disconnect());
+
+  return { focused, keys, listeners: { focusin, focusout: () => (focused.value = null) } };
+}
