@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The stage's headline: the situation or a failure in one sentence. Below it is the phase or, while paused, the detail. */
-import { computed, ref } from 'vue';
+import { computed, ref, watchEffect } from 'vue';
 import NodeText from '../components/NodeText.vue';
+import { say } from '#protocols/kit/face/claim.ts';
 import { violationText } from '#protocols/kit/proofs/violation-text.ts';
 import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { breachText, isHarm } from '#view/model/disaster.ts';
@@ -9,6 +10,7 @@ import { headlineOf } from '#view/model/headline.ts';
 import { withRecovery } from '#view/model/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
+import { termInk, valueInk } from '#view/picture/inks.ts';
 import { forPointer } from '../lib/pointer.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
@@ -53,9 +55,7 @@ const wraps = computed(() => size.value.width > 0 && size.value.width < ONE_LINE
 const isMoving = computed(() => run.playing || timeline.replaying);
 const { situation, progress } = useSituation(isMoving);
 const recovery = useRecovery(isMoving);
-const recoveryLine = computed(() =>
-  situation.value && recovery.value?.lead ? withRecovery(situation.value, recovery.value.lead) : null,
-);
+const recoveryLine = computed(() => situation.value && recovery.value && withRecovery(situation.value, recovery.value));
 
 const failure = computed(() => {
   const { world, session } = run;
@@ -82,21 +82,38 @@ const failure = computed(() => {
   const incident = run.playing ? null : timeline.shownIncident;
   if (incident === null) return null;
   const { headline, steps } = incident;
-  const brief = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0];
+  const brief = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0]!;
   return { title: brief, facts: steps.map(({ text }) => text) };
 });
-const text = computed(() =>
+const statement = computed(() =>
   run.withholds
-    ? questionHeadline.rest
+    ? say`${questionHeadline.rest}`
     : failure.value
-      ? `${failure.value.title}.`
-      : (recoveryLine.value ?? situation.value?.text ?? ''),
+      ? say`${failure.value.title}.`
+      : (recoveryLine.value?.line ?? situation.value ?? say``),
 );
+/** The first line, split at the words that wear the colour of a value or a term. */
+const parts = computed(() => {
+  const { text, spans = [] } = statement.value;
+  const { world } = run;
+  const before = (i: number) => ({ text: text.slice(spans[i - 1]?.to ?? 0, spans[i]?.from), ink: '', isValue: false });
+  const inked = spans.flatMap(({ from, to, of }, i) => {
+    const ink = world === null ? '' : 'rank' in of ? termInk(world, of.rank) : valueInk(world, of);
+    return [before(i), { text: text.slice(from, to), ink, isValue: 'value' in of }];
+  });
+  return [...inked, before(spans.length)];
+});
+
+watchEffect((onCleanup) => {
+  const claims = [...statement.value.claims, ...progress.value.claims];
+  why.news = claims.flatMap((one) => (one.type === 'forced' || one.type === 'overwritten' ? one.slot : []))[0] ?? null;
+  onCleanup(() => (why.news = null));
+});
 
 function recoverySentences(): readonly string[] {
   if (recovery.value === null) return [];
-  const { lead, forced, details } = recovery.value;
-  return [...(lead && recoveryLine.value === null ? [lead] : []), ...forced.map((one) => one.text), ...details];
+  const { reason, details } = recovery.value;
+  return [reason?.text ?? '', recoveryLine.value?.rest ?? '', ...details].filter((one) => one !== '');
 }
 
 function detailSentences(): readonly string[] {
@@ -104,7 +121,7 @@ function detailSentences(): readonly string[] {
   // A selected slot is what the user asks about.
   const news = failure.value === null && selection.slot === null ? recoverySentences() : [];
   if (news.length > 0) return news;
-  if (isMoving.value) return failure.value === null ? [progress.value] : [];
+  if (isMoving.value) return failure.value === null ? [progress.value.text] : [];
   if (run.world === null || situation.value === null) return [];
   if (failure.value !== null) return failure.value.facts;
   const isScripted = run.session?.header.script?.some(({ command }) => command.type === 'propose');
@@ -147,7 +164,12 @@ const asks = computed(
     <button v-else type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)">Why?</button>
   </div>
   <div ref="box" class="headline" :class="{ alone: !asks, wraps, low, asking: run.withholds, judged: run.hidesVotes }">
-    <p ref="title" class="now" :class="{ broken: failure !== null }"><NodeText :text="text" /></p>
+    <p ref="title" class="now" :class="{ broken: failure !== null }">
+      <template v-for="({ text, ink, isValue }, i) in parts" :key="i">
+        <span v-if="isValue" :style="{ color: `var(${ink})` }">{{ text }}</span>
+        <NodeText v-else :text="text" :style="ink && { color: `var(${ink})` }" />
+      </template>
+    </p>
     <p class="why" :class="{ long: !fits(detail) }"><NodeText :text="detail" /></p>
   </div>
 </template>

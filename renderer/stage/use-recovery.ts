@@ -7,6 +7,8 @@ import { useRun } from '../stores/run.ts';
 /** How long the end of a recovery stays at any speed, wall ms. */
 const READING_MS = 6000;
 
+const newsOf = ({ adopted, lead }: Recovery): string => `${adopted[0]?.text} ${lead}`;
+
 /** The recovery for the headline, while it is news or has not yet been shown for long enough to be read. */
 export function useRecovery(isMoving: Readonly<Ref<boolean>>) {
   const run = useRun();
@@ -14,8 +16,6 @@ export function useRecovery(isMoving: Readonly<Ref<boolean>>) {
   const shown = shallowRef<Recovery | null>(null);
   /** Identifies the period whose recovery has had its turn. */
   let told = '';
-  /** A forced proposal lasts one round trip, which is too short to read of it. It stays, in the past tense. */
-  const adoptions = new Map<string, string>();
   let hold: ReturnType<typeof setTimeout> | undefined;
 
   function update(): void {
@@ -26,17 +26,11 @@ export function useRecovery(isMoving: Readonly<Ref<boolean>>) {
     if (now !== null) told = key;
     if (now === null || !isMoving.value) endHold();
     // A fast run can pass the whole recovery between two updates.
-    else if (isUntold || (shown.value !== null && shown.value.lead !== now.lead)) {
+    else if (isUntold || (shown.value !== null && newsOf(shown.value) !== newsOf(now))) {
       endHold();
       hold = setTimeout(() => (endHold(), update()), READING_MS);
     }
-    if (isUntold || !isMoving.value) adoptions.clear();
-    for (const { text, afterwards } of now?.forced ?? []) adoptions.set(text, afterwards);
-    const over = [...adoptions].flatMap(([text, afterwards]) =>
-      now?.forced.some((one) => one.text === text) ? [] : afterwards,
-    );
-    const next =
-      now && (now.isNews || hold !== undefined) ? { ...now, details: now.details.toSpliced(1, 0, ...over) } : null;
+    const next = now && (now.isNews || hold !== undefined) ? now : null;
     if (!sameJson(next, shown.value)) shown.value = next;
   }
 

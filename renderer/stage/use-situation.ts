@@ -1,5 +1,6 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import { latencyQuantile } from '#cluster/network/faults/latency.ts';
+import { say } from '#protocols/kit/face/claim.ts';
 import { phaseProgress } from '#view/model/phases.ts';
 import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
 import { useRun } from '../stores/run.ts';
@@ -16,7 +17,7 @@ const FAST_THROTTLE_MS = 400;
 export function useSituation(isMoving: Readonly<Ref<boolean>>) {
   const run = useRun();
   const shown = shallowRef<Situation | null>(null);
-  const progress = shallowRef('');
+  const progress = shallowRef(say``);
   let hold: ReturnType<typeof setTimeout> | undefined;
 
   function isPhaseTooShort(): boolean {
@@ -27,7 +28,8 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>) {
   function update(): void {
     const before = shown.value;
     const now = run.world && situationOf(run.world, run.session?.header.mutant !== undefined, isMoving.value);
-    progress.value = run.world && isMoving.value ? phaseProgress(run.world, isPhaseTooShort()).text : '';
+    const phase = run.world && isMoving.value ? phaseProgress(run.world, isPhaseTooShort()) : say``;
+    if (phase.text !== progress.value.text) progress.value = phase;
     if (before?.text === now?.text || (hold !== undefined && before && now && stillHolds(before, now))) return;
     shown.value = now;
     clearTimeout(hold);

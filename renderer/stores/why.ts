@@ -2,8 +2,10 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { slotInFocus, urgentSlot } from '#view/model/slots.ts';
+import { whyAdopted } from '#view/model/why/adopted.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyLost } from '#view/model/why/loss.ts';
+import { whyOverwritten } from '#view/model/why/overwritten.ts';
 import type { Explanation } from '#view/model/why/reason.ts';
 import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
@@ -17,7 +19,8 @@ import { campaignResult, isElectionHeadline, whyElection } from '#view/model/why
 
 /** `waits` asks why the whole cluster cannot decide. */
 export type WhyQuestion =
-  | { readonly type: 'slot'; readonly slot: number }
+  /** `isLatest` asks about what has just happened in the slot, rather than what decided it. */
+  | { readonly type: 'slot'; readonly slot: number; readonly isLatest?: boolean }
   | { readonly type: 'waits' }
   /** `since` is the event that started the election to explain; by default, the current election. */
   | { readonly type: 'election'; readonly slot?: number; readonly since?: number }
@@ -29,6 +32,8 @@ export const useWhy = defineStore('why', () => {
   const kept = useTrace();
   const cone = useCone();
   const question = shallowRef<WhyQuestion | null>(null);
+  /** The slot of the adoption or overwritten entry that the headline names; `null` if it names none. */
+  const news = shallowRef<number | null>(null);
   const closeListeners: (() => void)[] = [];
 
   const evidence = computed(() => {
@@ -67,6 +72,11 @@ export const useWhy = defineStore('why', () => {
     )
       return whyStuck(known);
     const slot = subject.value;
+    const latest =
+      question.value.type === 'slot' &&
+      question.value.isLatest &&
+      (whyAdopted(known, slot) ?? whyOverwritten(known, slot));
+    if (latest) return latest;
     const chosen = world.chosen.get(slot);
     return chosen === undefined ? whyWaiting(known, slot) : whyChosen({ ...known, chosen });
   });
@@ -99,8 +109,9 @@ export const useWhy = defineStore('why', () => {
     const { world } = run;
     // If the protocol puts a particular slot in the headline, explain that slot even if the cluster is stuck.
     if (picked || world === null || urgentSlot(world) !== null) ask({ type: 'slot', slot });
+    else if (news.value !== null) ask({ type: 'slot', slot: news.value, isLatest: true });
     else if (isElectionHeadline(world, slot)) ask({ type: 'election' });
-    else ask(isStuck(world) ? { type: 'waits' } : { type: 'slot', slot });
+    else ask(isStuck(world) ? { type: 'waits' } : { type: 'slot', slot, isLatest: world.chosen.has(slot) });
   }
 
   function close(): void {
@@ -120,6 +131,7 @@ export const useWhy = defineStore('why', () => {
 
   return {
     question,
+    news,
     explanation,
     subject,
     campaigns,

@@ -108,10 +108,11 @@ export class Account {
         if (open.incumbents.get(record.node) === null) open.incumbents.set(record.node, record.at - open.from);
         return;
       case 'learned': {
-        const { node, learned } = open.catchUps.get(record.node)!;
+        const { node, learned, own } = open.catchUps.get(record.node)!;
         open.catchUps.set(node, {
           node,
           learned: learned + record.count,
+          own: own + record.own,
           left: record.left,
           us: record.at - open.from,
         });
@@ -179,7 +180,7 @@ export class Account {
       open.incumbents.delete(node);
     }
     for (const { node, count } of act.behind)
-      open.catchUps.set(node, { node, learned: 0, us: 0, ...open.catchUps.get(node), left: count });
+      open.catchUps.set(node, { node, learned: 0, own: 0, us: 0, ...open.catchUps.get(node), left: count });
     if (open.isBusy) return;
     open.tallies = act.islands.map((island) => new IslandTally(island));
     for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);

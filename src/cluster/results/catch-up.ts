@@ -69,7 +69,8 @@ export class CatchUpWatch {
     if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node))
       return this.#forget(event.node);
     const isLog = this.#protocol.leaders;
-    if (event.type === 'chosen') this.#learn(event.node, event.slot, event.slot);
+    if (event.type === 'chosen')
+      this.#learn(event.node, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
     else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
     else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
     else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
@@ -140,7 +141,7 @@ export class CatchUpWatch {
     learner.lag = count;
   }
 
-  #learn(node: NodeId, first: number, last: number): void {
+  #learn(node: NodeId, first: number, last: number, isOwn = false): void {
     const learner = this.#learners.get(node);
     if (learner === undefined || learner.missing.length === 0) return;
     const lacked = sizeOf(learner.missing);
@@ -151,7 +152,7 @@ export class CatchUpWatch {
     learner.owed = without(learner.owed, first, last);
     const count = before - sizeOf(learner.owed);
     const left = learner.owed.length === 0 ? 0 : sizeOf(learner.missing);
-    if (count > 0) this.#add({ type: 'learned', node, count, left });
+    if (count > 0) this.#add({ type: 'learned', node, count, own: isOwn ? count : 0, left });
     else if (left !== lacked) this.#add({ type: 'behind', node, count: left });
     if (learner.owed.length === 0) learner.wasAway = false;
   }

@@ -35,7 +35,7 @@ function rowJson(row: IslandRow, protocol: AnyProtocol, isByHand: boolean) {
     aborts: outcome ? row.aborts : null,
     decisions: row.chosen.count,
     earlier,
-    catchUps,
+    catchUps: catchUps.map(({ node, learned, left, us }) => ({ node, learned, left, us })),
     behind: row.behind,
     discarded: row.discards.map(({ node, count }) => ({ node, count })),
     blocked: row.blocked.nodes,

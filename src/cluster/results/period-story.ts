@@ -72,12 +72,15 @@ export function catchUpSentences(
   const noun = protocol.leaders ? slotWord(face, protocol) : decisionNoun(protocol);
   const told = row.catchUps.filter(({ node, learned }) => learned > 0 || (row.quorum && !row.down.includes(node)));
   return told.flatMap((first) => {
-    const { learned, left } = first;
-    const alike = told.filter((one) => one.learned === learned && one.left === left);
+    const { learned, own, left } = first;
+    const alike = told.filter((one) => one.learned === learned && one.left === left && (left > 0 || one.own === own));
     if (alike[0] !== first) return [];
     const who = nodeList(alike.map(({ node }) => node));
     const time = isByHand ? '' : ` in ${latencyText(Math.max(...alike.map(({ us }) => us)))}`;
-    if (left === 0) return `${who} caught up on ${plural(learned, noun)}${time}.`;
+    const source = `from ${alike.length === 1 ? 'its' : 'their'} own ${face.words.rank}`;
+    if (left === 0 && own === learned) return `${who} learned ${plural(own, noun)} ${source}.`;
+    const more = own === 0 ? '' : `, and learned ${own} ${source}`;
+    if (left === 0) return `${who} caught up on ${plural(learned - own, noun)}${time}${more}.`;
     const have = !isCurrent ? 'had' : alike.length === 1 ? 'has' : 'have';
     return `${who} still ${have} ${learned === 0 ? '' : `${left} of `}${plural(learned + left, `missed ${decisionNoun(protocol)}`)} to learn.`;
   });

@@ -119,7 +119,7 @@ function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
 
 function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyProtocol): string {
   const { nodes, down, quorum, answered, rejected, lost, earlier, catchUps, blocked, latency, slowestRead } = row;
-  const caughtUp = catchUps.filter(({ left }) => left === 0);
+  const caughtUp = catchUps.filter(({ learned, own, left }) => left === 0 && learned > own);
   const slowest = isByHand
     ? ''
     : `${earlier.answered > 1 ? ', the slowest' : ''} after ${latencyText(earlier.longest ?? 0)}`;

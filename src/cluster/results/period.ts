@@ -106,6 +106,8 @@ export interface EarlierRequests {
 export interface CatchUp {
   readonly node: NodeId;
   readonly learned: number;
+  /** Those of them that it learned from the votes for a ballot of its own, and so was not told. */
+  readonly own: number;
   /** All that it lacks, later decisions included; 0 once it has those that it began without. */
   readonly left: number;
   /** From the start of the period to the last one learned. */

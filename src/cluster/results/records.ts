@@ -64,8 +64,14 @@ export type RecordBody =
   | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId }
   /** The ballot that began at event `since` has received another promise. */
   | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
-  /** A server has learned `count` of the decisions that it lacked at the last act. `left` is as in `CatchUp`. */
-  | { readonly type: 'learned'; readonly node: NodeId; readonly count: number; readonly left: number }
+  /** A server has learned `count` of the decisions that it lacked at the last act. `own` and `left` are as in `CatchUp`. */
+  | {
+      readonly type: 'learned';
+      readonly node: NodeId;
+      readonly count: number;
+      readonly own: number;
+      readonly left: number;
+    }
   /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */
   | { readonly type: 'behind'; readonly node: NodeId; readonly count: number }
   /** A server has fallen `count` decisions behind although it is on the island that makes them; 0 when that ends. */

@@ -1,10 +1,12 @@
 import type { ChosenWorld, World } from '#cluster/world/world.ts';
-import { joined, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
+import { coloured, joined, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
 import { hidesVotes, type Face } from '#protocols/kit/face/face.ts';
 import { haveStatus, leads, sharesText, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
+import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { adoptionIn, isOthers } from './adoption.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { hasteHint, unlabelledLine } from './deciding-line.ts';
@@ -13,7 +15,8 @@ import { canStill, finishingOn } from './finishing.ts';
 import { groundsOf, quorumVoted, type Grounds } from './grounds.ts';
 import { islandLacks, islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
-import { slotSuffix } from './phases.ts';
+import { overwriteLine } from './overwrite.ts';
+import { adopted, adoptionReason, althoughWanted, leadersAdoption, ownValue, slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
 import { repeatText } from './repeats.ts';
 import { isSlotRecent, tallyAt } from './slots.ts';
@@ -96,6 +99,8 @@ function draftOf(
   const own = ownLine(world, face, slot);
   const stuck = own?.urgent ? null : stuckLine(world, face);
   if (stuck !== null) return stuck;
+  const overwrite = picked || fast || own?.urgent ? null : overwriteLine(world);
+  if (overwrite !== null) return overwrite;
   const saving = [...world.saves.waiting.keys()]
     .filter((node) => waitsForDisk(world.saves, node))
     .sort((a, b) => a - b);
@@ -113,6 +118,8 @@ function draftOf(
   const obstacle = leader && leaderObstacle(world);
   if (leader && obstacle) return { what: say`${leads(leader, face)} but ${obstacle.brief}.`, why: obstacle.why };
   const line: HeadlineDraft = isLog && !fast && !own.urgent ? slotLine(world, face, slot, own) : own;
+  const adoption = isLog && !fast && !picked ? leadersAdoption(world) : undefined;
+  if (adoption !== undefined) return { ...line, why: say`${adoptionReason(adoption, face)} ${line.why}` };
   return saving.length > 0 && !fast && line.tone === undefined ? { ...line, why: say`${line.why} ${disks}` } : line;
 }
 
@@ -187,9 +194,10 @@ const isChosen = phrase('chosen', ({ slot, value }, world: World, rivals: readon
   const { value: subject, fate } = fateOf(face, readable(face, value));
   if (isMembershipChange({ protocol: protocol.name }, value)) return `A change of members is ${fate}`;
   const clause = repeatText(world, slot) ?? (hidesVotes(face) ? subject : commandClause(face, value));
-  return clause === null
-    ? `${nameOfValue(subject, rivals)} is ${fate}`
-    : `${capital(slotWord(protocol))} ${slot} is ${fate}: ${abridged(clause, VALUE_MAX)}`;
+  if (clause !== null) return `${capital(slotWord(protocol))} ${slot} is ${fate}: ${abridged(clause, VALUE_MAX)}`;
+  const name = nameOfValue(subject, rivals);
+  // The colour of a transaction is that of its outcome, and that of a log's entry its rank's.
+  return say`${face.outcome || protocol.leaders ? name : coloured(name, { slot, value })} is ${fate}`;
 });
 
 /** States a decision in a few words; `null` if its value is too long for that, or disputed. */
@@ -197,6 +205,29 @@ export function briefDecision(world: World, chosen: ChosenWorld, remark: Stateme
   const { slot, value, conflict } = chosen;
   if (conflict !== null || !isDecided(chosen) || !isBrief(fateOf(faceIn(world), value).value)) return null;
   return say`${isChosen({ slot, value }, world, [])}${slotPlace(world, chosen)}${remark}.`;
+}
+
+/**
+ * States a decision and who had to adopt its value, in wordings from longest to shortest; empty if nobody had to.
+ * @param place the slot's name, if `briefDecision` would leave it out
+ */
+export function adoptedDecision(world: World, chosen: ChosenWorld, place = ''): Statement[] {
+  const adoption = laterAdoption(world, chosen);
+  const despite = althoughWanted(world, chosen);
+  const plain = briefDecision(world, chosen, say`${place}`);
+  if (plain === null) return [];
+  if (adoption === null) return despite === null ? [] : [briefDecision(world, chosen, say`${place}${despite}`)!];
+  const { forcing, wanted } = adoption;
+  const told = say`${plain} ${adopted(forcing, 'it')}`;
+  if (wanted === null || !isBrief(wanted)) return [say`${told}.`];
+  return [say`${told} instead of ${ownValue({ node: forcing.rank.node, value: wanted }, chosen.slot)}.`, say`${told}.`];
+}
+
+/** Returns the adoption of a value that an earlier rank had already chosen. */
+function laterAdoption(world: World, { slot, value, rank }: ChosenWorld) {
+  const adoption = adoptionIn(world, slot);
+  const isLater = adoption?.forcing.value === value && rank !== null && !sameRank(rank, adoption.forcing.rank);
+  return isLater && isOthers(adoption) ? adoption : null;
 }
 
 /** An early slot can be decided after later ones. */
@@ -225,7 +256,11 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
   const votes = quorumVoted(grounds, protocol, shortList);
   // A list of members goes into the second line, where it need not be abridged.
   if (isMembershipChange(world, value)) return { ...line, why: say`${capital(readable(face, value))}: ${votes}.` };
-  return { ...line, value, why: say`${votes}: ${whyEnough(world, grounds)}.`, ...forcedLine(world, face, chosen) };
+  const adoption = protocol.leaders ? null : laterAdoption(world, chosen);
+  const why = adoption
+    ? say`${adoptionReason(adoption, face)}${isTrusted(world) ? stays({ slot }, face) : ''}`
+    : say`${votes}: ${whyEnough(world, grounds)}.`;
+  return { ...line, value, why, ...forcedLine(world, face, chosen) };
 }
 
 /** Whether the protocol's proof applies. A user's program may yet break a rule. */

@@ -1,14 +1,14 @@
 /** Sentences about the two phases of a rank, for the headline: who is in which phase, and whose vote forces a value. */
 import type { ChosenWorld, World } from '#cluster/world/world.ts';
-import { phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
+import { coloured, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
 import { inRank, type Face } from '#protocols/kit/face/face.ts';
 import { wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { adoptionsSince, type Adoption } from './adoption.ts';
 import { AttemptList } from './attempt-list.ts';
-import type { AttemptFacts } from './attempts.ts';
 import { isDecided } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { hasteHint, unlabelledLine } from './deciding-line.ts';
@@ -32,26 +32,34 @@ export function valueInSentence(face: Face, value: string, most = STORY_VALUE_MA
   return abridged(text === value ? text : text.replace(/^put /, ''), most);
 }
 
-/** Returns the claim that a reported vote forced an attempt's value; `null` if none did. */
-export function forcingOf(slot: number, { rank, value, bound }: AttemptFacts): ClaimFields['forced'] | null {
-  return bound?.value === value ? { slot, rank, value, node: bound.voter, vote: bound.rank } : null;
-}
-
 export const mustPropose = phrase(
   'forced',
   ({ rank, value }, face: Face) => `${nameOf(rank.node)} must propose ${valueInSentence(face, value)}`,
 );
+export const adopted = phrase(
+  'forced',
+  ({ rank }, what: Statement | string) => say`${nameOf(rank.node)} adopted ${what}`,
+);
+export const ownValue = phrase('wanted', ({ value }, slot: number) => coloured(value, { slot, value }));
 export const reportedItsVote = phrase('forced', ({ node, rank, value, vote }, face: Face) =>
   node === rank.node
     ? `${nameOf(node)} itself had voted for ${valueInSentence(face, value)} ${inRank(face, vote)}`
     : `${nameOf(node)} reported its vote for ${valueInSentence(face, value)} ${inRank(face, vote)}`,
 );
 
+/** `n5 wanted blue, but n3 reported its vote for red in ballot 1.1.` */
+export function adoptionReason({ forcing, wanted }: Adoption, face: Face): Statement {
+  const { node } = forcing.rank;
+  const report = reportedItsVote(forcing, face);
+  if (wanted === null) return say`${report}.`;
+  return say`${nameOf(node)} wanted ${wantedValue({ node, value: wanted }, (one) => valueInSentence(face, one))}, but ${report}.`;
+}
+
 const phaseName = phrase('phase', ({ phase }, { words }: Face) => words.phases[phase - 1]!);
-const inPhase = phrase('phase', ({ phase, rank, value }, face: Face, verb: string) =>
+const inPhase = phrase('phase', ({ slot, phase, rank, value }, face: Face, verb: string) =>
   phase === 1
     ? `${nameOf(rank.node)} ${verb} ${face.words.rank} ${face.rank(rank).text}`
-    : `${nameOf(rank.node)} ${verb} ${abridged(value!, HEADLINE_VALUE_MAX)}`,
+    : say`${nameOf(rank.node)} ${verb} ${coloured(abridged(value!, HEADLINE_VALUE_MAX), { slot, value: value! })}`,
 );
 const isUnderWay = phrase(
   'undecided',
@@ -79,8 +87,19 @@ export function phaseSentences(world: World, slot: number): Statement[] {
   return [say`${name}: ${inPhase(claim, face, verb)}.`, say`${name}.`];
 }
 
+/** Returns the latest command that the leader has adopted, until it has had one of its own chosen. */
+export function leadersAdoption(world: World): Adoption | undefined {
+  const [leader, { sortOf }] = [leaderOf(world), protocolNamed(world.protocol)];
+  if (leader === null) return undefined;
+  const all = adoptionsSince(world, 0).filter(({ forcing }) => sameRank(forcing.rank, leader.rank));
+  const latest = all.find(({ forcing }) => sortOf?.(forcing.value) === 'command');
+  if (latest === undefined) return undefined;
+  const end = Math.max(...all.map(({ forcing }) => forcing.slot));
+  return [...world.chosen.values()].some(({ slot, sort }) => slot > end && sort === 'command') ? undefined : latest;
+}
+
 /**
- * Names the latest slot that a stable leader has had chosen or, if that is not recent, the first that it waits for. The
+ * Names what a new leader has adopted, or the latest slot that a stable leader has had chosen or, if that is not recent, the first that it waits for. The
  * wordings are from longest to shortest.
  */
 export function leaderProgress(world: World): Statement[] {
@@ -88,6 +107,11 @@ export function leaderProgress(world: World): Statement[] {
   if (leader === null) return [];
   const face = faceIn(world);
   const noun = slotWord(protocolNamed(world.protocol));
+  const forcing = leadersAdoption(world)?.forcing;
+  if (forcing !== undefined) {
+    const deed = adopted(forcing, valueInSentence(face, forcing.value, HEADLINE_VALUE_MAX));
+    return [say`${deed} in ${noun} ${String(forcing.slot)}.`, say`${deed}.`];
+  }
   const last = [...world.chosen.values()].at(-1);
   const own = last?.rank && isDecided(last) && sameRank(last.rank, leader.rank) ? last : null;
   const slots = own !== null && isSlotRecent(world, own.slot) ? [] : (world.nodes.get(leader.node)?.view?.slots ?? []);
@@ -135,5 +159,5 @@ export function althoughWanted(world: World, { slot, value }: ChosenWorld): Stat
     .findLast(({ verdict }) => verdict === 'chosen');
   if (winner?.wanted == null || winner.wanted === value || !isBrief(winner.wanted)) return null;
   const { node } = winner.rank;
-  return say`, although ${nameOf(node)} wanted ${wantedValue({ node, value: winner.wanted })}`;
+  return say`, although ${nameOf(node)} wanted ${ownValue({ node, value: winner.wanted }, slot)}`;
 }

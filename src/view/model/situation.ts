@@ -2,7 +2,7 @@
 import type { World } from '#cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';
 import { connected, directionOf } from '#cluster/network/topology.ts';
-import { joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { coloured, joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
 import { hidesVotes, type Face, type IslandStatus } from '#protocols/kit/face/face.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { haveStatus, leads, numberText, shortList } from '#protocols/kit/face/phrases.ts';
@@ -11,11 +11,12 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
-import { briefDecision, type HeadlineText } from './headline.ts';
+import { adoptedDecision, briefDecision, type HeadlineText } from './headline.ts';
 import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
 import { linkWordings } from './link-changes.ts';
-import { althoughWanted, leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
+import { overwriteLine } from './overwrite.ts';
+import { leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
 import { latestDecision, slotInFocus } from './slots.ts';
 import { slotWord } from './words.ts';
@@ -46,7 +47,7 @@ const noMore = (stuck: string): string =>
 const leadsRank = phrase(
   'leader',
   ({ rank }, face: Face, isDeposed: boolean) =>
-    `${nameOf(rank!.node)} ${isDeposed ? 'thinks it leads' : 'leads'} ${face.words.rank} ${face.rank(rank!).text}`,
+    say`${nameOf(rank!.node)} ${isDeposed ? 'thinks it leads' : 'leads'} ${coloured(`${face.words.rank} ${face.rank(rank!).text}`, { rank: rank! })}`,
 );
 const areCutOff = phrase('cutOff', ({ nodes }, list: List) => `${list(nodes)} ${are(nodes)} cut off`);
 const cutOffWith = phrase('cutOff', ({ nodes: [, ...others] }, list: List) =>
@@ -195,10 +196,12 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
     ].filter((one) => one !== null);
     return { list, faults };
   });
-  return beginnings.flatMap((beginning) =>
+  const overwrite = overwriteLine(world)?.what;
+  return [...(overwrite ? [{ opening, phase: null, overwrite }] : []), ...beginnings].flatMap((beginning) =>
     wordings.map(({ list, faults }) => {
       const first = beginning.opening === opening ? leaderSentence(list) : beginning.opening;
-      const facts = [first, beginning.phase, ...faults].filter((one) => one !== null);
+      const news = 'overwrite' in beginning ? beginning.overwrite : null;
+      const facts = [news, first, beginning.phase, ...faults].filter((one) => one !== null);
       const remark = remarkOn(facts);
       if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);
       return { facts, remark };
@@ -222,10 +225,8 @@ function beginningsOf(world: World, opening: Statement | null) {
   const slot = face.phases.isShared ? 0 : slotInFocus(world, null);
   const phases = [...phaseSentences(world, slot), ...(face.phases.isShared ? leaderProgress(world) : [])];
   const chosen = world.chosen.get(slot);
-  const wantedClause = chosen && althoughWanted(world, chosen);
-  const despite = wantedClause ? briefDecision(world, chosen, wantedClause) : null;
   return [
-    ...(despite === null ? [] : [{ opening: despite, phase: null }]),
+    ...(chosen ? adoptedDecision(world, chosen) : []).map((decision) => ({ opening: decision, phase: null })),
     ...phases.map((phase) => ({ opening, phase })),
     plain,
   ];
@@ -240,10 +241,8 @@ function lastingBeginningsOf(world: World, opening: Statement | null, canDecide:
   // The client will begin a second slot, and the sentence must not change then.
   const isFirstOfMany = world.client.enabled && lastSlotOf(world) > 1 && slotSuffix(world, last.slot) === '';
   const place = isFirstOfMany ? ` in ${slotWord(protocolNamed(world.protocol))} ${last.slot}` : '';
-  const decisions = [althoughWanted(world, last) ?? '', ''].flatMap(
-    (wantedClause) => briefDecision(world, last, say`${place}${wantedClause}`) ?? [],
-  );
-  return [...decisions.map((decision) => ({ opening: decision, phase: null })), plain];
+  const decisions = [...adoptedDecision(world, last, place), briefDecision(world, last, say`${place}`)];
+  return [...decisions.flatMap((decision) => (decision ? { opening: decision, phase: null } : [])), plain];
 }
 
 /** The island from which the others are cut off; `undefined` if none stands out. */

@@ -260,7 +260,7 @@ describe('the headline after a heal', () => {
     const told: string[] = [];
     for (let step = 0; step < 50; step++) told.push((await play(on, SECOND / 2), texts('.headline p').join(' / ')));
     expect(told.join('\n')).toMatch(
-      /n1 and n2 are behind.*n1 must propose blue, not red\..*n1 and n2 caught up on 1 value in [\d.]+ s\. \/ Red lost to blue\./s,
+      /n1 and n2 are behind.*n1 adopted it instead of red\..*n1 adopted it\. n2 caught up on 1 value in [\d.]+ s\. \/ n1 wanted red, but n3 reported its vote for blue in ballot 1\.3\. Red lost to blue\./s,
     );
     expect(told.at(-1)).not.toContain('caught up');
   });
@@ -304,7 +304,7 @@ describe('the headline after a heal', () => {
     await on.run.setPlayback({ playing: true });
     await play(on, 30 * SECOND);
     await advanceClock(5000);
-    expect(one('.headline').textContent).toMatch(/n1 and n2 caught up.*Red lost to blue/);
+    expect(one('.headline').textContent).toMatch(/n1 adopted it\. n2 caught up.*Red lost to blue/);
     await advanceClock(3000);
     expect(one('.headline').textContent).not.toContain('caught up');
   });

@@ -118,6 +118,8 @@ export interface ClaimFields {
   };
   /** The slot's committed entry was appended in this term or epoch. */
   made: { readonly slot: number; readonly rank: Rank };
+  /** The entry of this rank is not committed, and these nodes had it and have it no more. */
+  overwritten: { slot: number; rank: Rank; nodes: Nodes; isOfMajority: boolean };
   /** Claims that this node's save decided the slot. */
   decider: { slot: number; node: NodeId };
   /** These nodes have saved a vote for the value, in any rank if `rank` is `null`. */
@@ -203,10 +205,19 @@ export interface ClaimFields {
 export type ClaimType = keyof ClaimFields;
 export type Claim = { [Type in ClaimType]: Readonly<{ type: Type } & ClaimFields[Type]> }[ClaimType];
 
+/** What a word names, and so whose colour it may wear. */
+export type Coloured = { readonly slot: number; readonly value: string } | { readonly rank: Rank };
+
 /** A sentence or a part of one, with the claims that it was built from. */
 export interface Statement {
   readonly text: string;
   readonly claims: readonly Claim[];
+  /** The parts of `text` that name a value or a rank, in order. */
+  readonly spans?: readonly { readonly from: number; readonly to: number; readonly of: Coloured }[];
+}
+
+export function coloured(text: string, of: Coloured): Statement {
+  return { text, claims: [], spans: [{ from: 0, to: text.length, of }] };
 }
 
 /**
@@ -216,9 +227,10 @@ export interface Statement {
  */
 export function phrase<Type extends ClaimType, Vocabulary extends unknown[]>(
   type: Type,
-  words: (claim: ClaimFields[Type], ...vocabulary: Vocabulary) => string,
+  words: (claim: ClaimFields[Type], ...vocabulary: Vocabulary) => Statement | string,
 ): (claim: ClaimFields[Type], ...vocabulary: Vocabulary) => Statement {
-  return (claim, ...vocabulary) => ({ text: words(claim, ...vocabulary), claims: [{ ...claim, type } as Claim] });
+  return (claim, ...vocabulary) =>
+    joined([{ text: '', claims: [{ ...claim, type } as Claim] }, words(claim, ...vocabulary)]);
 }
 
 /** A template tag that joins statements and plain words into one statement. */
@@ -227,8 +239,15 @@ export function say(words: TemplateStringsArray, ...parts: readonly (Statement |
 }
 
 export function joined(parts: readonly (Statement | string)[], separator = ''): Statement {
+  const texts = parts.map((part) => (typeof part === 'string' ? part : part.text));
+  const spans = parts.flatMap((part, i) => {
+    if (typeof part === 'string' || part.spans === undefined) return [];
+    const start = [...texts.slice(0, i), ''].join(separator).length;
+    return part.spans.map(({ from, to, of }) => ({ from: start + from, to: start + to, of }));
+  });
   return {
-    text: parts.map((part) => (typeof part === 'string' ? part : part.text)).join(separator),
+    text: texts.join(separator),
+    ...(spans.length > 0 && { spans }),
     claims: parts.flatMap((part) => (typeof part === 'string' ? [] : part.claims)),
   };
 }

@@ -1,6 +1,6 @@
 /** Follows a forced value back from vote to earlier vote, to the proposer that was free to pick it. */
-import { phrase, say } from '#protocols/kit/face/claim.ts';
-import { inRank, type Face } from '#protocols/kit/face/face.ts';
+import { phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
+import { inRank, readable, type Face } from '#protocols/kit/face/face.ts';
 import { promisesIn, type PhasePromise } from '#protocols/kit/face/phases.ts';
 import { wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
@@ -43,11 +43,17 @@ const hadTo = phrase(
   ({ rank, value }, face: Face) =>
     `${nameOf(rank.node)} had to ask for ${valueInSentence(face, value)} ${inRank(face, rank)}`,
 );
-const askedFor = phrase(
+export const askedFor = phrase(
   'proposed',
   ({ rank, value }, face: Face, verb: string) =>
     `${nameOf(rank.node)} ${verb} ${valueInSentence(face, value)} ${inRank(face, rank)}`,
 );
+export const hadVoted = phrase(
+  'voted',
+  ({ nodes, value, rank }, face: Face, isOwn: boolean, had: string) =>
+    `${isOwn ? 'it' : namesOf(nodes)} ${had}${face.words.held} ${readable(face, value)} ${inRank(face, rank!)}`,
+);
+const wasBound = phrase('forced', (_, gaveUp: boolean) => (gaveUp ? 'it had to' : 'it could ask for nothing else'));
 const wasGiven = phrase(
   'voted',
   ({ nodes, rank }, face: Face) => `The vote of ${namesOf(nodes)} ${inRank(face, rank!)} is part of the given state.`,
@@ -118,8 +124,37 @@ export function knowledgeOf(
   };
 }
 
+/** `, though it wanted blue`; empty if the proposer had no value of its own. */
+export function wantedBy(node: NodeId, wanted: string | null, asked: string): Statement {
+  return wanted === null
+    ? say``
+    : say`${wanted === asked ? ':' : ', though'} it wanted ${wantedValue({ node, value: wanted })}`;
+}
+
+/** Returns why the highest vote that a proposer knew of bound it, and so on back to the value's first proposer. */
+export function bindingReasons(
+  context: WhyContext,
+  proposal: ClaimFields['proposed'],
+  call: DiagramStep,
+  { promises, highest }: ProposerKnowledge,
+  gaveUp: boolean,
+): Reason[] {
+  const { node, rank, value, vote } = highest!;
+  const isOwn = node === proposal.rank.node;
+  const voted = hadVoted({ slot: proposal.slot, nodes: [node], value, rank }, faceIn(context.world), isOwn, 'had ');
+  const why = say`${wasBound({ ...proposal, node, vote: rank }, gaveUp)}: ${voted}${isOwn ? '' : ', and said so in its reply'}.`;
+  const steps = [vote?.step, ...promises.map(({ sentBy }) => sentBy)];
+  const heardAt = promises.length > 0 ? latestOf(promises) : call;
+  return [reasonOf(vote ?? heardAt, why, steps, promises), ...(vote ? chainFrom(context, vote) : [])];
+}
+
+export function latestOf(flights: readonly Flight[]): { readonly seq: number; readonly at: number } {
+  const last = flights.reduce((best, flight) => ((flight.endSeq ?? 0) > (best.endSeq ?? 0) ? flight : best));
+  return { seq: last.endSeq ?? last.sentBy?.seq ?? 0, at: last.until };
+}
+
 /** Returns why `first`, a vote that forced the chosen value, was for that value, and so on back to its first proposer. */
-export function chainFrom(context: WhyContext, first: Sign): Reason[] {
+function chainFrom(context: WhyContext, first: Sign): Reason[] {
   const face = faceIn(context.world);
   const { slot, text: value } = first;
   const votes = votesIn(context, slot);

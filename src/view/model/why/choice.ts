@@ -8,14 +8,15 @@ import { hidesVotes, inRank, type Face } from '#protocols/kit/face/face.ts';
 import { wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import { coneOf } from '#view/picture/diagram/causes.ts';
-import type { Flight, Sign, DiagramLog } from '#view/picture/diagram/trace.ts';
+import type { Sign, DiagramLog } from '#view/picture/diagram/trace.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided, onlyBelieved } from '../chosen.ts';
 import { groundsOf, lastVote, proposerOf, quorumVoted, shareVoted } from '../grounds.ts';
-import { commandClause, fateOf, isMembershipChange, readable, slotWord } from '../words.ts';
+import { commandClause, fateOf, readable, slotWord } from '../words.ts';
 import { slotSuffix } from '../phases.ts';
-import { chainFrom, knowledgeOf, reportedVote } from './chain.ts';
+import { bindingReasons, knowledgeOf, latestOf, reportedVote, wantedBy } from './chain.ts';
 import { whyEntry } from './entry.ts';
 import { namesOf, reasonOf, type Explanation, type Reason } from './reason.ts';
 import { carrierOf } from '../entries.ts';
@@ -31,13 +32,7 @@ interface ChoiceContext {
 
 const firstKnower = phrase('firstKnower', ({ node }) => nameOf(node));
 const hadSent = phrase('sent', ({ nodes, to, kind }) => `${namesOf(nodes)} had sent ${kind} to ${namesOf(to)}.`);
-const hadVoted = phrase(
-  'voted',
-  ({ nodes, value, rank }, face: Face, isOwn: boolean) =>
-    `${isOwn ? 'it' : namesOf(nodes)} had ${face.words.held} ${readable(face, value)} ${inRank(face, rank!)}`,
-);
 const hadCrashed = phrase('stopped', ({ node }) => `${nameOf(node)} had crashed before deciding, and restarted.`);
-const hadTo = phrase('forced', (_, gaveUp: boolean) => (gaveUp ? 'it had to' : 'it could ask for nothing else'));
 const overlooked = phrase('overlooked', () => 'It ignored a report');
 const tookOffice = phrase(
   'elected',
@@ -86,10 +81,11 @@ export function whyChosen(context: ChoiceContext): Explanation {
   return { ...none, summary, reasons: voteReasons(context, decided, chosen.rank) };
 }
 
-/** Whether a sentence can use the value as a noun. Commands and member lists are referred to by their slot instead. */
+/** Whether a sentence can use the value as a noun. Commands, no-ops and member lists are referred to by their slot instead. */
 function isNameable(world: World, value: string): boolean {
   const face = faceIn(world);
-  return !hidesVotes(face) && commandClause(face, value) === null && !isMembershipChange(world, value);
+  const sort = protocolNamed(world.protocol).sortOf?.(value) ?? 'command';
+  return !hidesVotes(face) && commandClause(face, value) === null && sort === 'command';
 }
 
 function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
@@ -131,25 +127,16 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
     ),
   );
   const gaveUp = proposal !== null && proposal.text !== chosen.value;
-  const wanted =
-    proposal === null
-      ? ''
-      : say`${gaveUp ? ', though' : ':'} it wanted ${wantedValue({ node: rank.node, value: proposal.text })}`;
-  const { promises, promisers, isFree, highest } = knowledgeOf(context, slot, rank, call, votes);
+  const wanted = wantedBy(rank.node, proposal?.text ?? null, value);
+  const knowledge = knowledgeOf(context, slot, rank, call, votes);
+  const { promises, promisers, isFree, highest } = knowledge;
   const heardAt = promises.length > 0 ? latestOf(promises) : call;
   reasons.push(
     reasonOf(call, say`${proposerOf(grounds)} had asked for these votes${wanted}.`, [call, proposal?.step], promises),
   );
 
-  if (highest?.value === value) {
-    const own = highest.node === rank.node;
-    const claim = { slot, rank, value, node: highest.node, vote: highest.rank };
-    const vote = hadVoted({ slot, nodes: [highest.node], value, rank: highest.rank }, face, own);
-    const why = say`${hadTo(claim, gaveUp)}: ${vote}${own ? '' : ', and said so in its reply'}.`;
-    const steps = [highest.vote?.step, ...promises.map(({ sentBy }) => sentBy)];
-    reasons.push(reasonOf(highest.vote ?? heardAt, why, steps, promises));
-    return highest.vote === undefined ? reasons : [...reasons, ...chainFrom(context, highest.vote)];
-  }
+  if (highest?.value === value)
+    return [...reasons, ...bindingReasons(context, { slot, rank, value }, call, knowledge, gaveUp)];
   const office = trace.spans.findLast(
     ({ type, node, seq }) => type === 'leads' && node === rank.node && seq <= (call.sent.at(-1)?.sentSeq ?? call.seq),
   );
@@ -239,9 +226,4 @@ function messageReasons({ protocol, trace, chosen }: ChoiceContext, decided: Sig
 
 function latest(signs: readonly Sign[]): Sign | null {
   return signs.at(-1) ?? null;
-}
-
-function latestOf(flights: readonly Flight[]): { readonly seq: number; readonly at: number } {
-  const last = flights.reduce((best, flight) => ((flight.endSeq ?? 0) > (best.endSeq ?? 0) ? flight : best));
-  return { seq: last.endSeq ?? last.sentBy?.seq ?? 0, at: last.until };
 }

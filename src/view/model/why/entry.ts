@@ -78,7 +78,12 @@ export function whyEntry(
   };
 }
 
-function electionReasons(trace: DiagramLog, protocol: AnyProtocol, rank: Rank, before: Sign): Reason[] {
+export function electionReasons(
+  trace: DiagramLog,
+  protocol: AnyProtocol,
+  rank: Rank,
+  before: Pick<Sign, 'seq'>,
+): Reason[] {
   const leader = rank.node;
   const term = trace.spans.findLast(({ type, node, seq }) => type === 'leads' && node === leader && seq < before.seq);
   if (term === undefined) return [];

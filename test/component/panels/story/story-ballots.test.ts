@@ -61,10 +61,10 @@ describe('a new leader of Multi-Paxos', () => {
   it('has its phases named in the headline', () => {
     expect(situationOf(told(run, 0.15).world).text).toBe('Nobody leads. Phase 1: n1 prepares ballot 1.1.');
     expect(situationOf(told(run, 12).world).text).toMatch(
-      /^n\d leads ballot \d\.\d\. Slot 1 is chosen\. n5 is cut off/,
+      /^n\d leads ballot \d\.\d\. n\d adopted x = 5\. n5 is cut off/,
     );
     expect(situationOf(told(libraryRun('gap-and-no-op'), 11.5).world).text).toBe(
-      'n4 leads ballot 2.4. Phase 2 of slot 1 is open. n1 is down.',
+      'n4 leads ballot 2.4. n4 adopted b = kept in slot 2. n1 is down.',
     );
     const calm = scenario('protocol: multipaxos, nodes: 3');
     expect(situationOf(told(calm, 12).world).text).toMatch(/^n\d leads ballot \S+ Phase 2 has chosen slot \d+\.$/);

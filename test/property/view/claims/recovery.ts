@@ -43,11 +43,12 @@ export function checkRecovery(scene: AuditScene, period: Period): void {
   const recovery = recoveryOf(scene.world, period);
   if (recovery === null || !scene.isSound) return;
   const { events } = scene.ledger;
-  for (const forced of recovery.forced) checkStatement(scene, 'recovery', forced);
+  for (const one of [...recovery.adopted, recovery.reason ?? []].flat()) checkStatement(scene, 'recovery', one);
+  const isOfOwnBallot = ({ type, node, rank, quorum }) => type === 'chosen' && rank.node === node && quorum.length > 0;
   const hasLearned = (node: number): boolean =>
     events
       .slice(period.seq)
-      .some((event) => event.node === node && ['chosen', 'decided', 'apply'].includes(event.type));
+      .some((one) => one.node === node && ['chosen', 'decided', 'apply'].includes(one.type) && !isOfOwnBallot(one));
   if (recovery.lead.includes('caught up'))
     scene.recordClaim('recovery: caught up', serversIn(recovery.lead).every(hasLearned), recovery);
   if (recovery.lead.includes('behind'))

@@ -156,6 +156,16 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
     ),
   made: ({ slot, rank }, { ledger }) =>
     ledger.decided.some(({ entry }) => entry.slot === slot && entry.rank.round === rank.round),
+  overwritten({ slot, rank, nodes, isOfMajority }, { ledger, header }) {
+    const isIt = (entry?: { slot: number; rank: Rank }) => entry?.slot === slot && entry.rank.round === rank.round;
+    const holders = nodesOf(ledger.votes.filter(isIt));
+    return (
+      nodes.length > 0 &&
+      nodes.every((node) => holders.includes(node) && !isIt(ledger.servers.get(node)!.log.get(slot))) &&
+      !ledger.decided.some(({ entry }) => isIt(entry)) &&
+      (!isOfMajority || 2 * holders.length > header.nodes.length)
+    );
+  },
   proposed: wasProposed,
   forced: wasForced,
   phase: isInPhase,

@@ -1,5 +1,7 @@
+import { whyAdopted } from '#view/model/why/adopted.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyLost } from '#view/model/why/loss.ts';
+import { whyOverwritten } from '#view/model/why/overwritten.ts';
 import type { Explanation } from '#view/model/why/reason.ts';
 import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
@@ -22,6 +24,10 @@ export function checkWhy(scene: AuditScene, slot: number): void {
   const explanation = chosen === undefined ? whyWaiting(scene, slot) : whyChosen({ world, trace, protocol, chosen });
   const { summary, reasons } = explanation;
   checkExplanation(scene, explanation);
+  const adopted = whyAdopted(scene, slot);
+  for (const one of adopted ? [adopted.summary, ...adopted.reasons] : []) checkStatement(scene, 'why adopted', one);
+  const overwritten = whyOverwritten(scene, slot);
+  if (overwritten !== null) checkExplanation(scene, overwritten);
   if (chosen === undefined) {
     const askers = reasons.flatMap(({ node }) => (node === null || isClient(node) ? [] : node));
     checkFollowers(scene, explanation);
