@@ -50,7 +50,7 @@ export function drawCell(cell: Cell, { rank, text, size }: CellText, width: numb
   const box = isDashed
     ? element('rect', { ...inner, fill: isOutlined ? '--surface' : '--sunken', 'stroke-dasharray': '4 3' })
     : state === 'learned'
-      ? element('rect', { ...inner, fill: solid.fill })
+      ? element('rect', { ...inner, fill: solid.fill, stroke: height < 18 ? solid.fill : hue })
       : isOutlined
         ? drawOutline(hue, width, height, hue === NEUTRAL_INK ? 1 : 2)
         : element('rect', { width, height, rx, fill: hue, 'fill-opacity': TINT });
@@ -74,7 +74,7 @@ export function drawCell(cell: Cell, { rank, text, size }: CellText, width: numb
 
 /** Draws the outline of a vote. Text in a thin row leaves room only for a fine one. */
 export function drawOutline(hue: string, width: number, height: number, weight = 2): string {
-  const own = height < 18 ? 1 : weight;
+  const own = height < 18 ? 0.75 : weight;
   const box = { x: own / 2, y: own / 2, width: width - own, height: height - own, rx: Math.min(5, height / 4) };
   return element('rect', { ...box, fill: '--surface', stroke: hue, 'stroke-width': own });
 }

@@ -114,16 +114,16 @@ const isUnused = (cell: AttemptCell): boolean =>
 function drawWords(cell: AttemptCell, { width, height, hue }: CellBox, text: string, size: number): string {
   const words = (look: Attributes): string => line(width / 2, height / 2, size, { ...CENTRED, ...look }, span(text));
   const inner = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: Math.min(5, height / 4) };
+  // In a thin row, an outline would run through the letters.
+  const tinted = (opacity: number): string => element('rect', { ...inner, fill: hue, 'fill-opacity': opacity });
   if (cell.state === 'voted') {
     const weight = cell.isSaved && !cell.isForgotten ? 2 : 0.75;
-    return drawOutline(hue, width, height, weight) + words({ fill: hue, color: hue });
+    const box = height < OUTLINED_MIN ? tinted(TINT) : drawOutline(hue, width, height, weight);
+    return box + words({ fill: hue, color: hue });
   }
   if (cell.state !== 'promised') return words({ fill: QUIET });
-  // In a thin row, an outline would run through the letters.
   if (height < OUTLINED_MIN)
-    return isUnused(cell)
-      ? words({ fill: QUIET })
-      : element('rect', { ...inner, fill: hue, 'fill-opacity': TINT / 2 }) + words({ fill: hue, color: hue });
+    return isUnused(cell) ? words({ fill: QUIET }) : tinted(TINT / 2) + words({ fill: hue, color: hue });
   const outline = isUnused(cell)
     ? { stroke: QUIET, 'stroke-dasharray': '1 3' }
     : { stroke: hue, 'stroke-dasharray': '4 3' };

@@ -1,7 +1,7 @@
 /** Draws what the rows of a replicated log gain By hand, as SVG. */
 import { clamp } from '../../layout/geometry.ts';
 import { BOLD, CENTRED, control, element, line, span, type Attributes, type SvgLayer } from '../../svg/markup.ts';
-import { drawButton, drawTick, TINT } from '../draw-cell.ts';
+import { drawButton, TINT } from '../draw-cell.ts';
 import { abridger, emsOf } from '../labels.ts';
 import { HEAD_HEIGHT, LINE_OFFSET, NOTES_HEIGHT } from '../placed-rows.ts';
 import type { RowsTable, TableRow } from '../table.ts';
@@ -9,8 +9,6 @@ import { CONTROL_COLUMNS, type LogControls } from './log-controls.ts';
 import type { VoteCell } from './votes.ts';
 
 const GAP = 3;
-/** A narrower entry has no room for a tick beside its text. */
-const TICKED_MIN = 110;
 const HEADING_HEIGHT = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
 const SIGNS = { Copy: 'M0-3v6M-2.5.5L0 3l2.5-2.5', Confirm: 'M-3 0l2 2.5L3-2' };
 const CHANGES = { appended: '--text', overwritten: '--danger', removed: '--danger', committed: '--text-3' };
@@ -109,9 +107,7 @@ export function drawLogControls(
       height: row.height,
       rx: Math.min(6, row.height / 4),
     };
-    const tick =
-      kind === 'committed' && column.width >= TICKED_MIN ? drawTick(1, (row.height - gap) / 2, '--text') : '';
-    const markup = element('rect', { ...frame, fill: 'none', stroke: CHANGES[kind], 'stroke-width': 1.75 }) + tick;
+    const markup = element('rect', { ...frame, fill: 'none', stroke: CHANGES[kind], 'stroke-width': 1.75 });
     return layer(
       `change ${node} ${slot}`,
       { 'data-change': `${node}:${slot}:${kind}` },
