@@ -9,6 +9,7 @@ import {
 } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { sortOf } from '#protocols/log-service/command.ts';
 import { capital } from '#util/format.ts';
 import { graphemesOf, shortened } from '#util/graphemes.ts';
 
@@ -59,6 +60,19 @@ export function inSlotText(
 
 export function withoutClient(face: Face, value: string): string {
   return face.readableValue === undefined ? value : readable(face, value).replace(/^c\d+: /, '');
+}
+
+/** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
+export function briefCommand(face: Face, value: string): string {
+  const command = withoutClient(face, value);
+  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
+  if (command === 'begin') return readable(face, value).replace(': ', ' ');
+  if (sortOf(value) === 'members')
+    return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
+  return command
+    .replace(/^(?:put|cas) /, '')
+    .replace(/^write (.*) in (#\d+)$/s, '$2: $1')
+    .replace(' = ', '=');
 }
 
 const operationClauses: readonly (readonly [RegExp, string])[] = [

@@ -8,9 +8,8 @@ import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { sortOf } from '#protocols/log-service/command.ts';
 import { capital } from '#util/format.ts';
-import { labelOf } from '#view/stage/rows/labels.ts';
 import { faceIn } from '../cluster.ts';
-import { abridged, fateOf, readable, slotWord } from '../words.ts';
+import { abridged, briefCommand, fateOf, readable, slotWord } from '../words.ts';
 import type { LogLine } from './line.ts';
 
 /** `own` is what the user asked for or wrote. The tones from `decision` on are verdicts, which a question hides. */
@@ -77,7 +76,7 @@ export function headingOf(world: World, { slot, rank }: BriefLine): string {
 
 /** Names the subjects of a line: `n1 n2 n3`, `n1–n7 n9`, `11 nodes`. */
 export function subjectsText(nodes: readonly NodeId[], isNamed: boolean): string {
-  const isOneRun = nodes.at(-1)! - nodes[0]! === nodes.length - 1;
+  const isOneRun = nodes.every((node, at) => node === nodes[0]! + at);
   if (nodes.length < NAMED_MAX || (nodes.length === NAMED_MAX && (isNamed || !isOneRun)))
     return nodes.map(nameOf).join(' ');
   const firsts = nodes.filter((node, at) => nodes[at - 1] !== node - 1);
@@ -90,7 +89,7 @@ export function subjectsText(nodes: readonly NodeId[], isNamed: boolean): string
 function valueText(face: Face, { value, rank }: ValueWord): string {
   if (face.readableValue === undefined || (face.phases !== undefined && !face.phases.isShared))
     return abridged(rank === null ? fateOf(face, value).value : value, VALUE_MAX);
-  return sortOf(value) === 'members' ? readable(face, value) : abridged(labelOf(face, value, []), VALUE_MAX);
+  return sortOf(value) === 'members' ? readable(face, value) : abridged(briefCommand(face, value), VALUE_MAX);
 }
 
 function wordText(face: Face, word: Word, isPlural: boolean): string {

@@ -5,8 +5,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { graphemesOf } from '#util/graphemes.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { forgetsSessions } from '#protocols/log-service/broken-rules.ts';
-import { sortOf } from '#protocols/log-service/command.ts';
-import { readable, withoutClient } from '../../model/words.ts';
+import { briefCommand, readable } from '../../model/words.ts';
 
 /** No cell has room for more characters. */
 const LETTERS_MAX = 60;
@@ -14,23 +13,10 @@ const LETTERS_MAX = 60;
 const widths = new Map<string, number>();
 const WIDTHS_MAX = 2000;
 
-/** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
-function briefOf(face: Face, value: string): string {
-  const command = withoutClient(face, value);
-  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
-  if (command === 'begin') return readable(face, value).replace(': ', ' ');
-  if (sortOf(value) === 'members')
-    return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
-  return command
-    .replace(/^(?:put|cas) /, '')
-    .replace(/^write (.*) in (#\d+)$/s, '$2: $1')
-    .replace(' = ', '=');
-}
-
 /** Returns the shortest form of a log's command that tells it from the other commands in its slot. */
 export function labelOf(face: Face, value: string, inSlot: readonly string[]): string {
   const rivals = inSlot.filter((other) => other !== value);
-  const form = [briefOf, readable].find((of) => rivals.every((other) => of(face, other) !== of(face, value)));
+  const form = [briefCommand, readable].find((of) => rivals.every((other) => of(face, other) !== of(face, value)));
   return form?.(face, value) ?? value;
 }
 
