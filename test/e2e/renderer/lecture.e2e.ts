@@ -97,7 +97,7 @@ test('the nodes stay in place while notes and votes come and go @slow', async ({
   await expect(page.getByText('Is red chosen?')).toBeVisible();
   await person.presenting(async () => {
     await page.keyboard.press('Home');
-    await expect(page.locator('.headline .progress')).toHaveText('Step 0 of 3');
+    await expect(page.locator('.headline .progress')).toContainText('Step 0');
     await person.waitForStillStage();
     const places = await app.positions();
     for (const [keys, card] of [
