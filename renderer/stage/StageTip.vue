@@ -16,8 +16,8 @@ const props = defineProps<{
   packet: PacketTip | null;
   link: LinkTip | null;
   card: NodeCard | null;
-  /** The keys that the card's node takes; empty unless it has the keyboard's focus. */
-  keys?: string;
+  /** The keys that the card's node takes; absent unless it has the keyboard's focus. */
+  keys?: readonly string[] | undefined;
   place: NodePlace | null;
   size: ElementSize;
 }>();
@@ -156,7 +156,7 @@ const position = computed(() => {
     <template v-else-if="cardLines !== null">
       <b class="semibold">{{ cardLines.title }}</b>
       <p v-for="line in cardLines.lines" :key="line">{{ line }}</p>
-      <p v-if="keys" class="faint">{{ keys }}</p>
+      <p v-if="keys" class="faint keys"><span v-for="key in keys" :key="key">{{ key }}</span></p>
     </template>
   </div>
 </template>
@@ -169,6 +169,12 @@ const position = computed(() => {
   text-wrap: balance;
   overflow-wrap: anywhere;
   pointer-events: none;
+}
+
+.keys {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
 }
 
 .faint {

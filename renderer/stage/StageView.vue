@@ -117,9 +117,11 @@ const roving = computed(() => (run.actors.includes(last.value) ? last.value : ru
 const keyboard = useStageFocus(root, roving);
 /** The keys of the node whose tooltip the keyboard has opened. */
 const tipKeys = computed(() =>
-  hovered.value !== null && hovered.value === keyboard.focused.value ? keyboard.keys.value : '',
+  hovered.value !== null && hovered.value === keyboard.focused.value ? keyboard.keys.value : undefined,
 );
-const isInspected = computed(() => tipKeys.value === '' && ui.tab === 'node' && selection.node === hovered.value);
+const isInspected = computed(
+  () => tipKeys.value === undefined && ui.tab === 'node' && selection.node === hovered.value,
+);
 const hoveredCard = computed(() =>
   isInspected.value || tapped.value !== null ? null : (cards.value.find((card) => card.node === hovered.value) ?? null),
 );
@@ -324,7 +326,7 @@ function sideOf(node: NodeId): Side {
               :held="drag.held.value.includes(card.node)"
               :quorums="marks.get(card.node) ?? ''"
               :tabindex="roving === card.node ? 0 : -1"
-              :aria-description="roving === card.node ? keyboard.keys.value : undefined"
+              :aria-description="roving === card.node ? keyboard.keys.value.join('. ') : undefined"
             />
           </div>
           <PartitionActions

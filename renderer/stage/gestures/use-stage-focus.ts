@@ -1,8 +1,9 @@
 /** Keeps the keyboard's place on the stage, and says which keys the node there takes. */
-import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
+import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { allActions, useActions } from '../../actions/actions.ts';
 import { keyNames } from '../../actions/keys.ts';
+import { stableList } from '../../lib/stable.ts';
 import { focusedNode } from './subject.ts';
 
 /** @param roving the node that Tab reaches */
@@ -28,14 +29,13 @@ export function useStageFocus(root: Readonly<Ref<HTMLElement | null>>, roving: R
     if (control !== null) observer.observe(root.value!, { childList: true, subtree: true });
   }
 
-  const keys = computed(() =>
+  const keys = stableList(() =>
     allActions()
       .filter(({ perNode, chords }) => perNode && chords)
       .map(({ id }) => actions.bind(id, roving.value ?? null))
       .filter(({ blocked }) => blocked === null)
       .map(({ action, title }) => `${keyNames(action.chords![0]!).join('+')}: ${title.replace(/…$/, '')}`)
-      .concat('Arrow keys: Other nodes')
-      .join('. '),
+      .concat('Arrow keys: Other nodes'),
   );
 
   // The keys act on the selected node, so the focus follows the selection.
