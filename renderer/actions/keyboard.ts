@@ -5,7 +5,7 @@
 import { onMounted, onUnmounted, shallowRef, type Ref } from 'vue';
 import { allActions, useActions, type Action } from './actions.ts';
 import { belongsToFocus, isTakingKeys, matches, scrollsFocus } from './keys.ts';
-import { focusedNode } from '../stage/gestures/subject.ts';
+import { focusedNode } from '../lib/focused-node.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';

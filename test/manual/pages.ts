@@ -7,7 +7,9 @@ export interface ManualPage {
   readonly text: string;
 }
 
-export const pages: readonly ManualPage[] = repositoryFiles(/\.md$/).map((name) => ({ name, text: read(name) }));
+export const pages: readonly ManualPage[] = repositoryFiles(/\.md$/)
+  .filter((name) => !name.startsWith('test/released/'))
+  .map((name) => ({ name, text: read(name) }));
 
 export interface Block {
   /** What follows the opening fence, such as `sh` or `text output`. */

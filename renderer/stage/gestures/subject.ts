@@ -26,9 +26,3 @@ export function openMenuOf(element: Element, at?: { readonly x: number; readonly
   const { x: clientX, y: clientY } = at ?? { x: left + width / 2, y: bottom };
   element.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX, clientY }));
 }
-
-/** Returns the node with keyboard focus, which gets the same tooltip as a hovered one. */
-export function focusedNode(target: EventTarget | null): NodeId | null {
-  const at = subjectAt(target);
-  return at.type === 'node' && (target as Element).matches(':focus-visible') ? at.node : null;
-}

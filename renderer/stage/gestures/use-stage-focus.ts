@@ -3,8 +3,8 @@ import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { allActions, useActions } from '../../actions/actions.ts';
 import { keyNames } from '../../actions/keys.ts';
+import { focusedNode } from '../../lib/focused-node.ts';
 import { stableList } from '../../lib/stable.ts';
-import { focusedNode } from './subject.ts';
 
 /** @param roving the node that Tab reaches */
 export function useStageFocus(root: Readonly<Ref<HTMLElement | null>>, roving: Readonly<Ref<NodeId | undefined>>) {
