@@ -48,7 +48,8 @@ const view = shallowRef<{
 
 function update(): void {
   const [of, { world }] = [log.value?.of, run];
-  if (of === undefined || world === null || brief.value === null) return void (view.value = null);
+  // When a run of another protocol begins, its session can arrive before its lines.
+  if (of?.protocol !== run.protocol || world === null || brief.value === null) return void (view.value = null);
   const until = Math.min(moment.value, of.end);
   const reach = only === null ? EVENTS_MAX : Infinity;
   const from = Math.max(of.first, Math.floor((until - reach) / EVENTS_STEP) * EVENTS_STEP);

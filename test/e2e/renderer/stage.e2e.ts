@@ -53,12 +53,13 @@ test('the log scrolls with new lines, unless the user has scrolled back @long', 
   await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
   await expect(parts.first()).not.toBeInViewport();
   await expect(person.story.getByRole('heading')).toBeInViewport();
-  await parts.nth(1).scrollIntoViewIfNeeded();
+  const earlier = parts.filter({ hasText: 'value 8 is chosen' });
+  await earlier.scrollIntoViewIfNeeded();
   await app.request('session:command', { type: 'propose', node: 1, value: 'value 13', slot: 13 });
   await app.advance(1);
   await expect(person.page.getByRole('button', { name: /^Latest.*\d+ new/ })).toBeVisible();
   await expect(parts.last()).not.toBeInViewport();
-  await expect(parts.nth(1)).toBeInViewport();
+  await expect(earlier).toBeInViewport();
 });
 
 /** Returns the centres of the visible packets in px, and how many are animated. */

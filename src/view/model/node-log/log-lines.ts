@@ -26,7 +26,7 @@ export class LogLines {
   readonly gaps: number[] = [];
   /** The packets that the user dropped. They belong to the lines that sent them, which can be much earlier. */
   readonly drops: LogRow[] = [];
-  readonly #protocol: AnyProtocol;
+  readonly protocol: AnyProtocol;
   readonly #narrators: ReturnType<typeof narratorsOf>;
   readonly #only: NodeId | null;
   readonly #nodes = new Map<NodeId, NodeLines>();
@@ -46,7 +46,7 @@ export class LogLines {
 
   /** @param only leaves out the steps of all other nodes, which saves decoding them */
   constructor(protocol: AnyProtocol, only: NodeId | null = null) {
-    this.#protocol = protocol;
+    this.protocol = protocol;
     this.#narrators = narratorsOf(protocol);
     this.#only = only;
   }
@@ -174,7 +174,7 @@ export class LogLines {
   #linesOf(node: NodeId): NodeLines {
     let lines = this.#nodes.get(node);
     if (lines === undefined) {
-      lines = new NodeLines(this.#protocol, this.#narrators(node), node, (kind, rows, before, after) =>
+      lines = new NodeLines(this.protocol, this.#narrators(node), node, (kind, rows, before, after) =>
         this.#add(kind, node, rows, before, after),
       );
       this.#nodes.set(node, lines);
