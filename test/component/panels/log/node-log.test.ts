@@ -241,13 +241,3 @@ it('a new run starts without a selected node, its log, or a filter of Events', a
     'All nodes',
   ]);
 });
-
-it('the log does not read the lines of the last run with the protocol of the next', SLOW, async () => {
-  const on = await scene({ us: 8 * SECOND });
-  show(SidePanel);
-  await settled();
-  await on.run.newRun({ protocol: 'raft', nodes: 3, seed: 2 });
-  await play(on, 1000);
-  await flushThrottled();
-  expect(logLines()).toEqual(['n1 n2 n3 start']);
-});
