@@ -67,8 +67,8 @@ const line = computed(() => {
   const edge = lecture.isSlide ? CORNER.none : width < WIDE ? CORNER.one : CORNER.two;
   const room = hasStrip ? Math.min(right - left - STRIP.least - STRIP.gap, 0.6 * (right - left)) : right - edge;
   const linesOf = (text: string) => wrapped(text, (part) => widthOf(part, size.value) <= room);
-  const text = wordings.find((one) => one !== '' && (linesOf(one)?.length ?? Infinity) <= 2);
-  if (text === undefined) return null;
+  const text = wordings.find((one) => (linesOf(one)?.length ?? Infinity) <= 2);
+  if (!text) return null;
   const own = hasStrip ? Math.max(...linesOf(text)!.map((part) => widthOf(part, size.value))) : room;
   return { text, left: right - own, width: own };
 });

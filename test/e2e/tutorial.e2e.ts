@@ -53,6 +53,9 @@ test("the tutorial's steps for an experiment, a value, rival values, a crash, pa
   });
   await tutorialStep('Type a word into *Your value* and press `Enter`', async () => {
     await propose(page, 'mine');
+    const again = page.getByRole('button', { name: 'Propose again: mine' }).first();
+    await app.advanceUntil(again.or(page.locator('.fate', { hasText: 'Mine is chosen' })));
+    if (await again.isVisible()) await again.click();
     await app.advanceUntil(page.locator('.fate', { hasText: 'Mine is chosen' }));
     await expect(person.rows.locator('[data-outcome="chosen"]', { hasText: 'mine' })).toContainText('phase 2: accept');
   });

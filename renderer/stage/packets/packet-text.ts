@@ -32,7 +32,7 @@ export interface PacketLabels {
   /** Returns the wordings, longest first, of a packet that must be labelled; none for any other. */
   reportOf(packet: PacketWorld): readonly Statement[];
   /** Returns the ballot that a packet belongs to; empty if it has none. */
-  ballotOf(packet: PacketWorld): string;
+  rankOf(packet: PacketWorld): string;
 }
 
 /**
@@ -41,12 +41,9 @@ export interface PacketLabels {
  */
 export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => number): PacketLabels {
   const noun = slotWord(face, protocol);
-  const cache = new WeakMap<
-    Uint8Array,
-    { label: string; slot: number; ballot: string; report: readonly Statement[] }
-  >();
+  const cache = new WeakMap<Uint8Array, { label: string; slot: number; rank: string; report: readonly Statement[] }>();
   function read({ kind, body, from }: PacketWorld) {
-    if (protocol.messages[kind]?.ofClients && !face.isOpaque) return { label: '', slot: 0, ballot: '', report: [] };
+    if (protocol.messages[kind]?.ofClients && !face.isOpaque) return { label: '', slot: 0, rank: '', report: [] };
     const message = face.pill && protocol.decode(kind, new Reader(body));
     const label = face.pill?.(message as never) || shortened(packetLabel(protocol, { kind, body }), TYPE_MAX);
     const phase = face.phases?.read(message) ?? null;
@@ -56,11 +53,11 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
         : ((message as Record<string, number>)[protocol.slotName] ??
           face.phases!.labels?.inMessage(message)[0]?.slot ??
           0);
-    const ballot = phase === null ? '' : face.rank(phase.rank).text;
+    const rank = phase === null ? '' : face.rank(phase.rank).text;
     return {
       label,
       slot,
-      ballot,
+      rank,
       report: phase?.type === 'promise' ? reportLabels(face, label, from, phase, noun) : [],
     };
   }
@@ -73,7 +70,7 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
       const { label, slot, report } = known(packet);
       return `${report[0]?.text ?? label}${placeOf(slot)}`;
     },
-    ballotOf: (packet) => known(packet).ballot,
+    rankOf: (packet) => known(packet).rank,
     reportOf(packet) {
       const { slot, report } = known(packet);
       const place = report.length === 0 ? '' : placeOf(slot);

@@ -59,7 +59,7 @@ export class Pills {
   private readonly labelOf: (packet: PacketWorld) => string;
   private readonly inkOf: (packet: PacketWorld) => string;
   private readonly reportOf: (packet: PacketWorld) => readonly { readonly text: string }[];
-  private readonly ballotOf: (packet: PacketWorld) => string;
+  private readonly rankOf: (packet: PacketWorld) => string;
   private pills: Pill[] = [];
   /** The discs that `pills` avoid for their whole flight; `null` if they were placed for one paused moment. */
   private plannedFor: readonly Disc[] | null = null;
@@ -74,9 +74,9 @@ export class Pills {
     labelOf: Pills['labelOf'],
     inkOf: Pills['inkOf'],
     reportOf: Pills['reportOf'] = () => [],
-    ballotOf: Pills['ballotOf'] = () => '',
+    rankOf: Pills['rankOf'] = () => '',
   ) {
-    this.ballotOf = ballotOf;
+    this.rankOf = rankOf;
     this.reportOf = reportOf;
     this.lanes = lanes;
     this.labelOf = labelOf;
@@ -121,10 +121,10 @@ export class Pills {
 
   /** Returns a packet's labels, longest first. In a duel its ballot stays to the last, since only that tells the rivals apart. */
   private wordings(packet: PacketWorld, all: readonly PacketWorld[]): string[] {
-    const [label, ballot] = [this.labelOf(packet), this.ballotOf(packet)];
+    const [label, rank] = [this.labelOf(packet), this.rankOf(packet)];
     const kind = label.split(/[ ,]/)[0]!;
-    const hasRival = ballot !== '' && all.some((other) => ![ballot, ''].includes(this.ballotOf(other)));
-    return hasRival ? [label, `${kind} ${ballot}`, ballot] : [label, kind];
+    const hasRival = rank !== '' && all.some((other) => ![rank, ''].includes(this.rankOf(other)));
+    return hasRival ? [label, `${kind} ${rank}`, rank] : [label, kind];
   }
 
   /** Ordinary pills give way to a report. Without any room, its shortest wording stands on its lane all the same. */

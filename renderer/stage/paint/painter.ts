@@ -91,7 +91,7 @@ export class Painter {
     kinds: readonly MessageKind[],
     palette: Palette,
     inkOf: PacketInks,
-    { labelOf, reportOf, ballotOf }: PacketLabels,
+    { labelOf, reportOf, rankOf }: PacketLabels,
   ) {
     this.places = places;
     this.palette = palette;
@@ -103,7 +103,7 @@ export class Painter {
     this.retraced = new Packets(packets, kinds, palette, this.flights, inkOf);
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
     this.retraces = new Retraces(labelOf);
-    this.pills = new Pills(this.flights, labelOf, inkOf, reportOf, ballotOf);
+    this.pills = new Pills(this.flights, labelOf, inkOf, reportOf, rankOf);
     this.reportOf = reportOf;
     this.pillPainter = new PillPainter(tags, kinds, inkOf);
     this.halos = new Halos(halos);

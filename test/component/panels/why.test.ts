@@ -335,7 +335,7 @@ describe('export', () => {
   });
 
   it('a default run is copied as a command with flags alone', async () => {
-    await on.run.newRun({ nodes: 5, seed: 1, client: { demo: true } });
+    await on.run.newRun({ nodes: 5, seed: 1, client: { demo: true, steady: true } });
     await play(on, 12 * SECOND);
     show(ExportDialog);
     await settled();

@@ -159,7 +159,7 @@ it('a leader that is cut off offers a write, and a lone follower campaigns', SLO
   const [lone, ...others] = on.run.actors.filter((id) => id !== leader);
   await on.run.command({ type: 'partition', groups: [[leader], [lone!], others] });
   await play(on, 10_000_000);
-  expect([words(leader), words(lone!)]).toEqual(['lacks 1 entry', 'candidate 1 of 3 votes lacks 1 entry']);
+  expect([words(leader), words(lone!)]).toEqual(['lacks 1 decision', 'candidate 1 of 3 votes lacks 1 decision']);
   expect(texts('.stale-write')).toEqual(['Send it a write']);
 });
 

@@ -77,8 +77,8 @@ it.each([
     [0, 0],
     [140, 0],
   ]);
-  const ballotOf = (packet: PacketWorld) => labelOf(packet).split(' ')[1]!;
-  const pills = new Pills(lanes, labelOf, () => '--text-2', undefined, ballotOf);
+  const rankOf = (packet: PacketWorld) => labelOf(packet).split(' ')[1]!;
+  const pills = new Pills(lanes, labelOf, () => '--text-2', undefined, rankOf);
   const packets = labels.map((label) => packetOf(label));
   expect(pills.place(packets, { discs, words: () => [] }, 0, false)[0]!.text).toBe(text);
 });

@@ -8,7 +8,7 @@ export interface Cargo {
   /** In a log: the term in which the value was proposed, or else that of the leader which asks or is answered. */
   readonly term?: Rank;
   /** The ballot of a message that has neither, and so no colour by which to follow it. */
-  readonly ballot?: Rank;
+  readonly rank?: Rank;
   /** Of a transaction: true for a yes or a commit, false for a no or an abort. */
   readonly isYes?: boolean;
 }
@@ -26,7 +26,7 @@ export function cargoOf({ cargo, phases }: CargoReader, message: unknown): Cargo
   if (!read) return {};
   const hasTerm = phases?.isShared && (carried !== null || read.type === 'vote');
   const term = hasTerm && (read.type === 'promise' ? read.votes[0]! : read).rank;
-  if (!carried && !term) return { ballot: read.rank };
+  if (!carried && !term) return { rank: read.rank };
   return { ...(carried && { carried }), ...(term && { term }) };
 }
 

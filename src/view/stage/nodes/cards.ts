@@ -14,7 +14,7 @@ import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts'
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
 import { shownText, withoutGoal } from '../../model/withheld.ts';
-import { chosenWord, fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
+import { fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { hasCrown } from './crown.ts';
 import { discOf, NEUTRAL_DISC, outcomeWord, type Disc } from './disc.ts';
@@ -24,6 +24,7 @@ import { hasOwnRoles, mainRoleOf } from './roles.ts';
 import { waitsForDisk } from '#cluster/disk/saves.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { valueInk } from '#view/picture/inks.ts';
+import { plural } from '#util/plural.ts';
 import { withDurations } from '#util/format.ts';
 
 const SAVING = 'waits for its disk';
@@ -182,7 +183,8 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
   const followsSlot = replica !== undefined || picked || rival !== '' || !blurs;
   const lacks = withholds ? 0 : lagOf(world, node, progress);
   const protocol = protocolNamed(world.protocol);
-  const noun = face.outcome === undefined ? chosenWord(protocol, lacks) : lacks === 1 ? 'outcome' : 'outcomes';
+  // A server of a log may hold an entry, and lack only the news that it is decided.
+  const noun = protocol.leaders || face.outcome !== undefined ? 'decision' : 'value';
   const rows = rowsOf(
     isClient(node.node) ? [] : isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? []),
   );
@@ -208,7 +210,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     hasCrown: hasCrown(world, node, withholds),
     ribbon: blurs ? [] : ribbonOf(world, node, progress),
     lacks,
-    lag: lacks === 0 ? '' : `lacks ${lacks} ${noun}`,
+    lag: lacks === 0 ? '' : `lacks ${plural(lacks, noun)}`,
     lagBrief: lacks === 0 ? '' : `lacks ${lacks}`,
     otherSlot: promiseSlot === slot ? '' : `${slotWord(protocol)} ${promiseSlot}`,
     ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up),

@@ -18,8 +18,8 @@ export function packetDrawer(world: World): (packet: PacketWorld) => string {
   const [protocol, face] = [protocolNamed(world.protocol), faceIn(world)];
   const [inkOf, cargoIn] = [packetInks(protocol, face, () => world), cargoesOf(protocol, face)];
   return (packet) => {
-    const { ballot } = cargoIn(packet);
-    const label = ballot && line(0, RADIUS + 8, 11, { ...CENTRED, fill: '--text-2' }, span(face.rank(ballot).text));
+    const { rank } = cargoIn(packet);
+    const label = rank && line(0, RADIUS + 8, 11, { ...CENTRED, fill: '--text-2' }, span(face.rank(rank).text));
     return drawSign(protocol.messages[packet.kind]!, inkOf(packet), RADIUS) + (label ?? '');
   };
 }

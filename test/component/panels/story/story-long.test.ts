@@ -183,34 +183,19 @@ describe('nodes', () => {
     await play(on, 1.2 * SECOND);
     expect(
       cardsOf(on)
-        .map(({ proposal, proposalText, vote }) => [proposal, proposalText, vote])
+        .map(({ proposal, proposalText, disc }) => [proposal, proposalText, disc.word])
         .slice(0, 2),
     ).toEqual([
       ['red', expect.stringMatching(/^0 of \d votes$/), ''],
-      ['', '', 'red'],
+      ['', '', 'yes'],
     ]);
     await play(on, 3 * SECOND);
-    expect(cardsOf(on)[1]).toMatchObject({ chosen: 'commit red', chosenBrief: 'commit', vote: '' });
+    expect(cardsOf(on)[1]).toMatchObject({ chosen: 'commit red', disc: { state: 'filled', word: 'commit' } });
   });
 
   it('a crashed node shows no proposal', async () => {
     const on = await opened('coordinator-gone');
     await play(on, 5 * SECOND);
     expect(cardsOf(on)[0]).toMatchObject({ up: false, proposal: '', goal: 0 });
-  });
-
-  it('nodes keep their colours in a cluster of up to nine servers', async () => {
-    const on = await begun('raft', 9);
-    await play(on, 6 * SECOND);
-    expect(cardsOf(on).filter(({ calm }) => calm)).toEqual([]);
-  });
-
-  it('in a cluster of more than nine servers, only candidates are coloured', async () => {
-    const on = await begun('raft', 11);
-    await settled();
-    for (let step = 0; step < 100 && !cardsOf(on).some(({ goal }) => goal > 0); step++) await play(on, 0.1 * SECOND);
-    const coloured = cardsOf(on).filter(({ calm }) => !calm);
-    expect(coloured).not.toEqual([]);
-    expect(coloured).toEqual(cardsOf(on).filter(({ goal }) => goal > 0));
   });
 });

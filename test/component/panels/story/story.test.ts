@@ -73,7 +73,8 @@ describe('the headline', () => {
         cardOf(on.run.world!, node, { slot: 1, picked: false, now: 0, leaving: new Map() }),
       );
     await play(on, SECOND);
-    for (let step = 0; step < 200 && cards().filter(({ vote }) => vote !== '').length < 2; step++) await play(on, 5000);
+    for (let step = 0; step < 200 && cards().filter(({ disc }) => disc.state === 'ring').length < 2; step++)
+      await play(on, 5000);
     expect(headline(on)).toMatch(/^n1 needs one more vote\. n1 and n\d have voted for red/);
     expect(cards()[0]!.proposalText).toBe('heard 1 of 3 votes');
   });

@@ -285,7 +285,7 @@ it("clients are placed outside the hull of their island's servers", () => {
         const hull = new Float64Array(DIRECTIONS);
         outline(
           group.filter((node) => !isClient(node)).map((node) => ({ node, ...nodes.get(node)! })),
-          { ...look, plateWidth: 0 },
+          { ...look, plateWidth: 0, footHeight: 0 },
           look.radius,
           hull,
           false,

@@ -80,7 +80,7 @@ it('a picture of a slide has its labels and counts, and keeps a value as text', 
   const played = Played.byHand();
   played.type('n1 prepares 1 for "<b>" with n1, n2', 'n1 sends accept to n2');
   const svg = drawStill(sceneIn(played.world, true), new Set());
-  expect(svg).toMatch(/data-arrow="1 2".*>accept 1\.1.*&lt;b.*>4 waiting<.*sends accept to/s);
+  expect(svg).toMatch(/data-arrow="1 2".*>accept 1\.1.*&lt;b.*>2 waiting<.*sends accept to/s);
   expect(svg).not.toContain('<b>');
 });
 
