@@ -163,7 +163,7 @@ export class Recorder {
     const backdrop = this.pieceOf(
       element('rect', { width, height, fill: '--surface' }) +
         element('rect', { width, height: stage.height + (below === 0 ? 12 : 0), fill: '--sea' }) +
-        (this.hasRows ? drawLegendLine(world, this.logsBottom) : '') +
+        (this.hasRows ? drawLegendLine(world, this.logsBottom, stage.width) : '') +
         line(26, height - 28, 13, { fill: '--warn' }, span(notice)),
     );
     const progress = clock.steps.flatMap(([start, stop, step], i): FilmTrack => {

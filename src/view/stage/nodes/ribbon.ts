@@ -74,7 +74,7 @@ export function lagOf(world: World, node: NodeWorld, { slots, decisions }: Progr
   if (!node.up || !isLearner || slots.length === 0) return 0;
   const knownUpTo = node.view?.firstUnknown === undefined ? appliedBy(node) : node.view.firstUnknown - 1;
   const lacked = decisions.filter(({ slot, knownTo }) => slot > appliedBy(node) && !knownTo.has(node.node));
-  // The world no longer knows who learned its oldest slots. A server that has no order among them is given the benefit.
+  // The world has dropped its oldest slots. They count only where a server says up to which slot it knows them all.
   const isOrdered = node.view?.firstUnknown !== undefined || node.view?.replica !== undefined;
   const forgotten = isOrdered ? Math.max(0, world.forgottenUpTo - knownUpTo) : 0;
   const isOverdue = ({ at, knownTo }: ChosenWorld): boolean =>

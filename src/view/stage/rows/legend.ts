@@ -1,6 +1,7 @@
 import type { World } from '#cluster/world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import { hasLogSteps } from '../../model/acting-server.ts';
+import { widthBound } from '#view/picture/shapes.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { windowOf } from '../../model/server-rows.ts';
 import { line, span } from '../svg/markup.ts';
@@ -82,8 +83,10 @@ export function rowsLegend(world: World): Item[] {
 }
 
 /** The legend in one line, for exported pictures. */
-export function drawLegendLine(world: World, top: number): string {
-  const items = rowsLegend(world).map((item) => span(item.join(': ')));
+export function drawLegendLine(world: World, top: number, width: number): string {
+  const items = rowsLegend(world).map((item) => item.join(': '));
   const marks = faceIn(world).entries === undefined ? '' : '● match index, ▲ next index';
-  return line(24, top + LEGEND_HEIGHT / 2, 11, { fill: '--text-2' }, ...items.slice(0, 2), marks);
+  const text = [...items.slice(0, 2), marks].join(' ').trim();
+  const size = Math.min(11, (width - 48) / widthBound(text, 1));
+  return line(24, top + LEGEND_HEIGHT / 2, size, { fill: '--text-2' }, span(text));
 }
