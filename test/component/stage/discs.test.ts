@@ -85,6 +85,25 @@ it('the minority is seen falling behind, and catching up after the heal', async 
   ]);
 });
 
+it('a node that was left behind in an instance says what it accepted there', async () => {
+  const on = await majorityChooses();
+  await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+  while (node(2).dataset.disc !== 'ring') await play(on, 10_000);
+  await on.run.command({ type: 'partition', groups: [[2], [1, 3, 4, 5]] });
+  await on.run.command({ type: 'propose', node: 3, value: 'kiwi', slot: 2 });
+  await play(on, 20 * SECOND);
+  expect([disc(2), ribbon(2)]).toEqual(['neutral 1.1', ['held', 'empty']]);
+  expect(textsOf(node(2), '.plate')[0]).toContain('accepted red in instance 1');
+});
+
+it('a vote that a mutant has not saved, and a value learned without a quorum, are marked', async () => {
+  const on = await stage(0, { mutant: 'vote-not-saved', nodes: 3 });
+  await on.run.command({ type: 'client', settings: { enabled: false } });
+  await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+  await play(on, 5 * SECOND);
+  expect(textsOf(node(2), '.plate')).toEqual(['no quorum unsaved: red']);
+});
+
 it('a click on a value of the strip puts its instance in focus, and another returns to the latest', async () => {
   await majorityChooses('kiwi', 'lime');
   expect([textsOf(document, '.strip > *'), disc(1)]).toEqual([['Chosen', '1 kiwi', '2 lime'], 'filled ✓ lime']);

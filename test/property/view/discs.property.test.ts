@@ -12,7 +12,15 @@ import { AuditScene } from './claims/scene.ts';
 
 const QUICK = ['amnesia', 'majority-and-minority', 'two-leaders', 'figure-8', 'zab-minority', 'coordinator-gone'];
 const RIBBONS = ['ribbon: known', 'ribbon: held', 'ribbon: empty', 'ribbon: latest slots', 'lag', 'no lag'];
-const VALUES = ['disc: neutral', 'disc: vote', 'disc: vote on disk', 'disc: learned', 'strip: value', ...RIBBONS];
+const VALUES = [
+  'disc: neutral',
+  'disc: vote',
+  'disc: vote on disk',
+  'disc: learned',
+  'plate: other vote',
+  'strip: value',
+  ...RIBBONS,
+];
 const LOGS = ['disc: neutral', 'disc: follows', 'disc: leads', 'strip: entry', ...RIBBONS];
 const REQUIRED = {
   paxos: [...VALUES, 'disc: two values', 'disc: rival colours', 'strip: conflict'],

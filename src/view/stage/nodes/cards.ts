@@ -17,7 +17,7 @@ import { shownText, withoutGoal } from '../../model/withheld.ts';
 import { fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { hasCrown } from './crown.ts';
-import { discOf, NEUTRAL_DISC, outcomeWord, type Disc } from './disc.ts';
+import { discOf, NEUTRAL_DISC, outcomeWord, unsavedVote, voteText, type Disc } from './disc.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { lagOf, progressOf, ribbonOf, type Square } from './ribbon.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
@@ -75,6 +75,11 @@ export interface NodeCard {
   readonly lagBrief: string;
   /** Names the slot that the node is busy with, if that is not the slot in focus: `instance 3`. Otherwise empty. */
   readonly otherSlot: string;
+  /** Its vote in `otherSlot`, and the verb for it; the value is empty if it has none. */
+  readonly otherVote: string;
+  readonly voteVerb: string;
+  /** A vote in the slot in focus that is not on its disk; empty if none. */
+  readonly unsaved: string;
   /** The value that the node wants, and the value it must propose instead; empty if none. */
   readonly proposal: string;
   readonly instead: string;
@@ -185,6 +190,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
   const protocol = protocolNamed(world.protocol);
   // A server of a log may hold an entry, and lack only the news that it is decided.
   const noun = protocol.leaders || face.outcome !== undefined ? 'decision' : 'value';
+  const ownVote = voteText(world, node, promiseSlot === slot || !followsSlot ? 0 : promiseSlot);
   const rows = rowsOf(
     isClient(node.node) ? [] : isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? []),
   );
@@ -213,6 +219,9 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     lag: lacks === 0 ? '' : `lacks ${plural(lacks, noun)}`,
     lagBrief: lacks === 0 ? '' : `lacks ${lacks}`,
     otherSlot: promiseSlot === slot ? '' : `${slotWord(protocol)} ${promiseSlot}`,
+    otherVote: ownVote.value,
+    voteVerb: ownVote.verb,
+    unsaved: followsSlot ? unsavedVote(world, node, slot) : '',
     ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up),
     ...election,
     ...campaignOf(world, node, election, rows[1]),
@@ -391,6 +400,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
       : [`wants ${card.proposal}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
     card.proposalText,
     card.otherSlot && `busy with ${card.otherSlot}`,
+    card.otherVote && `${card.voteVerb} ${card.otherVote} there`,
     ...(card.chosen === ''
       ? []
       : [card.mistaken ? `wrongly believes ${known.value} is ${known.fate}` : `knows ${known.value} is ${known.fate}`]),

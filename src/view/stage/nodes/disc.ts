@@ -107,3 +107,22 @@ function transactionDisc(world: World, node: NodeWorld, slot: number, learned: s
 export function outcomeWord(world: World, outcome: string): string {
   return outcome.slice(0, outcome.length - faceIn(world).outcome!(outcome).value.length).trim();
 }
+
+/** Says what a server has voted for in a slot that its disc does not show: `accepted red`. Empty if it has no vote. */
+export function voteText(
+  world: World,
+  node: NodeWorld,
+  slot: number,
+): { readonly verb: string; readonly value: string } {
+  const [face, vote] = [faceIn(world), heldBy(world, node, slot)];
+  if (vote === null || face.outcome === undefined) return { verb: face.words.held, value: vote?.value ?? '' };
+  const [{ what, text }] = face.slotRows!(rolesOf(world, node.node), slotOf(node, slot)!);
+  return { verb: what, value: text };
+}
+
+/** Returns the value of a vote that a broken server has in its memory, but not on its disk; otherwise empty. */
+export function unsavedVote(world: World, node: NodeWorld, slot: number): string {
+  const view = world.isMutant && node.up && node.view?.replica === undefined ? slotOf(node, slot) : null;
+  const value = view && faceIn(world).held(view)?.value;
+  return value == null || value === heldBy(world, node, slot)?.value ? '' : value;
+}

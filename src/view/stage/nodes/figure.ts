@@ -31,8 +31,7 @@ export function figureOf(card: NodeCard, look: NodeLook) {
   // Without its slot beside it, a promise would pass for one of the slot in focus.
   const own = discText(card, look, card.disc.state !== 'neutral' || said.includes(card.otherSlot));
   // Below a small disc, there is room for its value or for its long name. The disc still bears the initials.
-  const hasValueTag = look.radius < WORD_RADIUS_MIN && card.disc.word !== '' && !card.counts;
-  const text = hasValueTag ? { ...own, alias: '' } : own;
+  const text = hasValueTag(card, look) ? { ...own, alias: '' } : own;
   return {
     disc: text,
     lines,
@@ -84,6 +83,15 @@ export function hasRoomForRoles({ form, isBare, plateWidth }: NodeLook): boolean
   return isBare ? plateWidth > 0 : form === 'full' || form === 'medium';
 }
 
+/** A node's lag is a tag below its disc, unless its ribbon or its value has that place. */
+const isLagOnPlate = (card: NodeCard, look: NodeLook): boolean => hasRibbon(card, look) || hasValueTag(card, look);
+
+const hasValueTag = ({ disc, counts }: NodeCard, { radius }: NodeLook): boolean =>
+  radius < WORD_RADIUS_MIN && disc.word !== '' && !counts;
+
+/** Whether the disc shows a value as learned that no quorum has voted for. */
+const isMistaken = ({ mistaken, disc }: NodeCard): boolean => mistaken && disc.hasTick;
+
 /** Returns what a plate has to say about its node, most important first. */
 function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => string): Remark[] {
   const { proposal, instead, rival, disc } = card;
@@ -91,18 +99,25 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
   const count = outOf(card.have, card.goal);
+  const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
   return [
     state,
     ['warn', card.diskBrief],
     ['danger', rival && `learned ${short(card.chosenBrief)}`, short(card.chosenBrief)],
     about('danger', 'not', rival),
+    ['danger', rival === '' && isMistaken(card) ? 'no quorum' : ''],
+    about('warn', 'unsaved:', card.unsaved),
     ['strong', card.memberStatus],
     about('proposal', card.isUnsettled ? 'wants' : 'proposes', instead || proposal),
-    [
-      'quiet',
-      (proposal || (disc.state === 'neutral' ? disc.rank : '')) && card.otherSlot && `in ${card.otherSlot}`,
-      card.otherSlot,
-    ],
+    // A vote in another slot is told only together with that slot.
+    card.otherVote === ''
+      ? ['quiet', isBusy && card.otherSlot ? `in ${card.otherSlot}` : '', card.otherSlot]
+      : [
+          'quiet',
+          `${card.voteVerb} ${short(card.otherVote)} in ${card.otherSlot}`,
+          `in ${card.otherSlot}`,
+          card.otherSlot,
+        ],
     ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
     ['quiet', disc.aside, withInitials(disc.aside)],
     [
@@ -113,8 +128,7 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
     ],
     ['strong', card.campaign, card.campaign === 'pre-candidate' ? 'pre-vote' : 'candidate'],
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
-    // A disc without a ribbon has its lag in a tag.
-    ['quiet', hasRibbon(card, look) ? card.lag : '', card.lagBrief],
+    ['quiet', isLagOnPlate(card, look) ? card.lag : '', card.lagBrief],
   ];
 }
 
@@ -129,10 +143,10 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): T
   const footWidth = isSmallest ? 2.5 * radius + 2 : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
   const foot = { y: radius - TAG.onRim + TAG.height / 2, width: footWidth };
   const head = { y: -radius - TAG.height / 2 - 1, width: isSmallest ? footWidth : 2 * radius + 56 };
-  // A name on the rim takes the foot's place, and a plate above the disc would meet a tag there.
+  // A name on the rim takes the foot's place, and a plate needs the room above the disc.
   const hasPlate = look.plateWidth > 0 && !look.isBare;
   const hasFoot = !hasRibbon(card, look) && text.alias === '';
-  const places = [...(hasFoot ? [foot] : []), ...(hasFoot && (hasPlate || isSmallest) ? [] : [head])];
+  const places = [...(hasFoot ? [foot] : []), ...(hasPlate || (hasFoot && isSmallest) ? [] : [head])];
   const tags: Tag[] = [];
   for (const news of newsOf(card, look, text)) {
     const place = places[tags.length];
@@ -142,11 +156,11 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): T
     const words = wordings[0] === '' ? undefined : wordings.find(fits);
     if (words !== undefined) tags.push({ text: words, tone, y: place.y });
   }
-  // On the smallest discs, a role would cover the neighbours, and is left to the line under the stage.
+  // A role that would cover a neighbour is left to the line under the stage.
   const { mainRole } = card;
-  const free = look.isBare || said.includes(mainRole) ? undefined : places[tags.length];
+  const isRoleDue = hasFoot && tags.length === 0 && !look.isBare && !said.includes(mainRole);
   const fitsRole = widthOf(mainRole, SIZE_MIN, true) <= 2 * radius + 29;
-  return free !== undefined && fitsRole ? [...tags, { text: mainRole, tone: 'quiet', y: free.y }] : tags;
+  return isRoleDue && fitsRole ? [{ text: mainRole, tone: 'quiet', y: foot.y }] : tags;
 }
 
 type News = (fits: (words: string) => boolean) => Remark;
@@ -166,9 +180,13 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
   // The crown says that a server leads.
   const word = has('word') || card.counts ? '' : disc.word;
   return [
-    (fits) => [card.rival === '' ? 'held' : 'danger', word && (whole[0] ?? word), short(word, fits)],
+    (fits) => [
+      card.rival === '' && !isMistaken(card) ? 'held' : 'danger',
+      word && (whole[0] ?? word),
+      short(word, fits),
+    ],
     () => ['quiet', hasPlate ? '' : disc.aside, withInitials(disc.aside)],
-    () => ['quiet', hasPlate && hasRibbon(card, look) ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
+    () => ['quiet', hasPlate && isLagOnPlate(card, look) ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
     (fits) => ['proposal', isTold || wanted === disc.word ? '' : wanted && `wants ${wanted}`, short(wanted, fits)],
     () => ['quiet', isTold || card.campaignTally === '' ? '' : outOf(card.have, card.goal)],
     () => ['quiet', isTold || card.up || card.starting ? '' : 'down'],

@@ -62,7 +62,7 @@ function squareOf(world: World, node: NodeWorld, slot: number): Square {
   if (value === undefined && own === null) return { slot, state: 'empty', ink: '' };
   const rank = isAsChosen ? decidedRank(world, chosen) : (own?.rank ?? null);
   const ink = entryInk(world, { slot, value: value ?? own!.value, rank });
-  return learned === null ? { slot, state: 'held', ink } : { slot, state: 'known', ink: squareFill(ink) };
+  return value === undefined ? { slot, state: 'held', ink } : { slot, state: 'known', ink: squareFill(ink) };
 }
 
 /**

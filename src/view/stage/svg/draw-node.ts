@@ -127,7 +127,7 @@ function drawBadges(card: NodeCard, { faults, disc: { alias }, hasCrown }: Figur
     badges.push(
       translated(
         radius + 7 - badgeWidth(`↻${card.restarts}`) / 2,
-        -0.6 * radius - 11,
+        -0.8 * radius - 9,
         badge(`↻${card.restarts}`, card.diskText ? '--warn' : '--text-2'),
       ),
     );

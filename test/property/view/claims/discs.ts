@@ -17,6 +17,7 @@ export function checkDiscs(scene: AuditScene, slot: number): void {
     if (scene.protocol.leaders) checkLeaderDisc(scene, card);
     else if (scene.header.protocol === 'twophase') checkTransactionDisc(scene, card, slot);
     else checkValueDisc(scene, card, slot);
+    checkOtherVote(scene, card);
     checkRibbon(scene, card);
     checkLag(scene, card);
   }
@@ -103,6 +104,14 @@ function checkLeaderDisc(scene: AuditScene, { node, disc }: NodeCard): void {
     scene.recordClaim('disc: follows a leader’s term', scene.ledger.events.some(isLed), { node, leader, disc });
 }
 
+function checkOtherVote(scene: AuditScene, { node, otherSlot, otherVote }: NodeCard): void {
+  const slot = Number(otherSlot.split(' ')[1]);
+  const votes = votesOf(scene, node);
+  if (otherSlot === '' || votes === null || !scene.isSteady(node)) return;
+  const real = savedStage(scene, node, slot) === 'ready' ? 'yes' : (votes.get(slot)?.value ?? '');
+  scene.equal(real === '' ? 'plate: no other vote' : 'plate: other vote', otherVote, real, { node, slot });
+}
+
 function checkRibbon(scene: AuditScene, { node, ribbon }: NodeCard): void {
   const votes = votesOf(scene, node);
   const { up } = scene.ledger.servers.get(node)!;
@@ -110,10 +119,11 @@ function checkRibbon(scene: AuditScene, { node, ribbon }: NodeCard): void {
   if (votes === null || (isTransaction && !scene.isSteady(node))) return;
   const snapshot = up ? 0 : (scene.cluster.stored(node).find(({ key }) => key === 'snapshot')?.value?.upTo ?? 0);
   for (const { slot, state } of ribbon) {
-    const holds = isTransaction
-      ? (savedStage(scene, node, slot) ?? 'asked') !== 'asked'
-      : votes.has(slot) || slot <= snapshot;
-    const real = knows(scene, node, slot) ? 'known' : holds ? 'held' : 'empty';
+    const stage = isTransaction ? (savedStage(scene, node, slot) ?? 'asked') : 'asked';
+    // A server that is down shows the decisions on its disk.
+    const isSaved = !up && (slot <= snapshot || stage === 'commit' || stage === 'abort');
+    const real =
+      knows(scene, node, slot) || isSaved ? 'known' : votes.has(slot) || stage !== 'asked' ? 'held' : 'empty';
     scene.equal(`ribbon: ${real}`, state, real, { node, slot });
   }
 }
