@@ -67,7 +67,11 @@ const key = computed(() => {
     run.face.outcome !== undefined
       ? ['Blue is yes or commit, and orange is no or abort.', 'has voted', 'knows the outcome']
       : run.protocol.leaders
-        ? [`Each ${rank} has a colour, unless a value names its own.`, 'follows a leader', 'believes that it leads']
+        ? [
+            `Each ${rank} has a colour, unless a value names its own${run.face.phases ? ' or has a rival' : ''}.`,
+            'follows a leader',
+            'believes that it leads',
+          ]
         : ['A colour is a value.', 'has accepted it', 'has learned it'];
   const squares = `A square is filled if its node knows that ${slotName.value} to be ${run.face.outcome ? 'decided' : chosen}, and outlined if it only holds a vote or entry.`;
   return `${colour} A node with a ring ${ring}, and a filled one ${filled}. ${squares}`;

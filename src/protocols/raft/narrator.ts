@@ -258,7 +258,7 @@ function sentDeed(step: Step, node: NodeId, message: RaftMessage): Deed | [] {
     case 'refuse':
       return input?.type === 'request-vote'
         ? deed('refuse', ['to vote for', { node }], { rank: termOf(input.term), tryOf: node, isSetback: true })
-        : deed('reject', [{ node }, 'as leader'], { rank: termOf(message.term) });
+        : deed('reject', ['a stale message of', { node }], { rank: termOf(message.term) });
     case 'mismatch':
       return deed('lack', [`entry ${message.prevIndex} of`, { node }], { rank: termOf(message.term) });
     case 'timeout-now':

@@ -151,7 +151,7 @@ describe('entries', () => {
     expect(text).toMatch(
       / in term 1\. no-op, appended in term 2, committed in term 2; appended by n1, n2, n3, n4 and n5; applied by /,
     );
-    await until(on, 'it is told', () => document.body.textContent.includes(`n${old} discards entr`));
+    await until(on, 'it is told', () => document.body.textContent.includes(`n${old} discards its old entr`));
   });
 
   it("a Raft entry committed by a later entry is explained by that entry's votes", async () => {

@@ -71,6 +71,6 @@ test('a dragged-away Raft leader stays where it is dropped and takes a write, wh
   await expect(page.locator('.node .leader')).toHaveCount(1);
   await expect(cell(old)).toHaveText(/^[2-9]\s*no-op/);
   await expect(page.locator('[data-log-note="diverge"]')).toHaveCount(0);
-  await expect(person.log).toContainText(new RegExp(`n${old} discards entr\\w+ ${index}`));
+  await expect(person.log).toContainText(new RegExp(`n${old} discards its old entr\\w+ ${index}`));
   await expectOwnWords(person, FOREIGN);
 });

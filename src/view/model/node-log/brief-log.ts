@@ -69,13 +69,20 @@ export class BriefLog {
     }
     const first = Math.max(from, log.first);
     const timeOf = (seq: number) => log.lines[indexOf(seq + 1) - 1]?.at;
+    const isShown = ({ seq }: BriefLine): boolean => seq >= first && seq < until;
+    // A server discards before it stores, so that line opens its step.
+    const discards = discardLines(world, periods)
+      .filter((line) => isShown(line) && (only === null || line.nodes.includes(only)))
+      .map((line) => {
+        const step = log.lines[indexOf(line.seq + 1) - 1];
+        return step?.at === line.at && step.node === line.nodes[0] ? { ...line, seq: step.seq } : line;
+      });
     const outcomes = [
       ...(only === null ? [...decisionLines(world, first), ...defeatLines(world, this.#context, timeOf)] : []),
-      ...discardLines(world, periods).filter(({ nodes }) => only === null || nodes.includes(only)),
       ...dropLines(this.#protocol, log.drops),
       ...violationLines(world, proven, violations),
-    ].filter(({ seq }) => seq >= first && seq < until);
-    return [...openings, ...merged.lines, ...outcomes].sort((a, b) => a.seq - b.seq);
+    ].filter(isShown);
+    return [...openings, ...discards, ...merged.lines, ...outcomes].sort((a, b) => a.seq - b.seq);
   }
 
   #readLine(line: LogLine): ReadLine {

@@ -87,7 +87,7 @@ export function discardLines(world: World, periods: readonly Period[]): BriefLin
           ? `It had ${values.join(' and ')} there, and the leader does not.`
           : 'The leader does not have them.';
       return {
-        words: [face.entries ? 'discards' : 'drops its vote in', slots],
+        words: [face.entries ? 'discards its old' : 'drops its vote in', slots],
         reason: world.isMutant ? undefined : lacks,
       };
     }

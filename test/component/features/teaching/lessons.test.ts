@@ -134,7 +134,7 @@ describe('the story', () => {
     ['lying-disk', 7, 'went back on its promise'],
     ['broken-memory', 4, 'red is only believed to be chosen'],
     ['lost-disk', 14, 'members n1 n2 n3 (new disk)'],
-    ['figure-8', 20, 'discards entry 2'],
+    ['figure-8', 20, 'discards its old entry 2'],
     ['zab-broken-connection', 16, 'follows n3'],
   ])('the story describes %s at %i s', async (name, seconds, text) => {
     await playedTo(name, seconds);

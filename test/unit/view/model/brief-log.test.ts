@@ -114,6 +114,12 @@ it('a discarded entry says what it held', SLOW, () => {
   );
 });
 
+it('a server discards an entry before it stores the one that replaces it', SLOW, () => {
+  const own = texts(played(libraryRun('figure-8')), 2);
+  const at = own.findIndex((text) => text.includes('discards its old entry 2'));
+  expect(own[at + 1]).toMatch(/^n2 stores 2/);
+});
+
 it('an election names its voters', () => {
   const campaign = 'at: 0 s, type: request, node: n2, request: { type: campaign }';
   expect(texts(scenario(`protocol: raft, ${QUIET}`, 1, campaign)).join('; ')).toContain(
