@@ -112,7 +112,7 @@ function pick(key: string): void {
       :aria-current="item.isEdge || undefined"
     >
       <p v-if="item.follows" class="aside gap">Events came too fast to be shown here. The timeline has them.</p>
-      <h4 v-if="item.heading">{{ item.heading }}</h4>
+      <h3 v-if="item.heading">{{ item.heading }}</h3>
       <div class="brief" :class="[`is-${item.tone}`, { open: item.isOpen }]">
         <button
           type="button"
@@ -152,7 +152,7 @@ function pick(key: string): void {
   line-height: 18px;
 }
 
-h4 {
+h3 {
   margin: 0;
   padding: 3px var(--line-inset) 1px;
   color: var(--text-2);

@@ -40,7 +40,7 @@ function openMenu(event: MouseEvent): void {
 /* The animation loop moves the caption to its island's foot, at `--x`. It stays on the stage near an edge. */
 .caption {
   position: absolute;
-  top: 7px;
+  top: 4px;
   left: 0;
   width: max-content;
   padding: 5px 0;

@@ -5,7 +5,7 @@ import { jsonLines, synod as commandLine } from '#test/released/released.ts';
 import { expect, test } from '../fixtures.ts';
 
 test('a run advanced in strides has the same digest as on the command line @slow', async ({ synod, folder }) => {
-  await synod.begin({ seed: 1, client: { demo: true } });
+  await synod.begin({ seed: 1, client: { demo: true, steady: true } });
   for (const seconds of [0.25, 7, 2.75]) await synod.advance(seconds);
   await expect(synod.page.getByRole('timer')).toHaveAttribute('data-us', '10000000');
   const path = join(folder, 'run.synod');

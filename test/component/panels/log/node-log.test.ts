@@ -40,7 +40,7 @@ describe('a node’s log', () => {
     show(NodePanel);
     await settled();
     expect(logLines().slice(1)).toEqual(['acceptor promises 1.1', 'acceptor accepts red', 'learner learns red']);
-    expect(one('h4').textContent).toBe('Instance 1');
+    expect(one('.live-log h3').textContent).toBe('Instance 1');
     expect(states()).toEqual([
       ...['Proposer', 'idle'],
       ...['Acceptor', 'promised 1.1, accepted "red" in 1.1 (instance 1)'],

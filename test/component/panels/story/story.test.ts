@@ -230,7 +230,7 @@ describe('the story', () => {
     ];
     expect([acts().at(-1), logLines().slice(-8)]).toEqual(['n1 crashed', [...decision, 'n1 crashed']]);
     expect(logLines('.unfolded-period').slice(-7)).toEqual(decision);
-    expect(one('.live-log h4').textContent).toBe('Instance 1');
+    expect(one('.live-log h3').textContent).toBe('Instance 1');
     expect(one('.live-log .is-decision b').getAttribute('style')).toContain('--value-red');
     expect(await unfoldLine('promise 1.1')).toContain('n2acceptorpromises 1.1 to n1');
     expect([logLines('.edge'), logLines('.ahead')]).toEqual([[decision[2]], [...decision.slice(3), 'n1 crashed']]);
