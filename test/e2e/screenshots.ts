@@ -492,7 +492,7 @@ test('picture: why an entry lost', async ({ person }) => {
 
 test('picture: the diagram of why an entry lost', async ({ person }) => {
   await askWhy(person);
-  await click(person, /n3 appended no-op/);
+  await click(person, /n3 appended entry 2/);
   await person.show('Diagram');
   await take(person, 'diagram');
 });

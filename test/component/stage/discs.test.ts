@@ -74,7 +74,9 @@ it('the minority is seen falling behind, and catching up after the heal', async 
   const card = cardOf(on.run.world!, on.run.world!.nodes.get(4)!, focusOn(3));
   for (const look of looks) {
     const { tags, lines } = figureOf(card, look);
-    expect([...tags, ...lines].map(({ text }) => text).join(' '), `radius ${look.radius}`).toMatch(/(lacks |−)3/);
+    expect([...tags, ...lines].map(({ text }) => text).join(' '), `radius ${look.radius}`).toMatch(
+      /(lacks |−)3|3 behind/,
+    );
   }
   one('.heal button').click();
   await play(on, 30 * SECOND);

@@ -33,11 +33,12 @@ export function offerRect(layout: StageLayout, node: NodeId, hasWords: boolean):
   const covers = (rects: readonly Rect[], own: Rect): number => rects.filter((rect) => overlaps(rect, own)).length;
   const cost = (rect: Rect): number => 10 * covers(controls, rect) + covers(words, rect);
   const out = look.radius + look.plateGap;
-  return [WAYS[place.side], ...Object.values(WAYS)]
-    .map(([dx, dy]) => {
+  const beside = [WAYS[place.side], ...Object.values(WAYS)].map(([dx, dy]) => ({ dx, dy, beyond: 0 }));
+  return [...beside, { dx: 0, dy: -1, beyond: look.plateHeight }]
+    .map(({ dx, dy, beyond }) => {
       const wanted = {
         x: place.x + dx * (out + OFFER_SIZE.width / 2),
-        y: place.y + dy * (out + OFFER_SIZE.height / 2) + (dy > 0 ? plateDrop(look) : 0),
+        y: place.y + dy * (out + beyond + OFFER_SIZE.height / 2) + (dy > 0 ? plateDrop(look) : 0),
       };
       return rectAround(keptIn({ ...OFFER_SIZE, wanted, weight: 1 }, room), OFFER_SIZE);
     })

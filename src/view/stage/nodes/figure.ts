@@ -128,7 +128,7 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
     ],
     ['strong', card.campaign, card.campaign === 'pre-candidate' ? 'pre-vote' : 'candidate'],
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
-    ['quiet', isLagOnPlate(card, look) ? card.lag : '', card.lagBrief],
+    ['quiet', isLagOnPlate(card, look) ? card.lag : '', `${card.lacks} behind`],
   ];
 }
 
