@@ -219,7 +219,7 @@ function answers(step: Step, { before }: Wording<Known>): string[] {
 }
 
 /** Says what the step's note says. The note itself is in the past tense, and in the words of the run's engine. */
-function remark(step: Step, { before }: Wording<Known>): string {
+function remark(step: Step, { before, notes }: Wording<Known>): string {
   const [input, [asked]] = [messageIn(step), sentOf(step, 'accept')];
   if (!hasNote(step)) return '';
   const { wanted, ballot, isAsking, promised } = standingIn(before, asked?.message.instance ?? slotOf(step));
@@ -233,6 +233,8 @@ function remark(step: Step, { before }: Wording<Known>): string {
     return `has to propose ${quote(asked.message.value)}${wanted === undefined ? '' : `, not its own ${quote(wanted)}`}: ${why}`;
   }
   if (input === undefined || !('ballot' in input)) {
+    // The runner notes it when a timer that is fired by hand does not exist.
+    if (step.input.type !== 'timer') return notes.join('; ');
     if (heardOf(step, 'promise').length > 0 || ballot === undefined) return 'times out';
     return `times out waiting for ${isAsking ? 'votes' : 'promises'} for ${formatBallot(ballot)}`;
   }

@@ -92,7 +92,7 @@ describe.each(protocols)('$name', ({ name }) => {
     expect(checked).toBeGreaterThan(0.9 * lines.filter(({ kind }) => kind === 'step').length);
   });
 
-  it.each(sample(seeds(60), 0, 2, 10))('the law holds under the faults of fuzz run %i', SLOW, (seed) => {
+  it.each(sample(seeds(60), 0, 2, 10, 42))('the law holds under the faults of fuzz run %i', SLOW, (seed) => {
     const mutant = seed % 3 === 0 ? (nextItem(createRandom(seed), [null, ...mutantsOf(name)])?.name ?? null) : null;
     const { run, end } = finish(executing(sampleFuzzRun({ protocol: name, mutant, plan: 'full' }, seed)));
     expectLaw(replay(run, end.at));

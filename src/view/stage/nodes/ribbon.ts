@@ -55,7 +55,8 @@ export function ribbonOf(world: World, node: NodeWorld, { slots }: Progress): re
 function squareOf(world: World, node: NodeWorld, slot: number): Square {
   const [chosen, learned] = [world.chosen.get(slot), learnedBy(world, node, slot)];
   // A server that is down still has the decisions in its snapshot, and the outcomes that it saved.
-  const saved = node.up ? null : slot <= (node.view?.replica?.snapshot ?? 0) ? chosen : slotOf(node, slot)?.chosen;
+  const outcome = faceIn(world).outcome === undefined ? null : slotOf(node, slot)?.chosen;
+  const saved = node.up ? null : slot <= (node.view?.replica?.snapshot ?? 0) ? chosen : outcome;
   const value = learned ?? saved?.value;
   const isAsChosen = chosen !== undefined && value === chosen.value;
   const own = isAsChosen ? null : heldBy(world, node, slot);
