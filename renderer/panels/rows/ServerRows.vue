@@ -164,7 +164,7 @@ function closeAside(): void {
 function svg(): string {
   const { width, height } = table.value!;
   const parts = Object.values(layers.value!).flatMap((part) => part.flatMap(([, , draw]) => draw()));
-  parts.push(drawLegendLine(shown.value.world!, height));
+  parts.push(drawLegendLine(shown.value.world!, height, width));
   return resolveColours(svgFile(width, height + LEGEND_HEIGHT, title.value, parts), colour);
 }
 </script>

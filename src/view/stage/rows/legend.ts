@@ -87,6 +87,6 @@ export function drawLegendLine(world: World, top: number, width: number): string
   const items = rowsLegend(world).map((item) => item.join(': '));
   const marks = faceIn(world).entries === undefined ? '' : '● match index, ▲ next index';
   const text = [...items.slice(0, 2), marks].join(' ').trim();
-  const size = Math.min(11, (width - 48) / widthBound(text, 1));
+  const size = Math.max(8, Math.min(11, (width - 48) / widthBound(text, 1)));
   return line(24, top + LEGEND_HEIGHT / 2, size, { fill: '--text-2' }, span(text));
 }
