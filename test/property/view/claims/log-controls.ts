@@ -20,7 +20,8 @@ export function checkLogControls(scene: AuditScene, table?: RowsTable): void {
     const said = [status[0].startsWith('down'), power.label === 'Restart', /^(leader|deposed)/.test(status[0])];
     scene.equal('logs: role', said, [!up, !up, up && leads !== null], status);
     const promise = scene.cluster.stored(node).flatMap((record) => scene.protocol.votes!.promiseOf?.(record) ?? [])[0];
-    scene.equal('logs: role', Number(/\d+/.exec(status[0])?.[0] ?? 0), promise?.round ?? 0, status);
+    const [term = 0] = /\d+/.exec(status[0].replace(/island \d+/, '')) ?? [];
+    scene.equal('logs: role', Number(term), promise?.round ?? 0, status);
     if (answer !== null && node !== controls.acting) {
       const round = / in \w+ (\d+)/.exec(controls.heading[0])?.[1];
       const isTrue = hasAnswered(scene, node, controls.acting!, answer.state, round);
