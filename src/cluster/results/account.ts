@@ -182,7 +182,7 @@ export class Account {
     for (const { node, count } of act.behind)
       open.catchUps.set(node, { node, learned: 0, own: 0, us: 0, ...open.catchUps.get(node), left: count });
     if (open.isBusy) return;
-    open.tallies = act.islands.map((island) => new IslandTally(island));
+    open.tallies = act.islands.map((island) => new IslandTally(island, open.from));
     for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);
   }
 

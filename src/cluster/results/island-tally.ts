@@ -1,6 +1,17 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { Latencies } from './latencies.ts';
-import type { Blocked, Discards, DiscardStep, Fate, Island, IslandRow, Repeat, Sample, ToldValue } from './period.ts';
+import type {
+  Blocked,
+  Discards,
+  DiscardStep,
+  Fate,
+  Island,
+  IslandRow,
+  Repeat,
+  Sample,
+  ToldValue,
+  Wait,
+} from './period.ts';
 import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
 
 /** A sentence names no more values than this. */
@@ -52,11 +63,13 @@ export class IslandTally {
   readonly unblocked = new BlockedTally();
   lastElected: IslandRow['lastElected'] = null;
   promisesMax = 0;
+  readonly #from: number;
   readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
   readonly #latencies = new Latencies();
   readonly #failures: { [fate in Fate]?: number } = {};
   readonly #discards = new Map<NodeId, Discards>();
   #latestDiscards: readonly DiscardStep[] = [];
+  #longest: Wait | null = null;
   #slowestRead = 0;
   #chosen: IslandRow['chosen'] = NONE;
   #repeats: IslandRow['repeats'] = null;
@@ -64,8 +77,10 @@ export class IslandTally {
   #lateWinners: IslandRow['lateWinners'] = NONE;
   #own: IslandRow['own'] = NONE;
 
-  constructor(island: Island) {
+  /** @param from the start of the period, in µs */
+  constructor(island: Island, from: number) {
     this.island = island;
+    this.#from = from;
   }
 
   has(node: NodeId): boolean {
@@ -99,6 +114,7 @@ export class IslandTally {
     const counts = isEarlier ? this.#earlier : this.counts;
     const isTimed = !isEarlier && !request.isRead;
     const isProposal = request.slot !== undefined;
+    this.#longest = this.#longerOf(this.#longest, request, record.at);
     if (request.isOwn && !(isProposal && record.type === 'answered'))
       this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
     if (record.type !== 'answered') {
@@ -132,7 +148,9 @@ export class IslandTally {
     const median = this.#latencies.estimate(0.5, waits);
     let pending: IslandRow['pending'] = NONE;
     let operations = this.#own;
+    let longest = this.#longest;
     for (const request of [...earlier, ...own]) {
+      longest = this.#longerOf(longest, request, now);
       if (request.slot !== undefined) pending = withItem(pending, toldOf(request));
       else if (request.isOwn)
         operations = withItem(operations, {
@@ -150,6 +168,7 @@ export class IslandTally {
       waiting: own.length,
       latency: median && { median, worst: this.#latencies.estimate(1, waits)! },
       earlier: { ...this.#earlier, waiting: earlier.length },
+      longest,
       slowestRead: this.#slowestRead,
       failures: { ...this.#failures },
       discards: [...this.#discards.values()].sort((a, b) => a.node - b.node),
@@ -166,6 +185,12 @@ export class IslandTally {
       winners: [...this.winners].sort((a, b) => a - b),
       lastElected: this.lastElected,
     };
+  }
+
+  /** Of equal waits, the one that was counted first is kept. */
+  #longerOf(longest: Wait | null, request: ServiceRequest, to: number): Wait {
+    const from = Math.max(this.#from, request.at);
+    return longest !== null && longest.to - longest.from >= to - from ? longest : { request, from, to };
   }
 }
 

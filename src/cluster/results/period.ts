@@ -2,6 +2,7 @@
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Estimate } from './latencies.ts';
+import type { ServiceRequest } from './records.ts';
 
 export interface Period {
   readonly from: number;
@@ -46,6 +47,8 @@ export interface IslandRow extends Island {
   readonly refused: number;
   /** Of writes and proposals; `null` if none has a time. */
   readonly latency: { readonly median: Estimate; readonly worst: Estimate } | null;
+  /** The request, of any period and kind, that spent the most time waiting here; `null` if the row counts none. */
+  readonly longest: Wait | null;
   /** The longest time to answer one of the row's reads; 0 if none was answered. */
   readonly slowestRead: number;
   /** The requests, of any period, that failed here and are not the user's own, by cause. */
@@ -88,6 +91,13 @@ export interface IslandRow extends Island {
   readonly lastElected: { readonly node: NodeId; readonly us: number } | null;
   /** Who believed that it led when the period began, and for how long; `us` is `null` if it still does. */
   readonly incumbents: readonly { readonly node: NodeId; readonly us: number | null }[];
+}
+
+/** The part of a request's wait that lies within one period. */
+export interface Wait {
+  readonly request: ServiceRequest;
+  readonly from: number;
+  readonly to: number;
 }
 
 export type Fate = 'answered' | 'refused' | 'aborted' | 'given up' | 'lost in a crash';
