@@ -2,7 +2,7 @@
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Estimate } from './latencies.ts';
-import type { ServiceRequest } from './records.ts';
+import type { ServiceRequest } from './service-request.ts';
 
 export interface Period {
   readonly from: number;

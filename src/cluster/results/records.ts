@@ -1,24 +1,11 @@
 /** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
 import type { Topology } from '../network/bridges.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { Operation } from '#protocols/log-service/operation.ts';
 import type { Change } from './changes.ts';
 import type { DiscardedEntry, FailedCheck, Island, Repeat, ToldValue } from './period.ts';
+import type { ServiceRequest } from './service-request.ts';
 
-export interface ServiceRequest {
-  /** The client or, in a protocol without clients, the server that was asked. */
-  readonly node: NodeId;
-  readonly at: number;
-  readonly isRead: boolean;
-  /** The proposed value, or the text of an operation that the user or the scenario sent. */
-  readonly value?: string;
-  /** Only for a proposal. */
-  readonly slot?: number;
-  /** Whether the user or the scenario made it, and not a built-in client. */
-  readonly isOwn?: boolean;
-  /** Only for a program, whose clients never send an operation again. */
-  readonly operation?: Operation;
-}
+export type { ServiceRequest };
 
 export type RequestEnd =
   /** `winner` is the value that was chosen instead of the proposed one, and `found` what a program had under the key. */
